@@ -49,7 +49,7 @@ mutants:
     known: model of SWIM §4.1
     edits:
       - in: gossip/swim/Member
-        replace: return dissemination.take(options.piggybackLimit(), options.transmissions(view.present()), first);
+        replace: return dissemination.take(options.piggybackLimit(), transmissions(), first);
         by: return News.NONE;
   - name: forgets-its-incarnation
     fault: a member that starts anew does not ask what is said of it

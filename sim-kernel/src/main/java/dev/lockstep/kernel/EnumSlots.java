@@ -42,17 +42,17 @@ final class EnumSlots {
 
     /** Reads what is kept of a node; see {@link Lookahead}. */
     long touch(int node) {
-        return (long) firstSlot[node] + kindOfNode[node];
+        return (long) firstSlot[node] + kind(node);
     }
 
     /** Number of slots of a node that has some. */
     int count(int node) {
-        return constantsOfKind[kindOfNode[node]].length;
+        return constantsOfKind[kind(node)].length;
     }
 
     /** The enum constant of a slot of this node. */
     Object constant(int node, int slot) {
-        return constantsOfKind[kindOfNode[node]][slot - firstSlot[node]];
+        return constantsOfKind[kind(node)][slot - firstSlot[node]];
     }
 
     /** The slot of this constant at this node, or -1 if the node has no slots yet. */
@@ -69,11 +69,16 @@ final class EnumSlots {
             firstSlot[node] = first;
             slots += count(node);
         }
-        Object[] constants = constantsOfKind[kindOfNode[node]];
+        Object[] constants = constantsOfKind[kind(node)];
         if (ordinal >= constants.length || constants[ordinal] != constant) {
             throw ofAnotherEnum(node, constant, (Enum<?>) constants[0]);
         }
         return first + ordinal;
+    }
+
+    /** Where all nodes use one enum, that saves a cache miss. */
+    private int kind(int node) {
+        return constantsOfKind.length <= 1 ? 0 : kindOfNode[node];
     }
 
     private IllegalArgumentException ofAnotherEnum(int node, Object constant, Enum<?> used) {

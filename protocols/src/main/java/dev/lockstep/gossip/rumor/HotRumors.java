@@ -6,6 +6,7 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.random.Draws;
 import java.util.Arrays;
 import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rumors that a node has heard, and of these the ones that it still cares for (it is infective), with the rule by
@@ -30,6 +31,10 @@ final class HotRumors {
     /** In this cycle: twice the contacts in vain, plus one if there was a useful one. */
     private int[] tallies = new int[SMALLEST];
 
+    // The last of the arrays once more. Most nodes have one rumor, and among a million each array is a cache miss.
+    private @Nullable Rumor newest;
+    private long newestCycle;
+
     /** Notes a rumor; says whether it is new. */
     boolean learn(Rumor rumor, long cycle) {
         if (!heard.add(rumor.id())) {
@@ -47,6 +52,7 @@ final class HotRumors {
         counters[hot] = 0;
         tallies[hot] = 0;
         hot++;
+        noteNewest();
         return true;
     }
 
@@ -79,6 +85,9 @@ final class HotRumors {
     RumorBatch toTell(long cycle, RumorBatch except) {
         if (hot == 0) {
             return RumorBatch.EMPTY;
+        }
+        if (hot == 1 && newest != null) {
+            return isLearntIn(0, cycle) || except.contains(newest.id()) ? RumorBatch.EMPTY : RumorBatch.only(newest);
         }
         if (except.isEmpty() && !isLearntIn(hot - 1, cycle)) {
             return RumorBatch.of(rumors, hot);
@@ -155,10 +164,16 @@ final class HotRumors {
             }
         }
         hot = kept;
+        noteNewest();
+    }
+
+    private void noteNewest() {
+        newest = hot == 0 ? null : rumors[hot - 1];
+        newestCycle = hot == 0 ? 0 : learnt[hot - 1];
     }
 
     private boolean isLearntIn(int position, long cycle) {
-        return cycle != RumorMessage.NO_CYCLE && learnt[position] >= cycle;
+        return cycle != RumorMessage.NO_CYCLE && (position == hot - 1 ? newestCycle : learnt[position]) >= cycle;
     }
 
     private int position(long rumor) {

@@ -2,14 +2,17 @@ package dev.lockstep.gossip.rumor;
 
 import dev.lockstep.random.Mix;
 
-/** A growing set of numbers: open addressing over one array, so that many small sets take little memory. */
+/**
+ * A growing set of numbers: the first in a field, the others by open addressing over one array. A million nodes have a set with one
+ * number each, and an array would cost each look a cache miss.
+ */
 final class LongSet {
+    private static final long[] NO_SLOTS = {0};
 
-    private static final int SMALLEST = 2;
+    /** Numbers are kept plus one if they are not negative, so that 0 marks a free place. */
+    private long first;
 
-    /** Numbers, each plus one if it is not negative, so that 0 marks a free slot. */
     private long[] slots;
-
     private int size;
 
     LongSet() {
@@ -18,26 +21,29 @@ final class LongSet {
 
     /** A set that does not grow up to so many numbers. */
     LongSet(int expected) {
-        slots = new long[Math.max(SMALLEST, Integer.highestOneBit(3 * expected))];
+        slots = expected <= 1 ? NO_SLOTS : new long[Integer.highestOneBit(3 * expected)];
     }
 
     boolean contains(long number) {
-        return slots[find(stored(number))] != 0;
+        return first == stored(number) || slots[find(stored(number))] != 0;
     }
 
     /** Adds a number; says whether it was not there. */
     boolean add(long number) {
-        long stored = stored(number);
-        int slot = find(stored);
-        if (slots[slot] == stored) {
+        if (contains(number)) {
             return false;
         }
-        slots[slot] = stored;
+        long stored = stored(number);
+        if (first == 0) {
+            first = stored;
+            return true;
+        }
         size++;
         // one slot stays free, where searches end
         if (size * 4 >= slots.length * 3) {
             grow();
         }
+        slots[find(stored)] = stored;
         return true;
     }
 

@@ -25,6 +25,19 @@ final class RumorBatch {
         return of(rumors, rumors.length);
     }
 
+    static RumorBatch only(Rumor rumor) {
+        return new RumorBatch(new Rumor[] {rumor});
+    }
+
+    boolean contains(long id) {
+        for (Rumor rumor : rumors) {
+            if (rumor.id() == id) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     int size() {
         return rumors.length;
     }

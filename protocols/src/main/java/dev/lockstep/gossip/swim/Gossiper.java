@@ -25,7 +25,7 @@ final class Gossiper {
 
     /** Sees to it that the next round takes place if there is something to tell. */
     void plan(NodeContext context) {
-        if (isDue || gossip.interval().isZero() || !member.hasNews()) {
+        if (isDue || !member.hasNews()) {
             return;
         }
         long intervalNanos = gossip.interval().toNanos();

@@ -19,6 +19,8 @@ final class Member {
 
     private int incarnation;
     private boolean leaving;
+    private int transmissions;
+    private int transmissionsAmong = -1;
 
     Member(SwimOptions options, int self, int membersAtFirst) {
         this.options = options;
@@ -50,7 +52,7 @@ final class Member {
             return News.NONE;
         }
         long first = tellsSuspect ? Update.of(receiver, Status.SUSPECT, view.incarnation(receiver), self) : 0;
-        return dissemination.take(options.piggybackLimit(), options.transmissions(view.present()), first);
+        return dissemination.take(options.piggybackLimit(), transmissions(), first);
     }
 
     boolean hasNews() {
@@ -59,7 +61,16 @@ final class Member {
 
     /** The news for one message of a round of gossip. */
     News news() {
-        return dissemination.take(options.piggybackLimit(), options.transmissions(view.present()), 0);
+        return dissemination.take(options.piggybackLimit(), transmissions(), 0);
+    }
+
+    /** The logarithm is taken when the number of members has changed, and not for each message. */
+    private int transmissions() {
+        if (transmissionsAmong != view.present()) {
+            transmissionsAmong = view.present();
+            transmissions = options.transmissions(transmissionsAmong);
+        }
+        return transmissions;
     }
 
     /** Whether another one is a member, or was declared dead so lately that it may live. */
@@ -172,7 +183,7 @@ final class Member {
     }
 
     private void confirm(NodeContext context, int member, int newsIncarnation, int by) {
-        if (suspicions.confirm(member, by)) {
+        if (options.lifeguard().dynamicSuspicion() && suspicions.confirm(member, by)) {
             dissemination.add(Update.of(member, Status.SUSPECT, newsIncarnation, by));
             setSuspicionTimer(context);
         }

@@ -123,7 +123,8 @@ final class SwimNode implements Node {
     }
 
     private void planGossip(NodeContext context) {
-        if (state == State.MEMBER || state == State.LEAVING) {
+        if ((state == State.MEMBER || state == State.LEAVING)
+                && !options.gossip().interval().isZero()) {
             gossiper.plan(context);
         }
     }
