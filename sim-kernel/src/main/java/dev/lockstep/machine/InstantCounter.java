@@ -7,13 +7,14 @@ import java.util.Arrays;
  * Counts, for each sender and receiver, the messages of one instant. This is the index in the key of a transmission's
  * draws; entries of earlier instants are stale and get overwritten.
  *
- * <p>Most instants have one message, or a broadcast in the order of ids. While pairs ascend none can be there twice, so they are
- * only listed, and go into the table when one does not.
+ * <p>Most instants have one message, or broadcasts in the order of ids. While the receivers of a sender ascend and no sender comes
+ * again, no pair can be there twice: so pairs are only listed, and go into the table when that ends.
  */
 final class InstantCounter {
 
     private static final int STRIDE = 2;
     private static final int FEW = 63;
+    private static final long NOBODY = 0xFFFFFFFFL;
     private static final int COUNT_BITS = 24;
     private static final long COUNT_MASK = (1 << COUNT_BITS) - 1;
 
@@ -23,8 +24,9 @@ final class InstantCounter {
     /** Only the places up to this one are in use: an instant begins with few, so that they stay in the cache. */
     private int mask = FEW;
 
-    private long[] ascending = new long[16];
+    private long[] pairs = new long[16];
     private int listed;
+    private boolean isListing;
     private int used;
     private long instantNanos = -1;
     private long instant;
@@ -35,25 +37,36 @@ final class InstantCounter {
             instantNanos = nowNanos;
             instant++;
             listed = 0;
+            isListing = true;
             used = 0;
             mask = FEW;
         }
         long pair = (long) from << 32 | to;
-        if (used == 0 && (listed == 0 || ascending[listed - 1] < pair)) {
+        if (isListing && (listed == 0 || isNewAfter(pairs[listed - 1], pair))) {
             list(pair);
             return 0;
         }
+        isListing = false;
         while (listed > 0) {
-            count(ascending[--listed]);
+            count(pairs[--listed]);
         }
         return count(pair);
     }
 
-    private void list(long pair) {
-        if (listed == ascending.length) {
-            ascending = Arrays.copyOf(ascending, 2 * listed);
+    /** A sender whom another one follows is noted in the table, with a receiver that there is not. */
+    private boolean isNewAfter(long last, long pair) {
+        if ((last | NOBODY) == (pair | NOBODY)) {
+            return last < pair;
         }
-        ascending[listed++] = pair;
+        count(last | NOBODY);
+        return table[find(pair | NOBODY) + 1] >>> COUNT_BITS != instant;
+    }
+
+    private void list(long pair) {
+        if (listed == pairs.length) {
+            pairs = Arrays.copyOf(pairs, 2 * listed);
+        }
+        pairs[listed++] = pair;
     }
 
     private int count(long pair) {
