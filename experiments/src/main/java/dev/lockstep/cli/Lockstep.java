@@ -6,6 +6,7 @@ import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
@@ -61,7 +62,10 @@ public final class Lockstep {
     /** Runs a command, printing to these streams, and returns its exit code. */
     public static int execute(String[] args, PrintStream out, PrintStream err) {
         Terminal terminal = new Terminal(out, err);
-        CommandLine commandLine = commandLine(terminal);
+        // to read the options of all commands takes longer than many a run
+        CommandLine commandLine = args.length > 0 && args[0].equals("run")
+                ? commandLine(terminal, root -> root.addSubcommand(new RunCommand(terminal)))
+                : commandLine(terminal);
         if (args.length == 0) {
             commandLine.usage(out);
             return ExitCode.BAD_INPUT;
@@ -76,43 +80,47 @@ public final class Lockstep {
 
     /** All commands. */
     static CommandLine commandLine(Terminal terminal) {
+        return commandLine(
+                terminal,
+                root -> root.addSubcommand(new RunCommand(terminal))
+                        .addSubcommand(new ExploreCommand(terminal))
+                        .addSubcommand(new SweepCommand(terminal))
+                        .addSubcommand(new MergeCommand(terminal))
+                        .addSubcommand(new CompareCommand(terminal))
+                        .addSubcommand(new BenchCommand(terminal))
+                        .addSubcommand(new CommandLine(new BaselineCommand())
+                                .addSubcommand(new BaselineSaveCommand(terminal))
+                                .addSubcommand(new BaselineCompareCommand(terminal))
+                                .addSubcommand(new BaselineListCommand(terminal)))
+                        .addSubcommand(new SaturateCommand(terminal))
+                        .addSubcommand(new DiagnoseCommand(terminal))
+                        .addSubcommand(new TuneCommand(terminal))
+                        .addSubcommand(new RealCommand(terminal))
+                        .addSubcommand(new CalibrateCommand(terminal))
+                        .addSubcommand(new PredictCommand(terminal))
+                        .addSubcommand(new CommandLine(new HistoryCommand(terminal))
+                                .addSubcommand(new HistoryShowCommand(terminal))
+                                .addSubcommand(new HistoryTrendsCommand(terminal))
+                                .addSubcommand(new HistoryExportCommand(terminal))
+                                .addSubcommand(new HistorySqlCommand(terminal))
+                                .addSubcommand(new HistoryPruneCommand(terminal)))
+                        .addSubcommand(new ServeCommand(terminal))
+                        .addSubcommand(new ReplayCommand(terminal))
+                        .addSubcommand(new ShrinkCommand(terminal))
+                        .addSubcommand(new ExplainCommand(terminal))
+                        .addSubcommand(new DebugCommand(terminal))
+                        .addSubcommand(new ListCommand(terminal))
+                        .addSubcommand(new SchemaCommand(terminal))
+                        .addSubcommand(new DiffCommand(terminal))
+                        .addSubcommand(new DoctorCommand(terminal))
+                        .addSubcommand(new CheckCommand(terminal))
+                        .addSubcommand(new CompletionCommand(terminal))
+                        .addSubcommand(new CommandLine.HelpCommand()));
+    }
+
+    private static CommandLine commandLine(Terminal terminal, UnaryOperator<CommandLine> withCommands) {
         Lockstep lockstep = new Lockstep();
-        CommandLine commands = new CommandLine(lockstep)
-                .addSubcommand(new RunCommand(terminal))
-                .addSubcommand(new ExploreCommand(terminal))
-                .addSubcommand(new SweepCommand(terminal))
-                .addSubcommand(new MergeCommand(terminal))
-                .addSubcommand(new CompareCommand(terminal))
-                .addSubcommand(new BenchCommand(terminal))
-                .addSubcommand(new CommandLine(new BaselineCommand())
-                        .addSubcommand(new BaselineSaveCommand(terminal))
-                        .addSubcommand(new BaselineCompareCommand(terminal))
-                        .addSubcommand(new BaselineListCommand(terminal)))
-                .addSubcommand(new SaturateCommand(terminal))
-                .addSubcommand(new DiagnoseCommand(terminal))
-                .addSubcommand(new TuneCommand(terminal))
-                .addSubcommand(new RealCommand(terminal))
-                .addSubcommand(new CalibrateCommand(terminal))
-                .addSubcommand(new PredictCommand(terminal))
-                .addSubcommand(new CommandLine(new HistoryCommand(terminal))
-                        .addSubcommand(new HistoryShowCommand(terminal))
-                        .addSubcommand(new HistoryTrendsCommand(terminal))
-                        .addSubcommand(new HistoryExportCommand(terminal))
-                        .addSubcommand(new HistorySqlCommand(terminal))
-                        .addSubcommand(new HistoryPruneCommand(terminal)))
-                .addSubcommand(new ServeCommand(terminal))
-                .addSubcommand(new ReplayCommand(terminal))
-                .addSubcommand(new ShrinkCommand(terminal))
-                .addSubcommand(new ExplainCommand(terminal))
-                .addSubcommand(new DebugCommand(terminal))
-                .addSubcommand(new ListCommand(terminal))
-                .addSubcommand(new SchemaCommand(terminal))
-                .addSubcommand(new DiffCommand(terminal))
-                .addSubcommand(new DoctorCommand(terminal))
-                .addSubcommand(new CheckCommand(terminal))
-                .addSubcommand(new CompletionCommand(terminal))
-                .addSubcommand(new CommandLine.HelpCommand());
-        return NumberConverters.addTo(commands)
+        return NumberConverters.addTo(withCommands.apply(new CommandLine(lockstep)))
                 .setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8))
                 .setCaseInsensitiveEnumValuesAllowed(true)

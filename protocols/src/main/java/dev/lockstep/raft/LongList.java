@@ -10,7 +10,9 @@ import java.util.Arrays;
 @Internal
 public final class LongList {
 
-    private static final int PAGE_BITS = 12;
+    /** A thousand clusters have ten thousands of lists, with a page each at least. */
+    private static final int PAGE_BITS = 9;
+
     private static final int PAGE_MASK = (1 << PAGE_BITS) - 1;
     private static final long[] UNWRITTEN = {};
 

@@ -9,6 +9,7 @@ import dev.lockstep.node.NodeFactory;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -240,7 +241,7 @@ final class NodeTable {
     private int indexOfPrices(CostModel costs) {
         int known = priceLists.length;
         for (int i = 0; i < known; i++) {
-            if (priceLists[i].model.equals(costs)) {
+            if (Objects.equals(priceLists[i].model, costs)) {
                 return i;
             }
         }

@@ -1,6 +1,5 @@
 package dev.lockstep.measure;
 
-import java.util.function.DoubleUnaryOperator;
 import org.HdrHistogram.Histogram;
 
 /**
@@ -47,46 +46,33 @@ public record LatencySummary(
         if (nanos.getTotalCount() == 0) {
             return new LatencySummary(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
         }
-        double mean = meanOf(nanos, latency -> latency);
+        RecordedLatencies recorded = new RecordedLatencies(nanos);
+        double mean = recorded.meanOf(latency -> latency);
         return new LatencySummary(
                 nanos.getTotalCount(),
                 mean / NANOS_PER_MILLI,
-                Math.sqrt(meanOf(nanos, latency -> (latency - mean) * (latency - mean))) / NANOS_PER_MILLI,
+                Math.sqrt(recorded.meanOf(latency -> (latency - mean) * (latency - mean))) / NANOS_PER_MILLI,
                 nanos.getMinValue() / NANOS_PER_MILLI,
-                percentile(nanos, 50),
-                percentile(nanos, 75),
-                percentile(nanos, 90),
-                percentile(nanos, 95),
-                percentile(nanos, 99),
-                percentile(nanos, 99.9),
-                percentile(nanos, 99.99),
+                percentile(recorded, 50),
+                percentile(recorded, 75),
+                percentile(recorded, 90),
+                percentile(recorded, 95),
+                percentile(recorded, 99),
+                percentile(recorded, 99.9),
+                percentile(recorded, 99.99),
                 nanos.getMaxValue() / NANOS_PER_MILLI,
-                outliers(nanos));
+                outliers(nanos, recorded.percentileNanos(50)));
     }
 
-    /** As the histogram's own mean and deviation, without their three walks over the ten thousand counts below a millisecond. */
-    private static double meanOf(Histogram nanos, DoubleUnaryOperator term) {
-        double sum = 0;
-        long left = nanos.getTotalCount();
-        for (long latency = nanos.getMinValue(); left > 0; latency += nanos.sizeOfEquivalentValueRange(latency)) {
-            long count = nanos.getCountAtValue(latency);
-            if (count > 0) {
-                sum += term.applyAsDouble((double) nanos.medianEquivalentValue(latency)) * count;
-                left -= count;
-            }
-        }
-        return sum / nanos.getTotalCount();
-    }
-
-    private static double outliers(Histogram nanos) {
-        long limit = (long) (OUTLIER_MEDIANS * nanos.getValueAtPercentile(50));
+    private static double outliers(Histogram nanos, long medianNanos) {
+        long limit = (long) (OUTLIER_MEDIANS * medianNanos);
         return limit >= nanos.getMaxValue()
                 ? 0
                 : nanos.getCountBetweenValues(nanos.nextNonEquivalentValue(limit), nanos.getMaxValue())
                         / (double) nanos.getTotalCount();
     }
 
-    private static double percentile(Histogram nanos, double percent) {
-        return nanos.getValueAtPercentile(percent) / NANOS_PER_MILLI;
+    private static double percentile(RecordedLatencies recorded, double percent) {
+        return recorded.percentileNanos(percent) / NANOS_PER_MILLI;
     }
 }
