@@ -3,10 +3,9 @@ package dev.lockstep.kernel;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
-import dev.lockstep.host.ClassTable;
+import dev.lockstep.host.Audiences;
 import dev.lockstep.host.Observer;
 import dev.lockstep.node.ProtocolEvent;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -17,23 +16,17 @@ final class Observers {
 
     private final long seed;
     private final Fingerprint fingerprint;
-    private final List<Observer> observers;
+    private final Audiences audiences;
     private final List<Invariant> invariants;
     /** Those of the observers that belong to what is tested. What the others throw is no violation. */
     private final List<Observer> underTest;
 
     private final Breach breach = new Breach();
-    /** Who is told of the events of a class, for those classes of which there were some. */
-    private final ClassTable<Audience> audiences = new ClassTable<>(this::interestedIn);
 
     /** Whether anybody asks when there was progress. */
     private boolean watchesProgress;
 
     private long lastProgressNanos;
-
-    /** A cast to a class is one comparison, one to an array of an interface is a search. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Audience(Observer[] members) {}
 
     Observers(
             long seed,
@@ -43,7 +36,7 @@ final class Observers {
             List<Observer> underTest) {
         this.seed = seed;
         this.fingerprint = fingerprint;
-        this.observers = List.copyOf(observers);
+        this.audiences = new Audiences(observers);
         this.invariants = List.copyOf(invariants);
         this.underTest = List.copyOf(underTest);
     }
@@ -56,7 +49,7 @@ final class Observers {
         if (watchesProgress && event.isProgress()) {
             lastProgressNanos = nowNanos;
         }
-        Observer[] audience = audiences.get(event.getClass()).members;
+        Observer[] audience = audiences.of(event);
         int told = 0;
         try {
             while (told < audience.length) {
@@ -86,19 +79,6 @@ final class Observers {
     /** A violation with its place in the run. */
     InvariantViolation at(InvariantViolation violation, long nowNanos, int node) {
         return violation.at(seed, nowNanos, fingerprint.events(), node);
-    }
-
-    private Audience interestedIn(Class<?> kind) {
-        List<Observer> interested = new ArrayList<>();
-        for (Observer observer : observers) {
-            for (Class<?> wanted : observer.interests()) {
-                if (wanted.isAssignableFrom(kind)) {
-                    interested.add(observer);
-                    break;
-                }
-            }
-        }
-        return new Audience(interested.toArray(new Observer[0]));
     }
 
     /** Keeps {@link #lastProgressNanos} from now on, which costs a call for each event. */

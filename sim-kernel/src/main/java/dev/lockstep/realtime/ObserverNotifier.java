@@ -2,6 +2,7 @@ package dev.lockstep.realtime;
 
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.host.Audiences;
 import dev.lockstep.host.Observer;
 import dev.lockstep.node.ProtocolEvent;
 import java.util.List;
@@ -10,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /** Those who are told of events, and the record. The time that they are told never goes back. */
 final class ObserverNotifier {
 
-    private final Observer[] observers;
+    private final Audiences audiences;
     private final @Nullable EventRecord kept;
     /** Those of the observers that belong to what is tested. */
     private final List<Observer> underTest;
@@ -20,7 +21,7 @@ final class ObserverNotifier {
 
     ObserverNotifier(List<Observer> observers, List<Observer> underTest, @Nullable EventRecord kept) {
         this.underTest = underTest;
-        this.observers = observers.toArray(new Observer[0]);
+        this.audiences = new Audiences(observers);
         this.kept = kept;
     }
 
@@ -36,7 +37,7 @@ final class ObserverNotifier {
         if (kept != null) {
             kept.add(toldNanos, node, event);
         }
-        for (Observer observer : observers) {
+        for (Observer observer : audiences.of(event)) {
             try {
                 observer.observe(toldNanos, node, event);
             } catch (InvariantViolation thrown) {
