@@ -23,6 +23,9 @@ public record HeapGrowth(double mebibytesPerMinute, double error, int collection
     /** A line through fewer points has an interval that says nothing. */
     private static final int FEWEST = 8;
 
+    /** A sample of all resources and the latencies of a second take about 2 KiB, and this leaves a margin. */
+    private static final double SERIES_MEBIBYTES_PER_MINUTE = 0.2;
+
     /** The growth in a run; nothing if there were too few collections to tell. */
     public static Optional<HeapGrowth> of(RealResult result) {
         HeapUse heap = result.heap();
@@ -53,8 +56,8 @@ public record HeapGrowth(double mebibytesPerMinute, double error, int collection
                 : Optional.of(new HeapGrowth(line.getSlope(), line.getSlopeConfidenceInterval(), (int) line.getN()));
     }
 
-    /** Whether it is more than chance. */
+    /** Whether it is more than chance, and more than the series of the run take themselves. */
     public boolean isCertain() {
-        return mebibytesPerMinute > error;
+        return mebibytesPerMinute - error > SERIES_MEBIBYTES_PER_MINUTE;
     }
 }

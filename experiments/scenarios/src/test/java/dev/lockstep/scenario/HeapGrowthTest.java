@@ -43,6 +43,12 @@ class HeapGrowthTest {
     }
 
     @Test
+    void theSeriesOfALongRunAreNoLeak() {
+        assertThat(new HeapGrowth(0.11, 0.001, 60).isCertain()).isFalse();
+        assertThat(new HeapGrowth(0.3, 0.001, 60).isCertain()).isTrue();
+    }
+
+    @Test
     void fewCollectionsSayNothing() {
         assertThat(HeapGrowth.of(samples(0.5), 15, PER_EVENT)).isEmpty();
     }
