@@ -16,6 +16,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Tells other programs how a run goes, while it does, in the text format of Prometheus. */
@@ -24,7 +25,7 @@ final class MetricsServer implements AutoCloseable {
     private static final int OK = 200;
 
     private final HttpServer server;
-    private final RealRun run;
+    private volatile Supplier<OperationCounts> counts = () -> new OperationCounts(0, 0, 0, 0, 0);
     private volatile @Nullable ResourceSample last;
     private volatile @Nullable LatencySummary latency;
 
@@ -34,8 +35,7 @@ final class MetricsServer implements AutoCloseable {
      * @param port 0 for any that is free
      * @throws InvalidInputException if it is in use
      */
-    MetricsServer(InetAddress address, int port, RealRun run) {
-        this.run = run;
+    MetricsServer(InetAddress address, int port) {
         try {
             server = HttpServer.create(new InetSocketAddress(address, port), 0);
         } catch (IOException | IllegalArgumentException e) {
@@ -44,6 +44,11 @@ final class MetricsServer implements AutoCloseable {
         server.createContext("/metrics", this::answer);
 
         server.start();
+    }
+
+    /** Tells of the operations of this run from now on. */
+    void follow(RealRun run) {
+        counts = run::operations;
     }
 
     /** Tells of this second from now on. */
@@ -76,7 +81,7 @@ final class MetricsServer implements AutoCloseable {
 
     private String text() {
         PrometheusText text = new PrometheusText();
-        OperationCounts operations = run.operations();
+        OperationCounts operations = counts.get();
         text.add("operations_invoked_total", "counter", "operations that clients asked for", operations.invoked());
         text.add("operations_succeeded_total", "counter", "operations that took place", operations.succeeded());
         text.add("operations_failed_total", "counter", "operations that did not take place", operations.failed());

@@ -63,7 +63,7 @@ final class PredictCommand implements Callable<Integer>, RealSession.Telling {
         Scenario scenario = options.scenario(terminal);
         Scenario unchecked =
                 scenario.toBuilder().checks(scenario.checks().withoutAny()).build();
-        return new RealSession(terminal, options, unchecked, calibrated(scenario)).carryOut(this);
+        return RealSession.carryOut(terminal, options, unchecked, calibrated(scenario), this);
     }
 
     private Scenario calibrated(Scenario scenario) {

@@ -41,7 +41,7 @@ final class RealCommand implements Callable<Integer>, RealSession.Telling {
     @Override
     public Integer call() {
         Scenario scenario = options.scenario(terminal);
-        return new RealSession(terminal, options, scenario, scenario).carryOut(this);
+        return RealSession.carryOut(terminal, options, scenario, scenario, this);
     }
 
     @Override

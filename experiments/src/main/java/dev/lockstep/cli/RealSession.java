@@ -59,8 +59,16 @@ final class RealSession {
         Page page(Scenario scenario, Comparison comparison, Thresholds bounds, String command);
     }
 
-    /** Sets both up, or refuses them with an {@link InvalidInputException}. */
-    RealSession(Terminal terminal, RealOptions options, Scenario onThreads, Scenario simulated) {
+    /** Runs both and returns the exit code, or refuses them with an {@link InvalidInputException}. */
+    static int carryOut(
+            Terminal terminal, RealOptions options, Scenario onThreads, Scenario simulated, Telling telling) {
+        // the port comes first: if it is in use, no folder is made
+        try (MetricsServer metrics = options.watch.serve()) {
+            return new RealSession(terminal, options, onThreads, simulated).carryOut(metrics, telling);
+        }
+    }
+
+    private RealSession(Terminal terminal, RealOptions options, Scenario onThreads, Scenario simulated) {
         this.terminal = terminal;
         this.options = options;
         this.onThreads = onThreads;
@@ -93,17 +101,16 @@ final class RealSession {
                 : null;
     }
 
-    /** Runs both, and returns the exit code. */
-    int carryOut(Telling telling) {
+    private int carryOut(@Nullable MetricsServer metrics, Telling telling) {
         PrintStream messages = options.json.messages(terminal);
-        try (MetricsServer metrics = options.watch.serve(run);
-                Interruption interruption = new Interruption(this::stop);
+        try (Interruption interruption = new Interruption(this::stop);
                 Recorder recorder = options.history.begin(terminal, onThreads.name(), 2)) {
             if (isForPeople) {
                 messages.println("seed " + seed + "   scenario " + onThreads.name() + "   real threads for "
                         + DurationText.format(onThreads.duration()));
             }
             if (metrics != null) {
+                metrics.follow(run);
                 messages.println("metrics at " + metrics.url());
             }
             Notes.print(List.of(onThreads), messages);

@@ -4,7 +4,6 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.realtime.StackSamples;
 import dev.lockstep.report.FlameGraphs;
 import dev.lockstep.scenario.Instruments;
-import dev.lockstep.scenario.RealRun;
 import dev.lockstep.store.AtomicFiles;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -60,11 +59,11 @@ final class WatchOptions {
 
     /** Begins to serve metrics, if that was asked for. */
     @Nullable
-    MetricsServer serve(RealRun run) {
+    MetricsServer serve() {
         return metricsPort == null
                 ? null
                 : new MetricsServer(
-                        metricsAddress == null ? InetAddress.getLoopbackAddress() : metricsAddress, metricsPort, run);
+                        metricsAddress == null ? InetAddress.getLoopbackAddress() : metricsAddress, metricsPort);
     }
 
     /** Writes the flame graphs, if they were asked for, and says so. */

@@ -31,10 +31,11 @@ class MetricsServerTest {
                 .duration(Duration.ofMillis(1_100))
                 .build();
         RealRun run = new RealRun(scenario, 1, Threads.perReplica(), Duration.ZERO);
-        try (MetricsServer metrics = new MetricsServer(InetAddress.getLoopbackAddress(), 0, run)) {
+        try (MetricsServer metrics = new MetricsServer(InetAddress.getLoopbackAddress(), 0)) {
+            metrics.follow(run);
             Supplier<LatencySummary> latency = run.followLatency();
             run.onSample(sample -> metrics.show(sample, latency.get()));
-            assertThatThrownBy(() -> new MetricsServer(InetAddress.getLoopbackAddress(), metrics.port(), run))
+            assertThatThrownBy(() -> new MetricsServer(InetAddress.getLoopbackAddress(), metrics.port()))
                     .isInstanceOf(InvalidInputException.class)
                     .hasMessageStartingWith("--metrics-port " + metrics.port() + " cannot be used: ");
             long succeeded = run.execute((now, end, events) -> {})

@@ -7,6 +7,7 @@ import dev.lockstep.data.LockstepMapper;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -34,6 +35,19 @@ class RealCommandTest {
                 .contains("real threads", "virtual time", "latency p99, ms", "node 2", "the whole JVM")
                 .containsPattern("Real threads gave |The comparison is void")
                 .contains("of it the record that is kept", "all checks held, on the record of ");
+    }
+
+    @Test
+    void aPortInUseLeavesNoFolderBehind(@TempDir Path parent) {
+        try (MetricsServer other = new MetricsServer(InetAddress.getLoopbackAddress(), 0)) {
+            Output output = execute(
+                    "--metrics-port=" + other.port(),
+                    "--storage=" + parent.resolve("logs"),
+                    "--out=" + parent.resolve("out"));
+
+            assertThat(output.err).contains("cannot be used");
+            assertThat(parent).isEmptyDirectory();
+        }
     }
 
     @Test
