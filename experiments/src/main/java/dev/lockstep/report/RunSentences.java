@@ -119,13 +119,14 @@ final class RunSentences {
     /** What the run took: virtual time, events, and the machine's time. */
     static List<String> cost(RunResult result) {
         double wallSeconds = Math.max(result.wallSeconds(), 1e-9);
+        double pace = result.virtualSeconds() / wallSeconds;
         return List.of(
                 String.format(
                         Locale.ROOT,
-                        "time         %.1f s virtual in %.2f s on the wall: %,.0f times as fast; %.2f s of CPU",
+                        "time         %.1f s virtual in %.2f s on the wall: %s times as fast; %.2f s of CPU",
                         result.virtualSeconds(),
                         result.wallSeconds(),
-                        result.virtualSeconds() / wallSeconds,
+                        String.format(Locale.ROOT, pace < 1 ? "%.2g" : "%,.0f", pace),
                         result.cpuSeconds()),
                 String.format(
                         Locale.ROOT,

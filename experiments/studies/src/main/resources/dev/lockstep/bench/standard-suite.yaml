@@ -869,6 +869,39 @@ cases:
     acceptable: [succeeded>=99%]
     critical: [succeeded>=80%]
 
+  - name: raft-5-servers-long
+    category: scale
+    description: the same for 20 min, beside which start and compiling are little
+    alone: true
+    scenario:
+      protocol: raft
+      clients: 50
+      network: {topology: {mesh: {delay: 1ms}}}
+      workload: {openLoop: {rate: 10000}}
+      duration: 20m
+    target: [succeeded>=99%]
+    acceptable: [succeeded>=97%]
+    critical: [succeeded>=80%]
+
+  - name: raft-5-regions
+    category: scale
+    description: the run of raft-across-regions, 2,000 operations/s with three faults; 10 min
+    alone: true
+    scenario:
+      protocol: raft
+      clients: 5
+      options: {replication: {batchDelay: 10ms}}
+      network: {topology: {regions: {names: [us-east-1, us-west-2, eu-west-1, ap-northeast-1, sa-east-1]}}}
+      workload: {openLoop: {rate: 2000, start: 5s, stop: 595s, operations: {keys: {count: 1000}}}}
+      faults:
+        - crash: {node: leader, at: 2m, restartAfter: 30s}
+        - oneWay: {at: 4m, lasts: 30s, from: [leader]}
+        - degrade: {at: 7m, lasts: 1m, loss: 0.02}
+      duration: 10m
+    target: [succeeded>=99%]
+    acceptable: [succeeded>=97%]
+    critical: [succeeded>=80%]
+
   - name: raft-101-servers
     category: scale
     description: 101 servers over five regions, 2,000 operations/s; 20 s
@@ -896,6 +929,38 @@ cases:
     target: [succeeded>=95%]
     acceptable: [succeeded>=90%]
     critical: [succeeded>=50%]
+
+  - name: raft-100-servers-sustained
+    category: scale
+    description: the load of raft-sustained; a tenth of a day
+    alone: true
+    scenario:
+      protocol: raft
+      nodes: 100
+      clients: 10
+      options: {snapshots: {everyEntries: 500, trailingEntries: 500}}
+      workload: {openLoop: {rate: 52, operations: {readShare: 0, valueSize: 512B}}}
+      duration: 144m
+    target: [succeeded>=99%]
+    acceptable: [succeeded>=97%]
+    critical: [succeeded>=80%]
+
+  - name: raft-1000-servers-peak
+    category: scale
+    description: the load of raft-peak; 30 s
+    alone: true
+    scenario:
+      protocol: raft
+      nodes: 1000
+      clients: 10
+      options:
+        snapshots: {everyEntries: 1000, trailingEntries: 500}
+        initialState: {term: 1, leader: 0, logLengths: []}
+      workload: {openLoop: {rate: 57, operations: {readShare: 0, valueSize: 1KiB}}}
+      duration: 30s
+    target: [succeeded>=99%]
+    acceptable: [succeeded>=97%]
+    critical: [succeeded>=80%]
 
   - name: raft-1000-groups
     category: scale
@@ -975,7 +1040,7 @@ cases:
 
   - name: swim-10000-members
     category: scale
-    description: 10,000 members that watch each other; 2 min
+    description: 10,000 members that watch each other; 10 min
     alone: true
     scenario:
       protocol: swim
@@ -983,7 +1048,7 @@ cases:
       clients: 0
       network: {ordering: DATAGRAM, loss: 0.01}
       faults: [crash: {node: 17, at: 30s}]
-      duration: 2m
+      duration: 10m
     target: [falsePositives<=0]
     acceptable: [falsePositives<=10]
     critical: [falsePositives<=100]
