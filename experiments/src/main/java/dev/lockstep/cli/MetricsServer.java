@@ -15,6 +15,7 @@ import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.EnumMap;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ final class MetricsServer implements AutoCloseable {
 
     private final HttpServer server;
     private volatile Supplier<OperationCounts> counts = () -> new OperationCounts(0, 0, 0, 0, 0);
-    private volatile @Nullable ResourceSample last;
+    private volatile Map<ResourceFigure, Double> figures = Map.of();
     private volatile @Nullable LatencySummary latency;
 
     /**
@@ -53,7 +54,11 @@ final class MetricsServer implements AutoCloseable {
 
     /** Tells of this second from now on. */
     void show(ResourceSample sample, LatencySummary ofSecond) {
-        last = sample;
+        Map<ResourceFigure, Double> latest = new EnumMap<>(ResourceFigure.class);
+        // only a second with a collection has it, and Prometheus asks in few seconds
+        latest.computeIfAbsent(ResourceFigure.HEAP_AFTER_COLLECTION, figures::get);
+        latest.putAll(sample.figures());
+        figures = latest;
         latency = ofSecond;
     }
 
@@ -79,7 +84,7 @@ final class MetricsServer implements AutoCloseable {
         }
     }
 
-    private String text() {
+    String text() {
         PrometheusText text = new PrometheusText();
         OperationCounts operations = counts.get();
         text.add("operations_invoked_total", "counter", "operations that clients asked for", operations.invoked());
@@ -92,12 +97,7 @@ final class MetricsServer implements AutoCloseable {
             text.add("latency_p50_ms", "gauge", "median latency in the last second", recent.p50Millis());
             text.add("latency_p99_ms", "gauge", "99th percentile of latency in the last second", recent.p99Millis());
         }
-        ResourceSample sample = last;
-        if (sample != null) {
-            for (Map.Entry<ResourceFigure, Double> figure : sample.figures().entrySet()) {
-                text.add(figure.getKey().column(), "gauge", figure.getKey().label(), figure.getValue());
-            }
-        }
+        figures.forEach((figure, value) -> text.add(figure.column(), "gauge", figure.label(), value));
         return text.toString();
     }
 }

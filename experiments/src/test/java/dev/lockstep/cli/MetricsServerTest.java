@@ -7,6 +7,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.realtime.ResourceFigure;
+import dev.lockstep.realtime.ResourceSample;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.RealRun;
@@ -20,10 +21,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 class MetricsServerTest {
+    @Test
+    void theHeapAfterACollectionIsToldUntilTheNext() {
+        LatencySummary none = new LatencySummary(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        try (MetricsServer metrics = new MetricsServer(InetAddress.getLoopbackAddress(), 0)) {
+            metrics.show(new ResourceSample(1, Map.of(ResourceFigure.HEAP_AFTER_COLLECTION, 42.0)), none);
+            metrics.show(new ResourceSample(2, Map.of(ResourceFigure.HEAP_USED, 99.0)), none);
+
+            assertThat(metrics.text()).contains("lockstep_heap_after_collection_mib 42.0");
+        }
+    }
 
     @Test
     void aRunTellsWhatItHasDoneSoFar() throws Exception {
