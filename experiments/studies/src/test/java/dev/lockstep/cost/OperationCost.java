@@ -12,7 +12,7 @@ import java.nio.file.Path;
 
 /**
  * What an operation of a busy cluster costs the machine, measured in a JVM of its own that compiles nothing. What a compiler makes of
- * the same code differs by a fifth from one JVM to the next, and it takes objects away or not; the interpreter always does the same.
+ * the same code differs from one JVM to the next, and it takes objects away or not; the interpreter always does the same.
  *
  * @param events events of the simulation
  * @param bytes what is allocated
