@@ -7,7 +7,6 @@ import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.measure.Reach;
-import dev.lockstep.measure.SuccessTimeline;
 import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 
 /** When the faults of a plan are over. */
@@ -195,29 +193,5 @@ final class FaultTimes {
             windows.add(new FaultWindow(fault.text(), from / NANOS_PER_SECOND, until / NANOS_PER_SECOND));
         }
         return List.copyOf(windows);
-    }
-
-    /**
-     * What clients felt of each fault of a plan.
-     *
-     * @param startNanos when the workload began
-     * @param stopNanos when it ended
-     */
-    static List<FaultImpact> impacts(FaultPlan plan, SuccessTimeline successes, long startNanos, long stopNanos) {
-        List<FaultImpact> impacts = new ArrayList<>();
-        TreeSet<Long> begins = new TreeSet<>();
-        plan.faults().forEach(fault -> begins.add(fault.at().toNanos()));
-        for (Fault fault : plan.faults()) {
-            long from = Math.max(startNanos, fault.at().toNanos());
-            Long later = begins.higher(from);
-            long next = later == null ? stopNanos : Math.min(later, stopNanos);
-            Double recovery = successes.recoverySeconds(from, startNanos, stopNanos);
-            impacts.add(new FaultImpact(
-                    fault.text(),
-                    from < next ? successes.longestOutageSeconds(from, next) : 0,
-                    recovery,
-                    recovery == null && successes.isLost(from, startNanos, stopNanos)));
-        }
-        return List.copyOf(impacts);
     }
 }

@@ -176,7 +176,7 @@ final class ResultCollector {
         long startNanos = workload.start().toNanos();
         long stopNanos = Math.min(
                 endNanos, workload.stop() == null ? endNanos : workload.stop().toNanos());
-        return FaultTimes.impacts(assembly.resolvedFaults(), successes, startNanos, stopNanos);
+        return FaultImpacts.of(assembly.resolvedFaults(), successes, startNanos, stopNanos);
     }
 
     private SortedMap<String, TrafficByKind> messages() {
