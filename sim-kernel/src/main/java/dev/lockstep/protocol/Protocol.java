@@ -67,6 +67,14 @@ public interface Protocol<O extends Record> {
     /** What this protocol measures of itself, fresh for one run. */
     List<Measure> measures(O options, Cluster cluster);
 
+    /**
+     * Describes every metric that {@link #measures} can report under any options. A metric that is reported but not described
+     * here has no known direction, so a baseline treats any change in it as a possible regression.
+     */
+    default List<Metric> metrics() {
+        return List.of();
+    }
+
     /** The way of operations through this protocol, fresh for one run; or null if it does not tell. */
     default @Nullable Milestones milestones(O options, Cluster cluster) {
         return null;

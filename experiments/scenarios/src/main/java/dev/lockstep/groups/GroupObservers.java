@@ -6,13 +6,10 @@ import dev.lockstep.check.Undecided;
 import dev.lockstep.host.Observer;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ExecutionOrder;
-import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.Roles;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,27 +89,6 @@ class GroupObservers<T extends Observer> implements Observer {
             InvariantViolation ofGroup = new InvariantViolation(violation.invariant(), detail, violation.getCause());
             ofGroup.setStackTrace(violation.getStackTrace());
             return ofGroup;
-        }
-    }
-
-    /** Reports the mean over the groups. */
-    static final class OfMeasure extends GroupObservers<Measure> implements Measure {
-
-        OfMeasure(GroupIds ids, List<Measure> parts) {
-            super(ids, parts);
-        }
-
-        @Override
-        public void report(long endNanos, Report report) {
-            Map<String, double[]> sums = new TreeMap<>();
-            for (Measure part : parts) {
-                part.report(endNanos, (name, value) -> {
-                    double[] sumAndCount = sums.computeIfAbsent(name, unseen -> new double[2]);
-                    sumAndCount[0] += value.doubleValue();
-                    sumAndCount[1]++;
-                });
-            }
-            sums.forEach((name, sumAndCount) -> report.put(name, sumAndCount[0] / sumAndCount[1]));
         }
     }
 

@@ -9,6 +9,7 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExecutionOrder;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Narrator;
 import dev.lockstep.protocol.Protocol;
@@ -100,7 +101,15 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     @Override
     public List<Measure> measures(O options, Cluster cluster) {
         GroupIds ids = ids(cluster);
-        return together(ids, () -> protocol.measures(options, ids.one()), GroupObservers.OfMeasure::new);
+        return together(
+                ids,
+                () -> protocol.measures(options, ids.one()),
+                (all, parts) -> new GroupedMeasure(all, parts, metrics()));
+    }
+
+    @Override
+    public List<Metric> metrics() {
+        return protocol.metrics();
     }
 
     @Override
