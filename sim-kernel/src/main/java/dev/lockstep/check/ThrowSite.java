@@ -1,0 +1,48 @@
+package dev.lockstep.check;
+
+import java.lang.StackWalker.StackFrame;
+import java.util.Iterator;
+import java.util.StringJoiner;
+import java.util.function.Supplier;
+
+/** Finds the statement that creates a violation. It distinguishes the rules of an invariant that does not name them. */
+final class ThrowSite {
+
+    private static final int MAX_FRAMES = 3;
+
+    private ThrowSite() {}
+
+    /**
+     * The caller that is creating a violation now. A method that takes a string may be a helper such as
+     * {@code require(condition, message)}, which many rules share, so its caller is part of the site.
+     */
+    static String ofCaller() {
+        return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+                .walk(frames -> describe(
+                        frames.dropWhile(ThrowSite::isFactory).limit(MAX_FRAMES).iterator()));
+    }
+
+    private static String describe(Iterator<StackFrame> frames) {
+        StringJoiner site = new StringJoiner(" < ");
+        while (frames.hasNext()) {
+            StackFrame frame = frames.next();
+            // classes compiled with -g:none have no line numbers
+            String position = frame.getLineNumber() < 0 ? "@" + frame.getByteCodeIndex() : ":" + frame.getLineNumber();
+            site.add(frame.getClassName() + "." + frame.getMethodName() + position);
+            if (!takesMessage(frame)) {
+                break;
+            }
+        }
+        return site.toString();
+    }
+
+    private static boolean isFactory(StackFrame frame) {
+        Class<?> type = frame.getDeclaringClass();
+        return type == ThrowSite.class || type == InvariantViolation.class || type == Invariant.class;
+    }
+
+    private static boolean takesMessage(StackFrame frame) {
+        return frame.getMethodType().parameterList().stream()
+                .anyMatch(type -> CharSequence.class.isAssignableFrom(type) || type == Supplier.class);
+    }
+}
