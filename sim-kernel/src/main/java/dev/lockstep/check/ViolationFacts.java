@@ -46,4 +46,9 @@ public record ViolationFacts(
         keys = keys.stream().distinct().toList();
         items = items.stream().distinct().toList();
     }
+
+    /** The values of fields that a file omits. */
+    public static ViolationFacts defaults() {
+        return NONE;
+    }
 }

@@ -27,11 +27,17 @@ final class NothingGoesBack implements Invariant {
                 return;
             }
             if (report.term() < before.term()) {
-                throw violation("node " + node + " went from term " + before.term() + " to " + report.term());
+                throw violation("node " + node + " went from term " + before.term() + " to " + report.term())
+                        .rule("term-decreased")
+                        .nodes(node)
+                        .term(before.term(), report.term());
             }
             if (report.commitIndex() < before.commitIndex()) {
                 throw violation("node " + node + " had committed up to " + before.commitIndex() + ", and now up to "
-                        + report.commitIndex());
+                                + report.commitIndex())
+                        .rule("commit-index-decreased")
+                        .nodes(node)
+                        .index(before.commitIndex(), report.commitIndex());
             }
         } else if (event instanceof NodeLifecycle.Crashed crashed && crashed.fate() == DiskFate.WIPE) {
             latest.remove(node);

@@ -20,7 +20,10 @@ final class OneLeaderPerTerm implements Invariant {
         if (event instanceof Reported report && report.role().equals("LEADER")) {
             Integer before = leaders.putIfAbsent(report.term(), node);
             if (before != null && before != node) {
-                throw violation("node " + before + " and node " + node + " both led in term " + report.term());
+                throw violation("node " + before + " and node " + node + " both led in term " + report.term())
+                        .rule("two-leaders")
+                        .nodes(before, node)
+                        .term(report.term());
             }
         }
     }

@@ -23,7 +23,10 @@ final class SameEntriesEverywhere implements Invariant {
             Command before = commands.putIfAbsent(applied.index(), applied.command());
             if (before != null && !before.equals(applied.command())) {
                 throw violation("node " + node + " applied " + applied.command() + " at index " + applied.index()
-                        + ", where another had " + before);
+                                + ", where another had " + before)
+                        .rule("different-entry")
+                        .nodes(node)
+                        .index(applied.index());
             }
             requireOrder(node, applied.index());
         } else if (event instanceof SnapshotInstalled installed) {
@@ -37,7 +40,10 @@ final class SameEntriesEverywhere implements Invariant {
     private void requireOrder(int node, long index) {
         Long last = lastOfNode.put(node, index);
         if (last != null && last >= index) {
-            throw violation("node " + node + " applied index " + index + " after " + last);
+            throw violation("node " + node + " applied index " + index + " after " + last)
+                    .rule("out-of-order")
+                    .nodes(node)
+                    .index(index, last);
         }
     }
 }

@@ -28,8 +28,11 @@ final class SameSnapshotsEverywhere implements Invariant {
     private void check(int node, String what, long index, long hash) {
         Long before = hashes.putIfAbsent(index, hash);
         if (before != null && before != hash) {
-            throw violation(
-                    "node " + node + " " + what + " a snapshot of index " + index + " that differs from another one");
+            throw violation("node " + node + " " + what + " a snapshot of index " + index
+                            + " that differs from another one")
+                    .rule("different-snapshot")
+                    .nodes(node)
+                    .index(index);
         }
     }
 }

@@ -21,7 +21,11 @@ final class AnsweredWritesSurvive implements Invariant {
             answered = Math.max(answered, answer.sequence());
         } else if (event instanceof BecamePrimary became && became.sequence() < answered) {
             throw violation("node " + node + " became primary of view " + became.view() + " with " + became.sequence()
-                    + " writes, but clients have answers that depend on " + answered);
+                            + " writes, but clients have answers that depend on " + answered)
+                    .rule("primary-lacks-write")
+                    .nodes(node)
+                    .term(became.view())
+                    .index(became.sequence(), answered);
         }
     }
 }

@@ -1,6 +1,8 @@
 package dev.lockstep.scenario;
 
 import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.check.ViolationFacts;
+import dev.lockstep.data.Default;
 import dev.lockstep.data.DurationText;
 import java.util.List;
 import java.util.Locale;
@@ -14,8 +16,20 @@ import org.jspecify.annotations.Nullable;
  * @param event number of the event at which it showed, counted from 1
  * @param timeNanos time of the run at which it showed
  * @param node the node that it showed at, or -1
+ * @param facts the rule that was broken, and the nodes, operations, indexes, terms and keys involved
  */
-public record Violation(String invariant, String detail, long event, long timeNanos, int node) {
+public record Violation(
+        String invariant,
+        String detail,
+        long event,
+        long timeNanos,
+        int node,
+        @Default("{}") ViolationFacts facts) {
+
+    /** A violation without facts. */
+    public Violation(String invariant, String detail, long event, long timeNanos, int node) {
+        this(invariant, detail, event, timeNanos, node, ViolationFacts.NONE);
+    }
 
     /** What was violated, at which event and time, and how it showed, in one line. */
     public String text() {
@@ -44,6 +58,11 @@ public record Violation(String invariant, String detail, long event, long timeNa
             return List.of();
         }
         return List.of(new Violation(
-                violation.invariant(), violation.detail(), violation.event(), violation.timeNanos(), violation.node()));
+                violation.invariant(),
+                violation.detail(),
+                violation.event(),
+                violation.timeNanos(),
+                violation.node(),
+                violation.facts()));
     }
 }

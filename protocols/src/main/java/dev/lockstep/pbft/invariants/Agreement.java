@@ -20,8 +20,12 @@ final class Agreement extends PbftInvariant {
             long known = committed.commit(commit.sequence(), commit.view(), commit.digest());
             if (known != 0 && known != commit.digest()) {
                 throw violation("replica " + node + " committed another batch with sequence number "
-                        + commit.sequence() + " in view " + commit.view() + " than was committed in view "
-                        + committed.view(commit.sequence()));
+                                + commit.sequence() + " in view " + commit.view() + " than was committed in view "
+                                + committed.view(commit.sequence()))
+                        .rule("different-batch")
+                        .nodes(node)
+                        .index(commit.sequence())
+                        .term(commit.view(), committed.view(commit.sequence()));
             }
         } else if (event instanceof PbftEvent.CheckpointStable stable) {
             committed.settle(node, stable.sequence());

@@ -25,14 +25,19 @@ final class AnsweredIsExecuted extends PbftInvariant {
             long mark = OutcomeDigest.of(answered.outcome());
             if (!requests.isAnswer(node, answered.lane(), answered.timestamp(), mark)) {
                 throw violation("client " + node + " was told that operation " + answered.operationId() + " gave "
-                        + answered.outcome() + ", but it gave something else");
+                                + answered.outcome() + ", but it gave something else")
+                        .rule("reply-contradicts-execution")
+                        .nodes(node)
+                        .operation(answered.operationId());
             }
         }
         Request contradicted = requests.contradicted();
         if (contradicted != null) {
             throw violation("request " + contradicted.timestamp() + " of lane " + contradicted.lane() + " of client "
-                    + contradicted.client() + " was answered with something else than it gave: "
-                    + contradicted.operation());
+                            + contradicted.client() + " was answered with something else than it gave: "
+                            + contradicted.operation())
+                    .rule("execution-contradicts-reply")
+                    .nodes(node, contradicted.client());
         }
     }
 }

@@ -28,8 +28,11 @@ final class CheckpointAgreement extends PbftInvariant {
     void check(int node, long sequence, long digest) {
         Long known = digests.putIfAbsent(sequence, digest);
         if (known != null && known != digest) {
-            throw violation(
-                    "replica " + node + " has another state behind batch " + sequence + " than another replica has");
+            throw violation("replica " + node + " has another state behind batch " + sequence
+                            + " than another replica has")
+                    .rule("different-state")
+                    .nodes(node)
+                    .index(sequence);
         }
         if (digests.size() > MOST_CHECKPOINTS) {
             digests.pollFirstEntry();

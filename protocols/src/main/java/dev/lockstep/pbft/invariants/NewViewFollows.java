@@ -1,5 +1,6 @@
 package dev.lockstep.pbft.invariants;
 
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.pbft.Batch;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.PbftEvent.Chosen;
@@ -41,20 +42,16 @@ final class NewViewFollows extends PbftInvariant {
             accepted.get(batch.sequence(), TreeSet::new).add(batch.batch().digest());
         } else if (event instanceof PbftEvent.NewViewAccepted begun) {
             for (Chosen chosen : begun.newView().chosen()) {
-                String wrong = wrong(begun.viewChanges(), chosen);
-                if (wrong != null) {
-                    throw violation("replica " + node + " entered view "
-                            + begun.newView().view() + ", which orders again as batch " + chosen.sequence() + " what "
-                            + wrong);
-                }
+                checkChoice(node, begun, chosen);
             }
         }
     }
 
-    private @Nullable String wrong(List<ViewChange> viewChanges, Chosen chosen) {
+    private void checkChoice(int node, PbftEvent.NewViewAccepted begun, Chosen chosen) {
+        List<ViewChange> viewChanges = begun.viewChanges();
         boolean isNull = chosen.digest() == Batch.NULL.digest();
         if (isNull && isQuorum(silent(viewChanges, chosen.sequence()))) {
-            return null;
+            return;
         }
         int most = 0;
         for (ViewChange viewChange : viewChanges) {
@@ -64,14 +61,26 @@ final class NewViewFollows extends PbftInvariant {
             }
         }
         if (!isQuorum(most)) {
-            return "no quorum agrees to";
+            throw wrongChoice(node, begun, chosen, "no quorum agrees to").rule("no-quorum");
         }
         Set<Long> acceptedThere = accepted.get(chosen.sequence());
         boolean isKnown = isNull
                 || faulty.everFaulty() > f
                 || !accepted.reachesBackTo(chosen.sequence())
                 || (acceptedThere != null && acceptedThere.contains(chosen.digest()));
-        return isKnown ? null : "no correct replica has accepted there";
+        if (!isKnown) {
+            throw wrongChoice(node, begun, chosen, "no correct replica has accepted there")
+                    .rule("never-accepted");
+        }
+    }
+
+    private InvariantViolation wrongChoice(int node, PbftEvent.NewViewAccepted begun, Chosen chosen, String reason) {
+        long view = begun.newView().view();
+        return violation("replica " + node + " entered view " + view + ", which orders again as batch "
+                        + chosen.sequence() + " what " + reason)
+                .nodes(node)
+                .index(chosen.sequence())
+                .term(view);
     }
 
     private boolean isQuorum(int count) {

@@ -34,7 +34,11 @@ final class OneBatchInOnePlace extends PbftInvariant {
             long digest = accepted.batch().digest();
             if (views[node].get(sequence) == accepted.view() + 1 && digests[node].get(sequence) != digest) {
                 throw violation("replica " + node + " accepted two batches with sequence number " + sequence
-                        + " in view " + accepted.view());
+                                + " in view " + accepted.view())
+                        .rule("accepted-two-batches")
+                        .nodes(node)
+                        .index(sequence)
+                        .term(accepted.view());
             }
             views[node].set(sequence, accepted.view() + 1);
             digests[node].set(sequence, digest);

@@ -60,8 +60,12 @@ final class OrderedByPrimary extends PbftInvariant {
                 && known.reachesBackTo(accepted.sequence())
                 && !Objects.equals(known.get(accepted.sequence()), digest)) {
             throw violation("replica " + node + " accepted a batch with sequence number " + accepted.sequence()
-                    + " in view " + accepted.view() + " that the primary, replica " + primary(accepted.view())
-                    + ", did not order");
+                            + " in view " + accepted.view() + " that the primary, replica " + primary(accepted.view())
+                            + ", did not order")
+                    .rule("not-ordered")
+                    .nodes(node, primary(accepted.view()))
+                    .index(accepted.sequence())
+                    .term(accepted.view());
         }
     }
 

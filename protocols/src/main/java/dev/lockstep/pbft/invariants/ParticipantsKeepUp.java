@@ -74,8 +74,12 @@ public final class ParticipantsKeepUp implements Invariant {
             Participant primary = participants[quorums.primary(one.view)];
             if (takesPart(replica, one.view) && one.executed < primary.executed && canHelp(one, primary)) {
                 throw violation("replica " + replica + " has executed " + one.executed + " batches of view " + one.view
-                        + " and its primary " + primary.executed + ", and nothing has happened for "
-                        + boundNanos / NANOS_PER_SECOND + " s");
+                                + " and its primary " + primary.executed + ", and nothing has happened for "
+                                + boundNanos / NANOS_PER_SECOND + " s")
+                        .rule("replica-lags")
+                        .nodes(replica)
+                        .index(one.executed, primary.executed)
+                        .term(one.view);
             }
         }
     }

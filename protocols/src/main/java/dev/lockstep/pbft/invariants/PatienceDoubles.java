@@ -70,8 +70,12 @@ public final class PatienceDoubles implements Invariant {
             boolean isAlone = replica.isAlone(started.view());
             if (replica.givenUp > 0 && isAlone && FASTEST_CLOCK * waited < least) {
                 throw violation("replica " + node + " gave up view " + (started.view() - 1) + " after "
-                        + waited / NANOS_PER_SECOND + " s, though it had given up " + replica.givenUp
-                        + " views since it last executed anything, and must wait " + least / NANOS_PER_SECOND + " s");
+                                + waited / NANOS_PER_SECOND + " s, though it had given up " + replica.givenUp
+                                + " views since it last executed anything, and must wait " + least / NANOS_PER_SECOND
+                                + " s")
+                        .rule("timeout-too-short")
+                        .nodes(node)
+                        .term(started.view() - 1, started.view());
             }
             replica.givenUp += isAlone ? 1 : 0;
             replica.lastNanos = timeNanos;

@@ -34,7 +34,11 @@ final class PreparedAgreement extends PbftInvariant {
                 digests.set(sequence, prepared.digest());
             } else if (prepared.view() == view && digests.get(sequence) != prepared.digest()) {
                 throw violation("replica " + node + " prepared another batch with sequence number " + sequence
-                        + " in view " + view + " than another replica did in the same view");
+                                + " in view " + view + " than another replica did in the same view")
+                        .rule("different-batch")
+                        .nodes(node)
+                        .index(sequence)
+                        .term(view);
             }
         } else {
             digests.forgetUpTo(committed.horizon());

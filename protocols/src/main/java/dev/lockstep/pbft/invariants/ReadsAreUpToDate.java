@@ -117,10 +117,16 @@ public final class ReadsAreUpToDate implements Invariant {
     private void check(int node, State state) {
         if (state.tentative != NONE) {
             throw violation("replica " + node + " answers a read from a state with batch " + state.tentative
-                    + " in it, which is not committed there");
+                            + " in it, which is not committed there")
+                    .rule("uncommitted-state")
+                    .nodes(node)
+                    .index(state.tentative);
         } else if (state.committed < state.told) {
             throw violation("replica " + node + " answers a read from its state behind batch " + state.committed
-                    + ", though it has told clients what batch " + state.told + " gave");
+                            + ", though it has told clients what batch " + state.told + " gave")
+                    .rule("stale-state")
+                    .nodes(node)
+                    .index(state.committed, state.told);
         }
     }
 

@@ -20,8 +20,11 @@ final class RecoveredIsStable extends PbftInvariant {
         if (event instanceof PbftEvent.RecoveryCompleted completed) {
             if (completed.stableSequence() < completed.point()) {
                 throw violation("replica " + node
-                        + " says that it has recovered, but its stable checkpoint is that behind" + " batch "
-                        + completed.stableSequence() + " and its recovery point is " + completed.point());
+                                + " says that it has recovered, but its stable checkpoint is that behind" + " batch "
+                                + completed.stableSequence() + " and its recovery point is " + completed.point())
+                        .rule("before-recovery-point")
+                        .nodes(node)
+                        .index(completed.stableSequence(), completed.point());
             }
             checkpoints.check(node, completed.stableSequence(), completed.digest());
         }

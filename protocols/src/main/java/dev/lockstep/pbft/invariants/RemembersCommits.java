@@ -30,7 +30,10 @@ final class RemembersCommits extends PbftInvariant {
             for (int replica = concealing.nextSetBit(0); replica >= 0; replica = concealing.nextSetBit(replica + 1)) {
                 if (!faulty.wasFaulty(replica)) {
                     throw violation("replica " + replica + " conceals in its view change for view "
-                            + accepted.newView().view() + " a batch that it had committed to");
+                                    + accepted.newView().view() + " a batch that it had committed to")
+                            .rule("commit-concealed")
+                            .nodes(replica)
+                            .term(accepted.newView().view());
                 }
             }
         }

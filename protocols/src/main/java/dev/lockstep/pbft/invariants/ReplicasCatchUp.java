@@ -102,10 +102,13 @@ public final class ReplicasCatchUp implements Invariant {
     private void requireCaughtUp() {
         int behind = behind();
         if (behind != NONE) {
-            throw violation(
-                    "replica " + behind + " has the stable checkpoint " + stable[behind] + " and others " + front
+            throw violation("replica " + behind + " has the stable checkpoint " + stable[behind] + " and others "
+                            + front
                             + ", more than " + boundNanos / NANOS_PER_SECOND + " s after the last disturbance at "
-                            + undisturbedSinceNanos / NANOS_PER_SECOND + " s");
+                            + undisturbedSinceNanos / NANOS_PER_SECOND + " s")
+                    .rule("checkpoint-lags")
+                    .nodes(behind)
+                    .index(stable[behind], front);
         }
     }
 

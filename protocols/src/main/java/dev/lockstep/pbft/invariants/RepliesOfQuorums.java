@@ -28,8 +28,11 @@ final class RepliesOfQuorums extends PbftInvariant {
                 && believed.replicas().cardinality() < quorum
                 && (!believed.ordered() || believed.committed().cardinality() < fewest)) {
             throw violation("client " + node + " believes replicas " + believed.replicas() + ", of which "
-                    + believed.committed() + " say that it is committed, for request " + believed.timestamp()
-                    + " of lane " + believed.lane());
+                            + believed.committed() + " say that it is committed, for request " + believed.timestamp()
+                            + " of lane " + believed.lane())
+                    .rule("too-few-replies")
+                    .nodes(node)
+                    .nodes(believed.replicas());
         }
     }
 }

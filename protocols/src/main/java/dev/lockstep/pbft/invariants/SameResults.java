@@ -28,7 +28,10 @@ final class SameResults extends PbftInvariant {
                 results.set(executed.sequence(), mark);
             } else if (known != mark) {
                 throw violation("replica " + node + " got other results from batch " + executed.sequence()
-                        + " than another replica did");
+                                + " than another replica did")
+                        .rule("different-results")
+                        .nodes(node)
+                        .index(executed.sequence());
             }
         } else {
             results.forgetUpTo(committed.horizon());

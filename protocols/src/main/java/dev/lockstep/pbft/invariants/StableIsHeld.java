@@ -51,7 +51,10 @@ final class StableIsHeld extends PbftInvariant {
             int fewest = stable.sequence() <= begunFrom[node] ? f + 1 : (replicas + f) / 2 + 1;
             if (having.cardinality() < fewest) {
                 throw violation("replica " + node + " takes the checkpoint behind batch " + stable.sequence()
-                        + " for stable, which no more than " + having + " can have");
+                                + " for stable, which no more than " + having + " can have")
+                        .rule("too-few-holders")
+                        .nodes(node)
+                        .index(stable.sequence());
             }
         }
     }

@@ -28,17 +28,26 @@ final class TotalOrder extends PbftInvariant {
         if (event instanceof PbftEvent.Executed execution) {
             long sequence = execution.sequence();
             if (sequence != executed[node] + 1) {
-                throw violation("replica " + node + " executed batch " + sequence + " after " + executed[node]);
+                throw violation("replica " + node + " executed batch " + sequence + " after " + executed[node])
+                        .rule("out-of-order")
+                        .nodes(node)
+                        .index(sequence, executed[node]);
             }
             executed[node] = sequence;
             if (committed.digest(sequence) != execution.batch().digest() && sequence > committed.horizon()) {
                 throw violation("replica " + node + " executed a batch with sequence number " + sequence
-                        + " that is not the committed one");
+                                + " that is not the committed one")
+                        .rule("uncommitted-batch")
+                        .nodes(node)
+                        .index(sequence);
             }
         } else if (event instanceof PbftEvent.StateTransferred transferred) {
             if (transferred.sequence() <= executed[node]) {
                 throw violation("replica " + node + " went back from batch " + executed[node] + " to the state behind "
-                        + transferred.sequence());
+                                + transferred.sequence())
+                        .rule("state-rolled-back")
+                        .nodes(node)
+                        .index(executed[node], transferred.sequence());
             }
             executed[node] = transferred.sequence();
         } else if (event instanceof PbftEvent.Recovered recovered) {

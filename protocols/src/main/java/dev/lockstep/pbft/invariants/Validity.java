@@ -20,8 +20,10 @@ final class Validity extends PbftInvariant {
         Request invented = requests.neverAsked();
         if (invented != null) {
             throw violation("replica " + node + " executed request " + invented.timestamp() + " of lane "
-                    + invented.lane() + " of client " + invented.client() + ", which asked for no such thing: "
-                    + invented.operation());
+                            + invented.lane() + " of client " + invented.client() + ", which asked for no such thing: "
+                            + invented.operation())
+                    .rule("request-never-sent")
+                    .nodes(node, invented.client());
         }
     }
 }

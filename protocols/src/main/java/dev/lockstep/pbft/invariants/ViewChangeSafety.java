@@ -52,12 +52,20 @@ final class ViewChangeSafety extends PbftInvariant {
             long known = committed.digest(last);
             if (known != 0 && known != choice.digest() && committed.view(last) < entered.view()) {
                 throw violation("replica " + node + " entered view " + entered.view() + ", which puts another batch"
-                        + " in the place of batch " + last + ", committed in view " + committed.view(last));
+                                + " in the place of batch " + last + ", committed in view " + committed.view(last))
+                        .rule("committed-batch-replaced")
+                        .nodes(node)
+                        .index(last)
+                        .term(entered.view(), committed.view(last));
             }
         }
         if (last < committedBefore) {
             throw violation("replica " + node + " entered view " + entered.view() + ", which ends with batch " + last
-                    + " though batch " + committedBefore + " is committed");
+                            + " though batch " + committedBefore + " is committed")
+                    .rule("committed-batch-dropped")
+                    .nodes(node)
+                    .index(last, committedBefore)
+                    .term(entered.view());
         }
     }
 
@@ -69,7 +77,11 @@ final class ViewChangeSafety extends PbftInvariant {
         boolean kept = position < chosen.size() && chosen.get((int) position).digest() == commit.digest();
         if (!kept) {
             throw violation("replica " + node + " committed batch " + commit.sequence() + " in view " + commit.view()
-                    + " though view " + latestView + " has begun without it");
+                            + " though view " + latestView + " has begun without it")
+                    .rule("commit-in-old-view")
+                    .nodes(node)
+                    .index(commit.sequence())
+                    .term(commit.view(), latestView);
         }
     }
 }

@@ -34,7 +34,12 @@ final class VotesOfQuorums extends PbftInvariant {
         }
         if (2 * vouched.replicas().cardinality() <= replicas + f) {
             throw violation("replica " + node + " takes " + vouched.replicas() + " for a quorum of " + replicas
-                    + " replicas, for batch " + vouched.sequence() + " in view " + vouched.view());
+                            + " replicas, for batch " + vouched.sequence() + " in view " + vouched.view())
+                    .rule("too-few-votes")
+                    .nodes(node)
+                    .nodes(vouched.replicas())
+                    .index(vouched.sequence())
+                    .term(vouched.view());
         }
         List<Voters> before = heard.get(vouched.sequence(), () -> new ArrayList<>(1));
         boolean isNew = true;
@@ -57,9 +62,13 @@ final class VotesOfQuorums extends PbftInvariant {
         both.and(other.replicas());
         for (int replica = both.nextSetBit(0); replica >= 0; replica = both.nextSetBit(replica + 1)) {
             if (!faulty.wasFaulty(replica)) {
-                throw violation(
-                        "replica " + replica + ", which is correct, vouched for two batches with sequence number "
-                                + other.sequence() + " in view " + other.view());
+                throw violation("replica " + replica
+                                + ", which is correct, vouched for two batches with sequence number " + other.sequence()
+                                + " in view " + other.view())
+                        .rule("voted-twice")
+                        .nodes(replica)
+                        .index(other.sequence())
+                        .term(other.view());
             }
         }
     }

@@ -22,8 +22,11 @@ final class AcknowledgedIsCommitted extends RaftInvariant {
         if (event instanceof RaftEvent.Answered answered
                 && !operations.tookPlace(node, answered.session(), answered.sequence(), answered.outcome())) {
             throw violation("client " + node + " was told that operation " + answered.operationId() + " (session "
-                    + answered.session() + ", sequence " + answered.sequence() + ") gave " + answered.outcome()
-                    + ", but no such operation is committed with that outcome");
+                            + answered.session() + ", sequence " + answered.sequence() + ") gave " + answered.outcome()
+                            + ", but no such operation is committed with that outcome")
+                    .rule("not-committed")
+                    .nodes(node)
+                    .operation(answered.operationId());
         }
     }
 }

@@ -18,7 +18,10 @@ final class CommitIndexMonotonic extends RaftInvariant {
         if (event instanceof RaftEvent.CommitAdvanced advanced) {
             if (advanced.commitIndex() <= commitIndexes[node]) {
                 throw violation("commit index of server " + node + " went from " + commitIndexes[node] + " to "
-                        + advanced.commitIndex());
+                                + advanced.commitIndex())
+                        .rule("commit-index-decreased")
+                        .nodes(node)
+                        .index(commitIndexes[node], advanced.commitIndex());
             }
             commitIndexes[node] = advanced.commitIndex();
         } else if (event instanceof RaftEvent.Recovered recovered) {

@@ -24,12 +24,20 @@ final class CommitRule extends RaftInvariant {
             long index = advanced.commitIndex();
             if (advanced.entryTerm() != advanced.term()) {
                 throw violation("leader " + node + " of term " + advanced.term() + " counted replicas of entry " + index
-                        + " of term " + advanced.entryTerm());
+                                + " of term " + advanced.entryTerm())
+                        .rule("entry-of-older-term")
+                        .nodes(node)
+                        .index(index)
+                        .term(advanced.term(), advanced.entryTerm());
             }
             BitSet holders = holders(index, logs.chain(node, index));
             if (!Majorities.decide(logs.configuration(node), holders)) {
                 throw violation("leader " + node + " committed entry " + index + ", which the servers " + holders
-                        + " have on disk, of " + logs.configuration(node));
+                                + " have on disk, of " + logs.configuration(node))
+                        .rule("no-majority")
+                        .nodes(node)
+                        .nodes(holders)
+                        .index(index);
             }
         }
     }

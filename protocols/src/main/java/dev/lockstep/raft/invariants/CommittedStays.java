@@ -53,7 +53,10 @@ final class CommittedStays extends RaftInvariant {
         if (index <= committedIndex
                 && committedTerms.get(index) <= terms[node]
                 && logs.chain(node, index) == committedChains.get(index)) {
-            throw violation("server " + node + " removed entry " + index + ", which is committed");
+            throw violation("server " + node + " removed entry " + index + ", which is committed")
+                    .rule("committed-entry-removed")
+                    .nodes(node)
+                    .index(index);
         }
     }
 
@@ -61,7 +64,10 @@ final class CommittedStays extends RaftInvariant {
         long known = Math.min(index, committedIndex);
         if (known >= logs.horizon() && !logs.holds(node, known, committedChains.get(known))) {
             throw violation("server " + node + " committed entry " + index + ", but its log differs up to index "
-                    + known + " from what was committed before");
+                            + known + " from what was committed before")
+                    .rule("different-prefix")
+                    .nodes(node)
+                    .index(index, known);
         }
         for (long i = committedIndex + 1; i <= index; i++) {
             committedChains.set(i, logs.chain(node, i));

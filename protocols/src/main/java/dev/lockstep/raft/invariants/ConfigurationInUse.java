@@ -42,7 +42,9 @@ final class ConfigurationInUse extends RaftInvariant {
         boolean isTaught = event instanceof RaftEvent.CommitAdvanced advanced && !advanced.leader();
         if (!isTaught && !used[node].equals(latest)) {
             throw violation("server " + node + " uses " + used[node] + ", but the latest configuration in its log is "
-                    + latest);
+                            + latest)
+                    .rule("not-latest")
+                    .nodes(node);
         }
     }
 }

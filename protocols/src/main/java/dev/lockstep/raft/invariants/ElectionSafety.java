@@ -19,7 +19,10 @@ final class ElectionSafety extends RaftInvariant {
         if (event instanceof RaftEvent.LeaderElected elected) {
             int other = (int) leaders.get(elected.term()) - 1;
             if (other >= 0 && other != node) {
-                throw violation("term " + elected.term() + " has two leaders, " + other + " and " + node);
+                throw violation("term " + elected.term() + " has two leaders, " + other + " and " + node)
+                        .rule("two-leaders")
+                        .nodes(other, node)
+                        .term(elected.term());
             }
             leaders.set(elected.term(), node + 1);
         }

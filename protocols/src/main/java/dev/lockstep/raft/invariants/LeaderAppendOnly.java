@@ -28,18 +28,27 @@ final class LeaderAppendOnly extends RaftInvariant {
         if (event instanceof RaftEvent.EntriesAppended appended) {
             if (appended.firstIndex() != lastIndexes[node] + 1 && leaders.get(node)) {
                 throw violation("leader " + node + " wrote index " + appended.firstIndex() + " when its last was "
-                        + lastIndexes[node]);
+                                + lastIndexes[node])
+                        .rule("not-at-end")
+                        .nodes(node)
+                        .index(appended.firstIndex(), lastIndexes[node]);
             }
             lastIndexes[node] = appended.firstIndex() + appended.entries().size() - 1;
         } else if (event instanceof RaftEvent.LogTruncated truncated) {
             if (leaders.get(node)) {
-                throw violation("leader " + node + " removed entries from index " + truncated.fromIndex() + " on");
+                throw violation("leader " + node + " removed entries from index " + truncated.fromIndex() + " on")
+                        .rule("log-truncated")
+                        .nodes(node)
+                        .index(truncated.fromIndex());
             }
             lastIndexes[node] = truncated.fromIndex() - 1;
         } else if (event instanceof RaftEvent.SnapshotInstalled installed) {
             if (leaders.get(node)) {
-                throw violation(
-                        "leader " + node + " replaced its log by a snapshot up to index " + installed.lastIndex());
+                throw violation("leader " + node + " replaced its log by a snapshot up to index "
+                                + installed.lastIndex())
+                        .rule("snapshot-installed")
+                        .nodes(node)
+                        .index(installed.lastIndex());
             }
             lastIndexes[node] = installed.lastIndex();
         } else if (event instanceof RaftEvent.RoleChanged changed) {

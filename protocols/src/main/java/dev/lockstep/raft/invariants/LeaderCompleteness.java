@@ -85,7 +85,11 @@ final class LeaderCompleteness extends RaftInvariant {
     private void require(int leader, long term, Commit commit, long committedIn) {
         if (!logs.holds(leader, commit.index, commit.chain)) {
             throw violation("leader " + leader + " of term " + term + " lacks entry " + commit.index
-                    + " or one before it, committed in term " + committedIn);
+                            + " or one before it, committed in term " + committedIn)
+                    .rule("committed-entry-missing")
+                    .nodes(leader)
+                    .index(commit.index)
+                    .term(term, committedIn);
         }
     }
 

@@ -45,7 +45,10 @@ final class LeaderHasVote extends RaftInvariant {
             removedNanos[node] = NEVER;
             if (leaders.get(node) && !logs.configurations(node).mayVote(node, logs.commitIndex(node))) {
                 throw violation("server " + node + " leads term " + changed.term() + " without a vote in "
-                        + logs.configuration(node));
+                                + logs.configuration(node))
+                        .rule("non-voter-elected")
+                        .nodes(node)
+                        .term(changed.term());
             }
         }
         if (leaders.get(node)) {
@@ -72,7 +75,9 @@ final class LeaderHasVote extends RaftInvariant {
     private void requireStep(int leader, long nowNanos) {
         if (nowNanos > removedNanos[leader]) {
             throw violation("server " + leader + " goes on to lead though it knows that " + logs.configuration(leader)
-                    + " is committed, where it has no vote");
+                            + " is committed, where it has no vote")
+                    .rule("removed-leader-stays")
+                    .nodes(leader);
         }
     }
 }

@@ -51,7 +51,11 @@ final class LogMatching extends RaftInvariant {
             long chain = logs.chain(node, index);
             if (known(index, term, chain) != chain) {
                 throw violation("the log of server " + node + " differs from another one up to index " + index
-                        + ", where both have an entry of term " + term);
+                                + ", where both have an entry of term " + term)
+                        .rule("different-prefix")
+                        .nodes(node)
+                        .index(index)
+                        .term(term);
             }
         }
     }

@@ -114,10 +114,13 @@ public final class MembersCatchUp implements Invariant {
                     && commitIndexes[server] < due.index
                     && timeNanos - movedNanos[server] > patienceNanos) {
                 throw violation("server " + server + " knows entries up to " + commitIndexes[server]
-                        + " to be committed, and has heard of no other for " + patienceNanos / NANOS_PER_SECOND
-                        + " s, though entry " + due.index + " was committed at " + due.nanos / NANOS_PER_SECOND
-                        + " s and nothing disturbed the cluster since "
-                        + system.undisturbedSinceNanos() / NANOS_PER_SECOND + " s");
+                                + " to be committed, and has heard of no other for " + patienceNanos / NANOS_PER_SECOND
+                                + " s, though entry " + due.index + " was committed at " + due.nanos / NANOS_PER_SECOND
+                                + " s and nothing disturbed the cluster since "
+                                + system.undisturbedSinceNanos() / NANOS_PER_SECOND + " s")
+                        .rule("commit-index-lags")
+                        .nodes(server)
+                        .index(commitIndexes[server], due.index);
             }
         }
     }

@@ -66,15 +66,24 @@ final class OneChangeAtATime extends RaftInvariant {
         SeenConfigurations configurations = logs.configurations(leader);
         Configuration from = configurations.asOf(index - 1);
         if (configurations.indexAsOf(index - 1) > logs.commitIndex(leader)) {
-            throw violation("leader " + leader + " appended " + to + " when " + from + " was not committed");
+            throw violation("leader " + leader + " appended " + to + " when " + from + " was not committed")
+                    .rule("previous-change-uncommitted")
+                    .nodes(leader)
+                    .index(index);
         }
         if (ownTermFirst && from.nextVoters().isEmpty() && !committedInOwnTerm.get(leader)) {
-            throw violation(
-                    "leader " + leader + " appended " + to + " before it had committed an entry of its own term");
+            throw violation("leader " + leader + " appended " + to
+                            + " before it had committed an entry of its own term")
+                    .rule("no-commit-in-own-term")
+                    .nodes(leader)
+                    .index(index);
         }
         if (!mayFollow(from, to)) {
             throw violation("leader " + leader + " appended " + to + " behind " + from
-                    + ", which has majorities without a voter in common with it");
+                            + ", which has majorities without a voter in common with it")
+                    .rule("disjoint-majorities")
+                    .nodes(leader)
+                    .index(index);
         }
     }
 

@@ -44,7 +44,10 @@ final class OneVotePerTerm extends RaftInvariant {
             Vote found = new Vote(recovered.term(), recovered.votedFor());
             if (found.contradicts(kept[node])) {
                 throw violation("server " + node + " restarted in term " + found.term
-                        + " without knowing that it had voted for " + kept[node].candidate);
+                                + " without knowing that it had voted for " + kept[node].candidate)
+                        .rule("vote-forgotten")
+                        .nodes(node, kept[node].candidate)
+                        .term(found.term);
             }
             given[node] = found;
             // a crash of the process alone may have left it in memory: it counts when the server has synced it
@@ -74,7 +77,10 @@ final class OneVotePerTerm extends RaftInvariant {
     private void requireSame(int node, Vote before, Vote now) {
         if (now.contradicts(before)) {
             throw violation("server " + node + " voted for " + before.candidate + " and for " + now.candidate
-                    + " in term " + now.term);
+                            + " in term " + now.term)
+                    .rule("voted-twice")
+                    .nodes(node, before.candidate, now.candidate)
+                    .term(now.term);
         }
     }
 

@@ -28,7 +28,11 @@ final class PreVoteQuorum extends RaftInvariant {
             BitSet own = votes.of(changed.term(), node);
             if (!Majorities.decide(logs.configuration(node), own) && !votes.isForgotten(changed.term())) {
                 throw violation("server " + node + " began the election of term " + changed.term()
-                        + " with the pre-votes of " + own + ", of " + logs.configuration(node));
+                                + " with the pre-votes of " + own + ", of " + logs.configuration(node))
+                        .rule("no-majority")
+                        .nodes(node)
+                        .nodes(own)
+                        .term(changed.term());
             }
         }
     }

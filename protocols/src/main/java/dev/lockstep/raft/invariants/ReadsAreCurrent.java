@@ -36,8 +36,12 @@ final class ReadsAreCurrent extends RaftInvariant {
         } else if (event instanceof RaftEvent.ReadAnswered answered
                 && answered.index() < committedBefore.get(answered.operationId())) {
             throw violation("the read " + answered.operationId() + " of client " + node
-                    + " was answered from the state at entry " + answered.index() + ", but entry "
-                    + committedBefore.get(answered.operationId()) + " was committed when it was asked");
+                            + " was answered from the state at entry " + answered.index() + ", but entry "
+                            + committedBefore.get(answered.operationId()) + " was committed when it was asked")
+                    .rule("stale-read")
+                    .nodes(node)
+                    .operation(answered.operationId())
+                    .index(answered.index(), committedBefore.get(answered.operationId()));
         }
     }
 }

@@ -40,13 +40,19 @@ final class SnapshotSafety extends RaftInvariant {
         } else if (event instanceof RaftEvent.SnapshotTaken taken) {
             if (taken.lastIndex() != lastApplied[node]) {
                 throw violation("server " + node + " took a snapshot up to entry " + taken.lastIndex()
-                        + ", having applied up to " + lastApplied[node]);
+                                + ", having applied up to " + lastApplied[node])
+                        .rule("not-at-applied-index")
+                        .nodes(node)
+                        .index(taken.lastIndex(), lastApplied[node]);
             }
             require(node, taken.lastIndex(), taken.lastTerm(), taken.stateHash(), "took");
         } else if (event instanceof RaftEvent.SnapshotInstalled installed) {
             if (installed.lastIndex() > highestApplied) {
                 throw violation("server " + node + " installed a snapshot up to entry " + installed.lastIndex()
-                        + ", which nobody has applied");
+                                + ", which nobody has applied")
+                        .rule("unapplied-snapshot-installed")
+                        .nodes(node)
+                        .index(installed.lastIndex());
             }
             require(node, installed.lastIndex(), installed.lastTerm(), installed.stateHash(), "installed");
             lastApplied[node] = installed.lastIndex();
@@ -55,7 +61,10 @@ final class SnapshotSafety extends RaftInvariant {
         } else if (event instanceof RaftEvent.Recovered recovered) {
             if (recovered.snapshotIndex() < compactedTo[node]) {
                 throw violation("server " + node + " restarted from a snapshot up to entry " + recovered.snapshotIndex()
-                        + ", but had removed its log up to " + compactedTo[node]);
+                                + ", but had removed its log up to " + compactedTo[node])
+                        .rule("snapshot-lost")
+                        .nodes(node)
+                        .index(recovered.snapshotIndex(), compactedTo[node]);
             }
             lastApplied[node] = recovered.snapshotIndex();
         }
@@ -71,7 +80,10 @@ final class SnapshotSafety extends RaftInvariant {
                 terms.set(index, applied.entries().get(i).term());
             } else if (isKnown(index) && states.get(index) != applied.stateHash(i)) {
                 throw violation("after entry " + index + " the state of server " + node
-                        + " is not that of another server after the same entry");
+                                + " is not that of another server after the same entry")
+                        .rule("different-state")
+                        .nodes(node)
+                        .index(index);
             }
         }
         lastApplied[node] = applied.firstIndex() + count - 1;
@@ -80,8 +92,11 @@ final class SnapshotSafety extends RaftInvariant {
     private void compacted(int node, RaftEvent.LogCompacted compacted) {
         if (compacted.toIndex() > compacted.snapshotIndex() || compacted.snapshotIndex() > lastApplied[node]) {
             throw violation("server " + node + " removed its log up to entry " + compacted.toIndex()
-                    + " with a snapshot up to " + compacted.snapshotIndex() + ", having applied up to "
-                    + lastApplied[node]);
+                            + " with a snapshot up to " + compacted.snapshotIndex() + ", having applied up to "
+                            + lastApplied[node])
+                    .rule("compacted-too-far")
+                    .nodes(node)
+                    .index(compacted.toIndex(), compacted.snapshotIndex(), lastApplied[node]);
         }
         compactedTo[node] = compacted.toIndex();
         states.forgetBefore(logs.horizon());
@@ -91,9 +106,13 @@ final class SnapshotSafety extends RaftInvariant {
     private void require(int node, long index, long term, long stateHash, String verb) {
         if (isKnown(index) && (terms.get(index) != term || states.get(index) != stateHash)) {
             throw violation("server " + node + " " + verb + " a snapshot up to entry " + index + " of term " + term
-                    + (terms.get(index) == term
-                            ? ", whose state is not that after this entry"
-                            : ", but that entry is of term " + terms.get(index)));
+                            + (terms.get(index) == term
+                                    ? ", whose state is not that after this entry"
+                                    : ", but that entry is of term " + terms.get(index)))
+                    .rule(terms.get(index) == term ? "wrong-snapshot-state" : "wrong-snapshot-term")
+                    .nodes(node)
+                    .index(index)
+                    .term(term, terms.get(index));
         }
     }
 

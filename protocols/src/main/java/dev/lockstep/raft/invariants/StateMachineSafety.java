@@ -35,8 +35,11 @@ final class StateMachineSafety extends RaftInvariant {
     void check(int node, RaftEvent event) {
         if (event instanceof RaftEvent.EntriesApplied entries) {
             if (entries.firstIndex() != lastApplied[node] + 1) {
-                throw violation(
-                        "server " + node + " applied entry " + entries.firstIndex() + " after " + lastApplied[node]);
+                throw violation("server " + node + " applied entry " + entries.firstIndex() + " after "
+                                + lastApplied[node])
+                        .rule("out-of-order")
+                        .nodes(node)
+                        .index(entries.firstIndex(), lastApplied[node]);
             }
             lastApplied[node] += entries.entries().size();
             for (int i = 0; i < entries.entries().size(); i++) {
@@ -45,7 +48,10 @@ final class StateMachineSafety extends RaftInvariant {
         } else if (event instanceof RaftEvent.SnapshotInstalled installed) {
             if (installed.lastIndex() <= lastApplied[node]) {
                 throw violation("server " + node + " went back from entry " + lastApplied[node]
-                        + " to a snapshot up to entry " + installed.lastIndex());
+                                + " to a snapshot up to entry " + installed.lastIndex())
+                        .rule("state-rolled-back")
+                        .nodes(node)
+                        .index(lastApplied[node], installed.lastIndex());
             }
             lastApplied[node] = installed.lastIndex();
         } else if (event instanceof RaftEvent.Recovered recovered) {
@@ -62,7 +68,10 @@ final class StateMachineSafety extends RaftInvariant {
             applied.set(index, hash);
         } else if (known != hash) {
             throw violation("server " + node + " applied " + entry + " at index " + index + " and got " + result
-                    + ", where another server applied another entry or got another result");
+                            + ", where another server applied another entry or got another result")
+                    .rule("different-entry")
+                    .nodes(node)
+                    .index(index);
         }
     }
 }

@@ -57,7 +57,10 @@ final class StoredStays extends RaftInvariant {
     private void recovered(int node, long lastIndex) {
         if (lastIndex < storedIndexes[node]) {
             throw violation("server " + node + " had said that entry " + storedIndexes[node]
-                    + " is on its disk, and restarted with entries up to " + lastIndex);
+                            + " is on its disk, and restarted with entries up to " + lastIndex)
+                    .rule("stored-entry-lost")
+                    .nodes(node)
+                    .index(storedIndexes[node], lastIndex);
         }
         limit(node, lastIndex);
         // a crash may have come while the server waited

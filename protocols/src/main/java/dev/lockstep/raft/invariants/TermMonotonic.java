@@ -34,7 +34,10 @@ final class TermMonotonic extends RaftInvariant {
         if (event instanceof RaftEvent.Recovered recovered) {
             if (recovered.term() < toldTerms[node]) {
                 throw violation("server " + node + " had been in term " + toldTerms[node] + " and restarted in "
-                        + recovered.term());
+                                + recovered.term())
+                        .rule("term-forgotten")
+                        .nodes(node)
+                        .term(toldTerms[node], recovered.term());
             }
             terms[node] = recovered.term();
             // a crash of the process alone may have left it in memory: it counts when the server has synced it
@@ -46,7 +49,10 @@ final class TermMonotonic extends RaftInvariant {
         }
         if (event instanceof RaftEvent.TermAdvanced advanced) {
             if (advanced.term() <= terms[node]) {
-                throw violation("server " + node + " went from term " + terms[node] + " to " + advanced.term());
+                throw violation("server " + node + " went from term " + terms[node] + " to " + advanced.term())
+                        .rule("term-decreased")
+                        .nodes(node)
+                        .term(terms[node], advanced.term());
             }
             terms[node] = advanced.term();
             enteredNanos[node] = nowNanos();

@@ -34,7 +34,10 @@ final class TransferStopsRequests extends RaftInvariant {
                 // no-ops and configurations are the leader's own
                 if (!(appended.entries().get(i).command() instanceof Command.NoOp)) {
                     throw violation("leader " + node + " took a request as entry " + (appended.firstIndex() + i)
-                            + " while it handed over");
+                                    + " while it handed over")
+                            .rule("request-during-transfer")
+                            .nodes(node)
+                            .index(appended.firstIndex() + i);
                 }
             }
         } else {
