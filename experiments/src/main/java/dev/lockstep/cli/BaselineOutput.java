@@ -36,7 +36,7 @@ record BaselineOutput(Baseline baseline, BaselineComparison comparison, SweepExe
     @Override
     public void print(PrintStream out, SweepResult result, double wallSeconds) {
         costs.measure(execution.plan(), result);
-        SweepLines.undecided(result).forEach(out::println);
+        SweepLines.printChecks(result, out);
         report().print(out);
     }
 
@@ -59,7 +59,7 @@ record BaselineOutput(Baseline baseline, BaselineComparison comparison, SweepExe
         json.put("complete", result.isComplete());
         json.put("regression", !isGood());
         json.put("cases", comparison.cases());
-        SweepLines.putUndecided(json, result);
+        SweepLines.putChecks(json, result);
         json.put("costs", costs.comparison());
         return json;
     }

@@ -80,7 +80,7 @@ final class BenchOutput implements SweepOutput {
         report(result).print(out);
         cost(result, wallSeconds).forEach(out::println);
         Origin.lines().forEach(out::println);
-        SweepLines.undecided(result).forEach(out::println);
+        SweepLines.printChecks(result, out);
     }
 
     private List<String> cost(SweepResult result, double wallSeconds) {
@@ -95,7 +95,7 @@ final class BenchOutput implements SweepOutput {
         json.put("complete", result.isComplete());
         json.put("fingerprint", result.fingerprint());
         json.put("wallSeconds", wallSeconds);
-        SweepLines.putUndecided(json, result);
+        SweepLines.putChecks(json, result);
         json.putAll(report(result).toJson());
         return json;
     }

@@ -74,7 +74,7 @@ final class ComparisonOutput implements SweepOutput {
         json.put("runs", result.runs());
         json.put("complete", result.isComplete());
         json.put("failed", result.failed());
-        SweepLines.putUndecided(json, result);
+        SweepLines.putChecks(json, result);
         json.put("fingerprint", result.fingerprint());
         json.put("wallSeconds", wallSeconds);
         json.put("cpuSeconds", result.cpuSeconds());

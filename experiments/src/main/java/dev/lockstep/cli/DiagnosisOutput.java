@@ -55,7 +55,7 @@ final class DiagnosisOutput implements SweepOutput {
         json.put("runs", result.runs());
         json.put("complete", result.isComplete());
         json.put("failed", result.failed());
-        SweepLines.putUndecided(json, result);
+        SweepLines.putChecks(json, result);
         json.put("wallSeconds", wallSeconds);
         json.put("cpuSeconds", result.cpuSeconds());
         return json;

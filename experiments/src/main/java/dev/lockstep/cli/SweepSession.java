@@ -183,7 +183,7 @@ final class SweepSession {
         }
         output.write(result, stream);
         report.write(
-                command -> SweepLines.withUndecided(output.page(result, thresholds, wallSeconds, command), result),
+                command -> SweepLines.withChecks(output.page(result, thresholds, wallSeconds, command), result),
                 stream);
     }
 }

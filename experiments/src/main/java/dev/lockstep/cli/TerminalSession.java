@@ -10,6 +10,9 @@ import dev.lockstep.report.RunReport;
 import dev.lockstep.report.ScenarioBlock;
 import dev.lockstep.report.TrialsPage;
 import dev.lockstep.report.TrialsReport;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.CheckText;
 import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
@@ -39,6 +42,7 @@ final class TerminalSession implements ExperimentSession {
     private final RunKeeper keeper;
     private final Thresholds thresholds;
     private final SessionPage followed;
+    private CheckSummary checks = CheckSummary.EMPTY;
     private @Nullable RunResult shown;
     private @Nullable TrialsReport shownTrials;
 
@@ -108,6 +112,7 @@ final class TerminalSession implements ExperimentSession {
             result = run.execute(progress);
         }
         keeper.keepMain(run, result);
+        checks = checks.plus(result.checks());
         thresholds.add(result, "with seed " + seed);
         return result;
     }
@@ -127,6 +132,7 @@ final class TerminalSession implements ExperimentSession {
                 } else {
                     TrialPool.Ended ended = pool.take();
                     results.add(ended.result());
+                    checks = checks.plus(ended.result().checks());
                     keeper.keepTrial(ended.run(), ended.result());
                     thresholds.add(ended.result(), "with seed " + ended.result().seed());
                     events += ended.result().events();
@@ -199,6 +205,14 @@ final class TerminalSession implements ExperimentSession {
         followed.out().flush();
         terminal.out().flush();
         PrintStream stream = json ? terminal.err() : terminal.out();
+        long reported = shownTrials != null ? shownTrials.trials() : shown != null ? 1 : 0;
+        if (checks.runs().total() > reported && !(json && checks.status() == CheckStatus.PASSED)) {
+            // the experiment printed its own tables
+            PrintStream checksOut = json ? stream : followed.out();
+            CheckText.lines(checks).forEach(checksOut::println);
+            checksOut.println(CheckText.verdict(checks, "runs"));
+            checksOut.flush();
+        }
         thresholds.print(stream);
         for (Path capsule : keeper.capsules()) {
             Failures.printReplay(stream, capsule);

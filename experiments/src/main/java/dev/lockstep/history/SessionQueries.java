@@ -31,7 +31,7 @@ final class SessionQueries {
         )
         SELECT w.* EXCLUDE (fingerprint),
             (SELECT count(*) FROM runs r JOIN figures f USING (run)
-                WHERE r.session = w.session AND r.held AND f.name = '%s') AS undecided,
+                WHERE r.session = w.session AND r.held AND f.name IN ('%s', '%s')) AS undecided,
             m.operations_per_second, m.latency_p99_millis,
             coalesce(w.fingerprint, CASE WHEN a.runs = 1 THEN a.fingerprint END) AS fingerprint
         FROM wanted w LEFT JOIN alike a USING (session) LEFT JOIN means m USING (session)
@@ -85,7 +85,8 @@ final class SessionQueries {
                         condition,
                         RunFigures.OPERATIONS_PER_SECOND,
                         RunFigures.LATENCY_P99,
-                        RunLine.UNDECIDED_CHECKS),
+                        RunLine.UNDECIDED_CHECKS,
+                        RunLine.UNCHECKED),
                 all.toArray());
     }
 

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param failed number of those in which a check failed
  * @param operationsPerSecond mean throughput of the runs, or null if they are of several scenarios
  * @param latencyP99Millis mean of the 99th percentiles of their latencies, or null
- * @param undecided number of runs in which no check failed and some came to no answer
+ * @param undecided number of runs in which no check failed and some were undecided, or none ran
  */
 public record SessionRow(
         String session,

@@ -36,7 +36,7 @@ public final class DiagnosisPage {
         DiagnosisReport report = new DiagnosisReport(diagnosis);
         List<Block> result = new ArrayList<>();
         if (!held) {
-            result.add(Verdicts.of(false, "in some runs"));
+            result.add(Verdicts.failed("in some runs"));
         }
         report.verdict().forEach(sentence -> result.add(new Prose(sentence)));
         List<Block> tried = new ArrayList<>();

@@ -6,6 +6,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
+import dev.lockstep.scenario.CheckText;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
@@ -60,6 +61,7 @@ public final class PredictionReport {
         List<String> lines = new ArrayList<>(new RealFigures(comparison).cautions());
         comparison.real().violations().forEach(violation -> lines.add(violation.textOnRealThreads()));
         comparison.virtual().result().violations().forEach(violation -> lines.add(violation.text()));
+        lines.add("on real threads: " + CheckText.verdict(comparison.real().checks()));
         lines.add(
                 "in virtual time: " + Verdicts.of(comparison.virtual().result()).text());
         return lines;

@@ -7,6 +7,7 @@ import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
 import dev.lockstep.realtime.ResourceUse;
+import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
@@ -68,7 +69,8 @@ public final class RealPage {
         RealResult real = comparison.real();
         RealFigures figures = new RealFigures(comparison);
         List<Block> blocks = new ArrayList<>();
-        blocks.add(Verdicts.of(measured));
+        blocks.add(Verdicts.of(comparison.checks()));
+        comparison.virtual().result().violations().forEach(violation -> blocks.add(new Prose(violation.text())));
         real.violations().forEach(violation -> blocks.add(new Prose(violation.textOnRealThreads())));
         ThresholdTable.of(thresholds).ifPresent(blocks::add);
         blocks.add(new Prose(String.join("\n", figures.differences())));
@@ -78,6 +80,7 @@ public final class RealPage {
             blocks.add(RealReport.threads(use).toTable());
             blocks.add(new Preformatted("", String.join("\n", RealReport.machine(comparison, use.garbage()))));
         }
+        blocks.add(Verdicts.table(CheckSummary.of(real.checks())));
         return new Section("Result", blocks);
     }
 

@@ -7,6 +7,10 @@ import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.Lateness;
 import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.realtime.ThreadUse;
+import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.CheckText;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.RealResult;
 import java.io.PrintStream;
@@ -173,21 +177,14 @@ public final class RealReport {
 
     private void printChecks() {
         line("");
+        CheckText.lines(CheckSummary.of(real.checks())).forEach(this::line);
         real.violations().forEach(violation -> line(violation.textOnRealThreads()));
         comparison.virtual().result().violations().forEach(violation -> line(violation.text()));
-        if (!real.held() || !comparison.virtual().result().held()) {
-            line("A CHECK FAILED");
-        } else if (!real.isDecided() || !comparison.virtual().result().isDecided()) {
-            printUndecided(real.undecided(), " (real threads)");
-            printUndecided(comparison.virtual().result().undecided(), " (virtual time)");
-            List<Undecided> all = new ArrayList<>(real.undecided());
-            all.addAll(comparison.virtual().result().undecided());
-            line(Verdicts.undecided(UndecidedText.names(all)).text());
-        } else if (real.events() == 0) {
-            line("nothing was checked");
-        } else {
-            line(String.format(Locale.ROOT, "all checks held, on the record of %,d events", real.events()));
-        }
+        printUndecided(real.undecided(), " (real threads)");
+        printUndecided(comparison.virtual().result().undecided(), " (virtual time)");
+        List<CheckResult> checks = comparison.checks();
+        String basis = String.format(Locale.ROOT, ", on the record of %,d events", real.events());
+        line(CheckText.verdict(checks) + (CheckStatus.of(checks) == CheckStatus.PASSED ? basis : ""));
     }
 
     private void printUndecided(List<Undecided> checks, String where) {

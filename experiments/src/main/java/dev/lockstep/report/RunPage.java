@@ -13,6 +13,7 @@ import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
 import dev.lockstep.page.Series;
+import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.NodeUse;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
@@ -114,6 +115,7 @@ public final class RunPage {
         if (result.held()) {
             blocks.add(new Prose(RunSentences.safety(result)));
         }
+        blocks.add(Verdicts.table(CheckSummary.of(result.checks())));
         return new Section("Result", blocks);
     }
 

@@ -1,5 +1,7 @@
 package dev.lockstep.report;
 
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.CheckText;
 import dev.lockstep.scenario.RunResult;
 import java.io.PrintStream;
 
@@ -31,6 +33,7 @@ public final class RunReport {
         }
         report.table(RunTables.traffic(result));
         report.line("");
+        CheckText.lines(CheckSummary.of(result.checks())).forEach(report::line);
         RunSentences.cost(result).forEach(report::line);
         report.line("fingerprint  " + result.fingerprint());
         if (result.held()) {

@@ -107,7 +107,7 @@ final class RunSentences {
         List<String> checked = new ArrayList<>(result.checked());
         boolean isLinearizable = checked.remove(LinearizableClients.NAME);
         String properties = checked.isEmpty()
-                ? "not checked on the way"
+                ? "not established by any invariant"
                 : "0 operations found lost or inconsistent, by " + String.join(", ", checked) + " after each event";
         boolean isOpen = result.verdicts().get(LinearizableClients.NAME) == CheckVerdict.UNDECIDED;
         String answers = isLinearizable

@@ -2,6 +2,7 @@ package dev.lockstep.report;
 
 import dev.lockstep.history.RunRow;
 import dev.lockstep.history.SessionRow;
+import dev.lockstep.recording.RunLine;
 import dev.lockstep.sweep.RunFigures;
 import java.io.PrintStream;
 import java.util.List;
@@ -92,6 +93,9 @@ public final class SessionReport {
     private static String outcome(RunRow run) {
         if (!run.held()) {
             return "failed";
+        }
+        if (run.figures().containsKey(RunLine.UNCHECKED)) {
+            return "not checked";
         }
         return run.undecided().isEmpty() ? "held" : "undecided: " + UndecidedText.names(run.undecided());
     }

@@ -1,9 +1,14 @@
 package dev.lockstep.report;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Block;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
+import dev.lockstep.page.Tone;
+import dev.lockstep.page.Verdict;
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.CheckText;
 import dev.lockstep.sweep.FailedRun;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.UndecidedRun;
@@ -41,8 +46,9 @@ public final class SweepLines {
                 "fingerprint  " + result.fingerprint());
     }
 
-    /** Prints the runs in which a check failed, those in which some are undecided, and whether all held. */
+    /** Prints the outcome of each check, the runs that failed or are undecided, and the verdict. */
     public static void printChecks(SweepResult result, PrintStream out) {
+        CheckText.lines(result.checks()).forEach(out::println);
         failures(result).forEach(out::println);
         undecided(result).forEach(out::println);
         out.println(Verdicts.of(result).text());
@@ -63,8 +69,7 @@ public final class SweepLines {
     }
 
     /** The undecided checks by run, as far as they are known one by one. */
-    @Internal
-    public static List<String> undecided(SweepResult result) {
+    private static List<String> undecided(SweepResult result) {
         return undecided(result.undecided(), result.undecidedRuns());
     }
 
@@ -87,28 +92,34 @@ public final class SweepLines {
         return lines;
     }
 
-    /** A page on a sweep with a section that names undecided checks, behind the first one, if there are any. */
+    /** The page with a table of checks in its first section, followed by a section on undecided runs if there are any. */
     @Internal
-    public static Page withUndecided(Page page, SweepResult result) {
-        return withUndecided(page, undecided(result));
+    public static Page withChecks(Page page, SweepResult result) {
+        return withChecks(page, result.checks(), undecided(result));
     }
 
-    static Page withUndecided(Page page, List<String> lines) {
-        if (lines.isEmpty()) {
-            return page;
-        }
+    static Page withChecks(Page page, CheckSummary checks, List<String> undecided) {
         List<Section> sections = new ArrayList<>(page.sections());
-        sections.add(Math.min(1, sections.size()), Section.of("Undecided checks", new Prose(String.join("\n", lines))));
+        List<Block> first = new ArrayList<>(sections.get(0).blocks());
+        Verdict verdict = Verdicts.of(checks, "runs");
+        if (verdict.tone() != Tone.GOOD && !first.contains(verdict)) {
+            first.add(0, verdict);
+        }
+        first.add(Verdicts.table(checks));
+        sections.set(0, new Section(sections.get(0).heading(), first));
+        if (!undecided.isEmpty()) {
+            sections.add(1, Section.of("Undecided checks", new Prose(String.join("\n", undecided))));
+        }
         return new Page(page.title(), page.subtitle(), sections);
     }
 
-    /** Adds the fields {@code undecided}, the number of runs, and {@code undecidedRuns}, an item for the first of them each. */
+    /** Adds the fields {@code checks}, {@code undecided} (a number of runs) and {@code undecidedRuns} (the first of them). */
     @Internal
-    public static void putUndecided(Map<String, ? super Object> json, SweepResult result) {
-        putUndecided(json, result.undecided(), result.undecidedRuns());
+    public static void putChecks(Map<String, ? super Object> json, SweepResult result) {
+        putChecks(json, result.checks(), result.undecidedRuns());
     }
 
-    static void putUndecided(Map<String, ? super Object> json, int count, List<UndecidedRun> listed) {
+    static void putChecks(Map<String, ? super Object> json, CheckSummary checks, List<UndecidedRun> listed) {
         List<Map<String, Object>> runs = new ArrayList<>();
         for (UndecidedRun run : listed) {
             Map<String, Object> item = new LinkedHashMap<>();
@@ -118,7 +129,8 @@ public final class SweepLines {
             item.put("checks", run.checks());
             runs.add(item);
         }
-        json.put("undecided", count);
+        json.put("checks", checks);
+        json.put("undecided", checks.runs().undecided());
         json.put("undecidedRuns", runs);
     }
 }

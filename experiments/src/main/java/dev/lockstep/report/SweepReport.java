@@ -108,7 +108,7 @@ public final class SweepReport {
         json.put("cells", result.cells().stream().map(SweepReport::toJson).toList());
         json.put("failed", result.failed());
         json.put("failures", result.failures().stream().map(SweepReport::toJson).toList());
-        SweepLines.putUndecided(json, result);
+        SweepLines.putChecks(json, result);
         if (!precision.isEmpty()) {
             json.put("until", precision);
         }

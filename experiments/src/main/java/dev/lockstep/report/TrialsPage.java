@@ -33,6 +33,7 @@ public final class TrialsPage {
         report.undecidedLines().forEach(line -> result.add(new Prose(line)));
         ThresholdTable.of(thresholds).ifPresent(result::add);
         result.add(report.table().toTable());
+        result.add(Verdicts.table(report.checks()));
         List<Section> sections = new ArrayList<>();
         sections.add(new Section("Result", result));
         if (!report.measured().isEmpty()) {

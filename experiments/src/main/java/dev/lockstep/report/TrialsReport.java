@@ -5,6 +5,9 @@ import com.google.common.collect.Maps;
 import com.google.common.primitives.Doubles;
 import dev.lockstep.data.NameOrder;
 import dev.lockstep.page.Verdict;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.CheckText;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Violation;
 import java.io.PrintStream;
@@ -38,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  * @param counts in how many trials something happened, by names that say what
  * @param failedTrials number of trials in which a check failed
  * @param failed the first of them, at most twenty, and the one that ended the trials
+ * @param checks the outcome of each check over all trials
  */
 public record TrialsReport(
         String scenario,
@@ -57,7 +61,8 @@ public record TrialsReport(
         List<UndecidedTrial> undecided,
         SortedMap<String, Long> counts,
         int failedTrials,
-        List<FailedTrial> failed) {
+        List<FailedTrial> failed,
+        CheckSummary checks) {
 
     private static final int MOST_LISTED = 20;
 
@@ -111,6 +116,48 @@ public record TrialsReport(
         counts = ImmutableSortedMap.copyOfSorted(counts);
     }
 
+    /** A report that does not list its checks. */
+    public TrialsReport(
+            String scenario,
+            @Nullable Record experiment,
+            long seed,
+            int trials,
+            String fingerprint,
+            long events,
+            double virtualSeconds,
+            double wallSeconds,
+            double cpuSeconds,
+            List<Violation> violations,
+            @Nullable Long failedSeed,
+            SortedMap<String, Spread> measured,
+            SortedMap<String, Spread> measures,
+            int undecidedTrials,
+            List<UndecidedTrial> undecided,
+            SortedMap<String, Long> counts,
+            int failedTrials,
+            List<FailedTrial> failed) {
+        this(
+                scenario,
+                experiment,
+                seed,
+                trials,
+                fingerprint,
+                events,
+                virtualSeconds,
+                wallSeconds,
+                cpuSeconds,
+                violations,
+                failedSeed,
+                measured,
+                measures,
+                undecidedTrials,
+                undecided,
+                counts,
+                failedTrials,
+                failed,
+                CheckSummary.ofCounts(trials, Math.max(failedTrials, violations.size()), undecidedTrials));
+    }
+
     private static final String OPERATIONS = "operationsSucceeded";
     private static final String LATENCY_P50 = "latencyP50Millis";
     private static final String LATENCY_P99 = "latencyP99Millis";
@@ -149,6 +196,10 @@ public record TrialsReport(
                 .filter(result -> result.held() && !result.isDecided())
                 .map(result -> new UndecidedTrial(result.seed(), result.undecided()))
                 .toList();
+        CheckSummary checks = CheckSummary.EMPTY;
+        for (RunResult result : results) {
+            checks = checks.plus(result.checks());
+        }
         return new TrialsReport(
                 first.scenario(),
                 experiment,
@@ -167,7 +218,8 @@ public record TrialsReport(
                 undecided.subList(0, Math.min(MOST_LISTED, undecided.size())),
                 counts,
                 failed.size(),
-                FailedTrial.listed(failed, MOST_LISTED));
+                FailedTrial.listed(failed, MOST_LISTED),
+                checks);
     }
 
     /** Prints the report for people. */
@@ -179,6 +231,7 @@ public record TrialsReport(
             out.println(SpreadTable.of(measured));
         }
         out.println();
+        CheckText.lines(checks).forEach(out::println);
         cost().forEach(out::println);
         failureLines().forEach(out::println);
         undecidedLines().forEach(out::println);
@@ -192,9 +245,7 @@ public record TrialsReport(
 
     /** Whether all checks held. */
     Verdict verdict() {
-        return violations.isEmpty() && undecidedTrials > 0
-                ? Verdicts.undecided(undecidedTrials, trials, "trials")
-                : Verdicts.of(violations.isEmpty(), violations.isEmpty() ? "in all trials" : "");
+        return checks.status() == CheckStatus.FAILED ? Verdicts.failed("") : Verdicts.of(checks, "trials");
     }
 
     /** The undecided checks by trial, as far as they are known one by one. */

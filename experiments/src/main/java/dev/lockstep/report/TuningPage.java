@@ -72,7 +72,7 @@ public final class TuningPage {
 
     private Verdict verdict() {
         if (!tuning.failures().isEmpty()) {
-            return Verdicts.of(false, "in " + tuning.failures().size() + " runs");
+            return Verdicts.failed("in " + tuning.failures().size() + " runs");
         } else if (!tuning.keepsBounds()) {
             return new Verdict(Tone.BAD, "the bounds are not kept");
         }

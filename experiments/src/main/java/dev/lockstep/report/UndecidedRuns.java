@@ -2,6 +2,9 @@ package dev.lockstep.report;
 
 import dev.lockstep.data.NameOrder;
 import dev.lockstep.page.Page;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.CheckText;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.sweep.UndecidedRun;
@@ -12,8 +15,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Remembers the runs of a search in which checks came to no answer. Runs end in any order, and what is told does not depend
- * on it.
+ * Sums up the checks of a search, and remembers the first undecided runs. The result does not depend on the order in which
+ * runs finish.
  */
 public final class UndecidedRuns implements SweepSink {
 
@@ -25,8 +28,7 @@ public final class UndecidedRuns implements SweepSink {
 
     private final SweepSink next;
     private final List<UndecidedRun> first = new ArrayList<>();
-    private int runs;
-    private int undecided;
+    private CheckSummary checks = CheckSummary.EMPTY;
 
     /** Passes each run on. */
     public UndecidedRuns(SweepSink next) {
@@ -36,9 +38,9 @@ public final class UndecidedRuns implements SweepSink {
     @Override
     public synchronized void completed(SweepRun run) {
         next.completed(run);
-        runs++;
+        checks = checks.plus(run.result().checks());
         if (run.result().held() && !run.result().isDecided()) {
-            undecided++;
+
             first.add(new UndecidedRun(
                     run.cell(), run.result().seed(), run.result().undecided()));
             first.sort(ORDER);
@@ -48,27 +50,26 @@ public final class UndecidedRuns implements SweepSink {
         }
     }
 
-    /** Names what is undecided, if anything is. */
+    /** Prints the outcome of each check, the undecided runs, and the verdict unless a check failed. */
     public void print(PrintStream out) {
+        CheckText.lines(checks).forEach(out::println);
         lines().forEach(out::println);
+        if (checks.status() != CheckStatus.FAILED) {
+            out.println(CheckText.verdict(checks, "runs"));
+        }
     }
 
-    /** Adds the fields {@code undecided} and {@code undecidedRuns}, as sweeps have them. */
+    /** Adds the fields {@code checks}, {@code undecided} and {@code undecidedRuns}, as sweeps have them. */
     public void putInto(Map<String, ? super Object> json) {
-        SweepLines.putUndecided(json, undecided, first);
+        SweepLines.putChecks(json, checks, first);
     }
 
-    /** A page with a section on what is undecided behind the first one, if anything is. */
+    /** The page with the table of checks and the undecided runs. */
     public Page on(Page page) {
-        return SweepLines.withUndecided(page, lines());
+        return SweepLines.withChecks(page, checks, lines());
     }
 
     private List<String> lines() {
-        if (undecided == 0) {
-            return List.of();
-        }
-        List<String> lines = new ArrayList<>(SweepLines.undecided(undecided, first));
-        lines.add(Verdicts.undecided(undecided, runs, "runs").text());
-        return lines;
+        return SweepLines.undecided(Math.toIntExact(checks.runs().undecided()), first);
     }
 }

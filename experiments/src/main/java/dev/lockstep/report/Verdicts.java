@@ -1,63 +1,69 @@
 package dev.lockstep.report;
 
+import dev.lockstep.page.Table;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
+import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.CheckText;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.sweep.SweepResult;
+import java.util.List;
 
-/** What came of the checks, in the words that all reports use. That all held is said only if each was decided. */
+/** The outcome of checks as parts of a report. */
 final class Verdicts {
 
     private Verdicts() {}
 
     /** The verdict on one run. */
     static Verdict of(RunResult result) {
-        if (!result.held() || result.isDecided()) {
-            return result.held() && result.verdicts().isEmpty()
-                    ? new Verdict(Tone.PLAIN, "nothing was checked")
-                    : of(result.held(), "");
-        }
-        return undecided(UndecidedText.names(result.undecided()));
+        return of(result.checks());
+    }
+
+    /** The verdict on a list of checks. */
+    static Verdict of(List<CheckResult> checks) {
+        return new Verdict(tone(CheckStatus.of(checks)), CheckText.verdict(checks));
     }
 
     /**
-     * The verdict where no check failed, and some are undecided.
+     * The verdict on many runs.
      *
-     * @param what names them, or says in how many runs
+     * @param noun what the runs are called, such as {@code trials}
      */
-    static Verdict undecided(String what) {
-        return new Verdict(Tone.WARNING, "no check failed, but UNDECIDED: " + what);
+    static Verdict of(CheckSummary summary, String noun) {
+        boolean isPartial =
+                summary.status() == CheckStatus.PASSED && summary.runs().notRun() > 0;
+        return new Verdict(isPartial ? Tone.WARNING : tone(summary.status()), CheckText.verdict(summary, noun));
     }
 
-    /**
-     * The verdict where some checks are undecided in some runs.
-     *
-     * @param runs what is counted, such as {@code trials}
-     */
-    static Verdict undecided(int undecided, int all, String runs) {
-        return undecided("some checks in " + Figures.whole(undecided) + " of " + Figures.whole(all) + " " + runs);
-    }
-
-    /** The verdict on the runs of a sweep that have ended. */
+    /** The verdict on the finished runs of a sweep. */
     static Verdict of(SweepResult result) {
-        if (!result.held()) {
-            return of(false, "in " + Figures.whole(result.failed()) + " of " + Figures.whole(result.runs()) + " runs");
-        }
-        if (result.undecided() > 0) {
-            return undecided(result.undecided(), result.runs(), "runs");
-        }
-        return result.isComplete()
-                ? of(true, "in all runs")
-                : new Verdict(Tone.WARNING, "all checks held in the runs so far");
+        Verdict verdict = of(result.checks(), "runs");
+        return verdict.tone() == Tone.GOOD && !result.isComplete()
+                ? new Verdict(Tone.WARNING, "all checks held in the runs so far")
+                : verdict;
     }
 
-    /**
-     * A verdict.
-     *
-     * @param where behind the words, such as {@code in all runs}; empty for one run
-     */
-    static Verdict of(boolean held, String where) {
-        String text = (held ? "all checks held " : "A CHECK FAILED ") + where;
-        return new Verdict(held ? Tone.GOOD : Tone.BAD, text.strip());
+    /** A failure, followed by words such as {@code in some runs}. */
+    static Verdict failed(String where) {
+        return new Verdict(Tone.BAD, ("A CHECK FAILED " + where).strip());
+    }
+
+    /** One row per check. */
+    static Table table(CheckSummary summary) {
+        TextTable table =
+                new TextTable().text("check").text("outcome").text("examined").text("reason");
+        CheckText.rows(summary).forEach(row -> table.row(row.check(), row.outcome(), row.examined(), row.reason()));
+        return table.toTable();
+    }
+
+    private static Tone tone(CheckStatus status) {
+        return switch (status) {
+            case FAILED -> Tone.BAD;
+            case UNDECIDED -> Tone.WARNING;
+            case PASSED -> Tone.GOOD;
+            case NOT_RUN -> Tone.PLAIN;
+        };
     }
 }

@@ -1,12 +1,14 @@
 package dev.lockstep.serve;
 
 import dev.lockstep.recording.Recorder;
+import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.CheckText;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunFailedException;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.Violation;
 import dev.lockstep.threshold.ThresholdOutcome;
 import dev.lockstep.threshold.Thresholds;
 import java.util.ArrayList;
@@ -34,9 +36,10 @@ final class Job implements ProgressListener {
     private double progress;
     private long events;
     private List<String> messages = List.of();
+    private List<CheckResult> checks = List.of();
     private List<ThresholdOutcome> crossed = List.of();
 
-    /** Where a run is. */
+    /** Where a run is. {@code HELD} means that nothing failed; {@link View#status} says whether anything was decided. */
     enum State {
         WAITING,
         RUNNING,
@@ -51,8 +54,11 @@ final class Job implements ProgressListener {
      * @param session the session of the history that keeps it; null if it is not kept, or has not begun
      * @param progress part of its virtual time that is over
      * @param stretches what clients got, from the one on that was asked for
-     * @param messages checks that failed, or why there is no result
+     * @param messages checks that failed or are undecided, or why there is no result
      * @param alerts thresholds that were not kept
+     * @param status the verdict over the checks; null until there is a result
+     * @param verdict the same in words
+     * @param checks the outcome of each check
      */
     record View(
             String id,
@@ -65,7 +71,10 @@ final class Job implements ProgressListener {
             int from,
             List<LiveMeasure.Stretch> stretches,
             List<String> messages,
-            List<String> alerts) {}
+            List<String> alerts,
+            @Nullable CheckStatus status,
+            @Nullable String verdict,
+            List<CheckResult> checks) {}
 
     /**
      * A run that waits for its turn.
@@ -108,9 +117,13 @@ final class Job implements ProgressListener {
         recorder.add(scenario, parameters, result);
         boolean isGood = result.held() && thresholds.areKept();
         recorder.ended(isGood ? 0 : 1, result.fingerprint());
-        end(
-                isGood ? State.HELD : State.FAILED,
-                result.violations().stream().map(Violation::text).toList());
+        List<String> findings = new ArrayList<>();
+        result.violations().forEach(violation -> findings.add(violation.text()));
+        result.undecided().forEach(part -> findings.add(part.check() + " is " + part.text()));
+        synchronized (this) {
+            checks = result.checks();
+            end(isGood ? State.HELD : State.FAILED, findings);
+        }
     }
 
     private static String reason(Throwable e) {
@@ -175,7 +188,10 @@ final class Job implements ProgressListener {
                 first,
                 List.copyOf(stretches.subList(first, stretches.size())),
                 messages,
-                crossed.stream().map(one -> one.threshold() + " " + one.text()).toList());
+                crossed.stream().map(one -> one.threshold() + " " + one.text()).toList(),
+                checks.isEmpty() ? null : CheckStatus.of(checks),
+                checks.isEmpty() ? null : CheckText.verdict(checks),
+                checks);
     }
 
     /** The last stretch; null before the first. */

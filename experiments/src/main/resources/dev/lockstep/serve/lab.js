@@ -58,11 +58,18 @@ function facts(values) {
 
 function outcome(session) {
   if (session.state === "running") return h("span", {}, "under way");
+  if (session.exitCode === 0 && session.undecided > 0) return h("span", {class: "warning"}, session.undecided + " undecided");
   if (session.exitCode === 0) return h("span", {class: "good"}, "held");
   if (session.exitCode === 130) return h("span", {class: "warning"}, "interrupted");
   if (session.failed > 0) return h("span", {class: "bad"}, session.failed + " failed");
   if (session.exitCode === 1) return h("span", {class: "bad"}, "not held");
   return h("span", {class: "warning"}, session.exitCode == null ? session.state : "exit code " + session.exitCode);
+}
+
+function runOutcome(run) {
+  if (!run.held) return h("span", {class: "bad"}, run.violation || "failed");
+  if (run.undecided.length > 0) return h("span", {class: "warning"}, "undecided");
+  return run.figures.unchecked ? h("span", {class: "warning"}, "not checked") : h("span", {class: "good"}, "held");
 }
 
 // ---- two runs to set beside each other
@@ -175,8 +182,8 @@ function settingsOf(one, settings) {
   const varies = name => settings.some(row => row.parameters[name] !== settings[0].parameters[name]);
   return [table([{name: "setting"}, {name: "runs", figure: true, optional: true}, {name: "checks"}, ...figureColumns],
     settings.map(row => [link(sessionLink(one.session) + "/" + row.scenarioHash, setting(row, varies) || row.scenario), number(row.runs),
-      row.failed === 0 ? h("span", {class: "good"}, "held") : h("span", {class: "bad"}, row.failed + " failed"), ...figureCells(row)])),
-    h("p", {}, "Means over the runs in which all checks held. A setting leads to its runs."),
+      row.failed === 0 ? h("span", {}, "none failed") : h("span", {class: "bad"}, row.failed + " failed"), ...figureCells(row)])),
+    h("p", {}, "Means over the runs in which no check failed. A setting leads to its runs."),
     firstOf(settings.reduce((sum, row) => sum + row.runs, 0), one.runs)];
 }
 
@@ -184,7 +191,7 @@ function runsOf(all) {
   return table([{name: ""}, {name: "run"}, {name: "seed", figure: true}, {name: "checks"}, ...figureColumns],
     all.map(run => [choice("r:" + run.run, run.scenario + " " + setting(run) + " seed " + run.seed),
       run.clock === "virtual" ? link("/report?run=" + encodeURIComponent(run.run), "report") : "on threads", String(run.seed),
-      run.held ? h("span", {class: "good"}, "held") : h("span", {class: "bad"}, run.violation || "failed"), ...figureCells(run.figures)]));
+      runOutcome(run), ...figureCells(run.figures)]));
 }
 
 async function session(id, hash) {
@@ -240,7 +247,7 @@ async function compare(first, second) {
   return [h("h1", {}, "Two runs"),
     sides.map((side, index) => h("p", {}, h("strong", {}, names[index] + "  "),
       link("/report?run=" + encodeURIComponent(side.run.run), side.run.scenario), ", seed " + side.run.seed + ", " + minute(side.run.finishedAt) + ", ",
-      side.run.held ? h("span", {class: "good"}, "held") : h("span", {class: "bad"}, "failed"))),
+      runOutcome(side.run))),
     plots, h("h2", {}, "What is set"),
     different.length === 0 ? h("p", {}, "The scenarios are the same.")
       : table([{name: "field"}, {name: "A"}, {name: "B"}], different.slice(0, 100).map(name => [name, fields[0][name] || "", fields[1][name] || ""])),
@@ -335,8 +342,9 @@ async function watch(id) {
   function show(job) {
     job.stretches.forEach(stretch => { all.push(stretch); unsuccessful += stretch.unsuccessful; });
     const last = all[all.length - 1] || {};
-    state.textContent = job.state.toLowerCase();
-    state.className = {HELD: "good", FAILED: "bad", STOPPED: "warning"}[job.state] || "";
+    const isOpen = job.state === "HELD" && job.status !== "PASSED";
+    state.textContent = isOpen ? job.verdict : job.state.toLowerCase();
+    state.className = isOpen ? "warning" : {HELD: "good", FAILED: "bad", STOPPED: "warning"}[job.state] || "";
     bar.value = job.progress;
     values["op/s"].textContent = number(last.operationsPerSecond);
     values["p99, ms"].textContent = number(last.p99Millis);
@@ -348,7 +356,9 @@ async function watch(id) {
     latency.draw();
     const isOver = !["WAITING", "RUNNING"].includes(job.state);
     stop.hidden = isOver;
-    if (isOver) end.replaceChildren(...[...job.messages, ...job.alerts].map(text => h("p", {class: "verdict bad"}, text)),
+    if (isOver) end.replaceChildren(...[...job.messages, ...job.alerts].map(text => h("p", {class: isOpen ? "verdict warning" : "verdict bad"}, text)),
+      h("ul", {}, job.checks.map(check => h("li", {}, check.name + ": " + check.status.toLowerCase().replace("_", " ")
+        + " (" + (check.reason || check.unit + ": " + number(check.examined)) + ")"))),
       h("p", {}, job.session && job.state !== "STOPPED" ? link(sessionLink(job.session), "Its report, in the history") : "", "  ", link("#/start/" + encodeURIComponent(job.scenario), "Start another")));
     return isOver;
   }

@@ -1,5 +1,6 @@
 package dev.lockstep.gossip;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
@@ -15,10 +16,16 @@ import java.util.Map;
 public final class NoDuplicateDelivery implements Invariant {
 
     private final Map<Long, BitSet> holders = new LinkedHashMap<>();
+    private long deliveries;
 
     @Override
     public String name() {
         return "no-duplicate-delivery";
+    }
+
+    @Override
+    public Examined examined() {
+        return Examined.of(deliveries, "deliveries");
     }
 
     @Override
@@ -29,6 +36,7 @@ public final class NoDuplicateDelivery implements Invariant {
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof Delivery delivery) {
+            deliveries++;
             BitSet holding = holders.computeIfAbsent(delivery.item(), item -> new BitSet());
             if (holding.get(node)) {
                 throw violation("node " + node + " delivered " + delivery.item() + " twice");

@@ -169,7 +169,7 @@ public final class PbftProtocol implements Protocol<PbftOptions> {
         Duration step = LivenessBound.ofRetransmission(options, quorums, synchrony);
         // who recovers says nothing about some batches for a while
         return options.recovery().isOn()
-                ? List.of(all)
+                ? List.of(all, Invariant.notApplicable("participants-keep-up", "proactive recovery is on"))
                 : List.of(all, new ParticipantsKeepUp(quorums, synchrony, step));
     }
 

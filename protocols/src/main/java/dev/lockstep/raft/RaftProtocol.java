@@ -31,6 +31,7 @@ import dev.lockstep.statemachine.KeyValueStore;
 import dev.lockstep.statemachine.ReplicatedMachine;
 import dev.lockstep.statemachine.SharedExecution;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Raft as a plug-in: a replicated key-value store with elections, log replication and client sessions. */
@@ -88,7 +89,9 @@ public final class RaftProtocol implements Protocol<RaftOptions> {
 
     @Override
     public List<Invariant> invariants(RaftOptions options, Cluster cluster) {
-        return List.of(RaftInvariants.forCluster(cluster, options));
+        List<Invariant> invariants = new ArrayList<>(List.of(RaftInvariants.forCluster(cluster, options)));
+        invariants.addAll(RaftInvariants.omitted(options));
+        return invariants;
     }
 
     /**
@@ -98,7 +101,8 @@ public final class RaftProtocol implements Protocol<RaftOptions> {
     @Override
     public List<Invariant> convergence(RaftOptions options, Cluster cluster, Synchrony synchrony) {
         if (options.electionTimeoutMin().compareTo(synchrony.hop().multipliedBy(4)) < 0) {
-            return List.of();
+            return List.of(Invariant.notApplicable(
+                    "convergence", "the election timeout is below four times checks.synchronousHop"));
         }
         Configuration initial = options.membership().initial(cluster);
         return List.of(

@@ -2,6 +2,7 @@ package dev.lockstep.check;
 
 import dev.lockstep.host.Observer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A property that must hold at every moment of a run. It learns of the run through events, and checks after each event
@@ -22,6 +23,20 @@ public interface Invariant extends Observer {
     /** What the property left open when the run was over; empty if it was decided. Asked after {@link #finish}. */
     default List<Undecided> undecided() {
         return List.of();
+    }
+
+    /**
+     * How much the property has examined so far. If that is nothing at the end, it is reported as not run instead of passed.
+     *
+     * @return null to let the host count the events that match {@link #interests}
+     */
+    default @Nullable Examined examined() {
+        return null;
+    }
+
+    /** A placeholder for a property that does not apply under the given options. Results list it as not run, with the reason. */
+    static Invariant notApplicable(String name, String reason) {
+        return new InapplicableCheck(name, Examined.nothing(reason));
     }
 
     /** Returns what to throw from {@link #observe} and {@link #finish} if the property does not hold. */

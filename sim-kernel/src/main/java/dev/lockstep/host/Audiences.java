@@ -3,26 +3,54 @@ package dev.lockstep.host;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** Which of the observers of a run want the events of each class. For one thread. */
 @Internal
 public final class Audiences {
     private final List<Observer> observers;
+    private final List<Audience> all = new ArrayList<>();
     private final ClassTable<Audience> byClass = new ClassTable<>(this::interestedIn);
 
     /** A cast to a class is one comparison, one to an array of an interface is a search. */
-    @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Audience(Observer[] members) {}
+    private static final class Audience {
+        private final Class<?> kind;
+        private final Observer[] members;
+        private long events;
+
+        Audience(Class<?> kind, Observer[] members) {
+            this.kind = kind;
+            this.members = members;
+        }
+    }
 
     /** Those among these observers. */
     public Audiences(List<Observer> observers) {
         this.observers = List.copyOf(observers);
     }
 
-    /** Who is told of an event, in their order. Not to be changed. */
+    /** Counts an event and returns its observers, in order. The array must not be modified. */
     public Observer[] of(ProtocolEvent event) {
-        return byClass.get(event.getClass()).members;
+        Audience audience = byClass.get(event.getClass());
+        audience.events++;
+        return audience.members;
+    }
+
+    /**
+     * The number of events delivered to an observer. Lifecycle events occur in every run, so they count only if the observer
+     * wants nothing else.
+     */
+    public long deliveredTo(Observer observer) {
+        boolean wantsOnlyLifecycle = observer.interests().stream().allMatch(NodeLifecycle.class::isAssignableFrom);
+        long events = 0;
+        for (Audience audience : all) {
+            if ((wantsOnlyLifecycle || !NodeLifecycle.class.isAssignableFrom(audience.kind))
+                    && Arrays.asList(audience.members).contains(observer)) {
+                events += audience.events;
+            }
+        }
+        return events;
     }
 
     private Audience interestedIn(Class<?> kind) {
@@ -35,6 +63,8 @@ public final class Audiences {
                 }
             }
         }
-        return new Audience(interested.toArray(new Observer[0]));
+        Audience audience = new Audience(kind, interested.toArray(new Observer[0]));
+        all.add(audience);
+        return audience;
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.kernel;
 
+import dev.lockstep.check.CheckActivity;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
@@ -7,12 +8,13 @@ import dev.lockstep.host.Audiences;
 import dev.lockstep.host.Observer;
 import dev.lockstep.node.ProtocolEvent;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Those who watch the run, each told of the kinds of events that it wants. A violation that one of them throws gets its
  * place in the run here, and is kept: it ends the run whatever becomes of the exception on its way.
  */
-final class Observers {
+final class Observers implements CheckActivity {
 
     private final long seed;
     private final Fingerprint fingerprint;
@@ -27,6 +29,7 @@ final class Observers {
     private boolean watchesProgress;
 
     private long lastProgressNanos;
+    private @Nullable Observer thrower;
 
     Observers(
             long seed,
@@ -61,6 +64,16 @@ final class Observers {
         }
     }
 
+    @Override
+    public long deliveredTo(Invariant invariant) {
+        return audiences.deliveredTo(invariant);
+    }
+
+    @Override
+    public boolean hasThrown(Invariant invariant) {
+        return invariant.equals(thrower);
+    }
+
     /** What ends the run before its time, if anything does. */
     Breach breach() {
         return breach;
@@ -68,6 +81,9 @@ final class Observers {
 
     /** A violation with its place in the run; what a tool of those who test threw stays as it is. */
     private Throwable located(Observer observer, Throwable thrown, long nowNanos, int node) {
+        if (thrower == null) {
+            thrower = observer;
+        }
         if (thrown instanceof InvariantViolation violation) {
             return at(violation, nowNanos, node);
         }

@@ -1,5 +1,6 @@
 package dev.lockstep.kernel;
 
+import dev.lockstep.check.CheckActivity;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.host.DiskFate;
@@ -161,6 +162,12 @@ public final class Simulation implements Host {
     /** The chained hash of all events dispatched so far, message content included. */
     public long fingerprint() {
         return fingerprint.value();
+    }
+
+    /** What the invariants have observed so far. */
+    @Internal
+    public CheckActivity checkActivity() {
+        return observers;
     }
 
     /** Number of events dispatched so far: boots, messages handled, timers expired, actions. */

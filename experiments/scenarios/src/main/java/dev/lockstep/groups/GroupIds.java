@@ -1,6 +1,10 @@
 package dev.lockstep.groups;
 
+import dev.lockstep.check.Invariant;
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /**
  * Which node of a run belongs to which group, and under which number its group knows it. Replicas of a group lie together;
@@ -10,14 +14,15 @@ import dev.lockstep.protocol.Cluster;
  * @param all all nodes of the run
  * @param one the nodes of one group
  */
-record GroupIds(int groups, Cluster all, Cluster one) {
+@Internal
+public record GroupIds(int groups, Cluster all, Cluster one) {
 
     /**
      * Divides a cluster.
      *
      * @throws IllegalArgumentException if its nodes cannot be divided evenly
      */
-    static GroupIds of(int groups, Cluster all) {
+    public static GroupIds of(int groups, Cluster all) {
         if (all.replicas() % groups != 0) {
             throw new IllegalArgumentException("nodes=" + all.replicas() + " must be a multiple of groups=" + groups);
         }
@@ -28,12 +33,12 @@ record GroupIds(int groups, Cluster all, Cluster one) {
     }
 
     /** The group of a node of the run. */
-    int groupOf(int node) {
+    public int groupOf(int node) {
         return all.isReplica(node) ? node / one.replicas() : (node - all.replicas()) % groups;
     }
 
     /** The number of a node within its group; what is no node stays as it is. */
-    int within(int node) {
+    public int within(int node) {
         if (node < 0) {
             return node;
         }
@@ -51,5 +56,13 @@ record GroupIds(int groups, Cluster all, Cluster one) {
         return one.isReplica(node)
                 ? group * one.replicas() + node
                 : all.replicas() + (node - one.replicas()) * groups + group;
+    }
+
+    /** One check that runs a separate instance for each group, created from the number of the group. */
+    public Invariant perGroup(IntFunction<Invariant> check) {
+        return groups == 1
+                ? check.apply(0)
+                : new GroupObservers.OfInvariant(
+                        this, IntStream.range(0, groups).mapToObj(check).toList());
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.groups;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
@@ -9,7 +10,9 @@ import dev.lockstep.protocol.ExecutionOrder;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.Roles;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,10 +61,20 @@ class GroupObservers<T extends Observer> implements Observer {
 
         @Override
         public void observe(long timeNanos, int node, ProtocolEvent event) {
+            if (node != NO_NODE) {
+                observe(ids.groupOf(node), timeNanos, ids.within(node), event);
+                return;
+            }
+            for (int group = 0; group < parts.size(); group++) {
+                observe(group, timeNanos, node, event);
+            }
+        }
+
+        private void observe(int group, long timeNanos, int node, ProtocolEvent event) {
             try {
-                super.observe(timeNanos, node, event);
+                parts.get(group).observe(timeNanos, node, event);
             } catch (InvariantViolation violation) {
-                throw node == NO_NODE ? violation : of(ids.groupOf(node), violation);
+                throw of(group, violation);
             }
         }
 
@@ -78,7 +91,23 @@ class GroupObservers<T extends Observer> implements Observer {
 
         @Override
         public List<Undecided> undecided() {
-            return parts.stream().flatMap(part -> part.undecided().stream()).toList();
+            List<Undecided> all = new ArrayList<>();
+            for (int group = 0; group < parts.size(); group++) {
+                for (Undecided part : parts.get(group).undecided()) {
+                    all.add(new Undecided(
+                            part.check(), "group " + group + ", " + part.about(), part.operations(), part.reason()));
+                }
+            }
+            return all;
+        }
+
+        @Override
+        public @Nullable Examined examined() {
+            return parts.stream()
+                    .map(Invariant::examined)
+                    .filter(Objects::nonNull)
+                    .reduce(Examined::plus)
+                    .orElse(null);
         }
 
         /** Readers know the nodes by their numbers in the run. */

@@ -2,6 +2,7 @@ package dev.lockstep.groups;
 
 import dev.lockstep.check.Invariant;
 import dev.lockstep.host.Observer;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
@@ -42,6 +43,12 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     public GroupedProtocol(Protocol<O> protocol, int groups) {
         this.protocol = protocol;
         this.groups = groups;
+    }
+
+    /** The number of groups. */
+    @Internal
+    public int groups() {
+        return groups;
     }
 
     private GroupIds ids(Cluster cluster) {
@@ -178,6 +185,12 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     @Override
     public double toleratedClockDrift(O options) {
         return protocol.toleratedClockDrift(options);
+    }
+
+    /** The quorum of each group. */
+    @Override
+    public int quorum(O options, Cluster cluster) {
+        return protocol.quorum(options, ids(cluster).one());
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.lockstep.measure;
 
 import dev.lockstep.check.Contradiction;
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.History;
 import dev.lockstep.check.History.Entry;
 import dev.lockstep.check.Invariant;
@@ -42,7 +43,9 @@ public final class LinearizableClients implements Invariant {
     private final @Nullable ExecutionOrder order;
     private int liar = -1;
     private boolean isProven;
+    private boolean isFinished;
     private List<Undecided> undecided = List.of();
+    private long responses;
 
     /** A check for one run, without any help of the protocol. */
     public LinearizableClients(Cluster cluster) {
@@ -65,6 +68,13 @@ public final class LinearizableClients implements Invariant {
     }
 
     @Override
+    public Examined examined() {
+        return isFinished
+                ? Examined.of(responses, "responses")
+                : Examined.nothing("it runs at the end, and the run was cut short");
+    }
+
+    @Override
     public List<Class<? extends ProtocolEvent>> interests() {
         List<Class<? extends ProtocolEvent>> interests =
                 new ArrayList<>(List.of(ClientEvent.class, NodeLifecycle.class));
@@ -80,6 +90,7 @@ public final class LinearizableClients implements Invariant {
             liar = node;
         }
         if (liar < 0) {
+            responses += event instanceof ClientEvent.Succeeded ? 1 : 0;
             recorder.observe(timeNanos, node, event);
             if (order != null) {
                 order.observe(timeNanos, node, event);
@@ -100,12 +111,19 @@ public final class LinearizableClients implements Invariant {
     @Override
     public void finish(long endNanos) {
         History<Operation, Outcome> history = recorder.history();
+        isFinished = true;
         if (liar >= 0) {
             undecided = List.of(new Undecided(
                     NAME,
                     "all keys",
                     history.entries().size(),
                     "client " + liar + " is Byzantine, and what it wrote is in no history"));
+            responses = 0;
+            return;
+        }
+        if (responses == 0) {
+            undecided =
+                    List.of(new Undecided(NAME, "all keys", history.entries().size(), "no operation succeeded"));
             return;
         }
         Judgement<Operation, Outcome> judgement =

@@ -9,6 +9,7 @@ import dev.lockstep.protocol.Cluster;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,11 +20,24 @@ import org.jspecify.annotations.Nullable;
 public final class Reach {
 
     private final int replicas;
+    private final int size;
+    private final IntUnaryOperator localId;
     private final List<Effect> inEffect = new ArrayList<>();
 
     /** All replicas are up, and hear each other. */
     public Reach(Cluster cluster) {
-        replicas = cluster.replicas();
+        this(cluster, IntUnaryOperator.identity());
+    }
+
+    /**
+     * The same for one of several groups.
+     *
+     * @param localId maps a node that a fault names to its id in the group, or to -1 if it belongs to another group
+     */
+    Reach(Cluster group, IntUnaryOperator localId) {
+        this.replicas = group.replicas();
+        this.size = group.size();
+        this.localId = localId;
     }
 
     /** A fault begins, with the ids of its nodes. */
@@ -50,19 +64,44 @@ public final class Reach {
             return replicas;
         }
         int most = 0;
-        BitSet heard = new BitSet(replicas);
         for (int node = 0; node < replicas; node++) {
-            heard.set(0, replicas);
-            for (Effect effect : inEffect) {
-                effect.loss.of(node, heard);
-            }
-            most = Math.max(most, heard.get(node) ? heard.cardinality() : 0);
+            most = Math.max(most, replicasAmong(heardBy(node)));
         }
         return most;
     }
 
+    /** Whether some client can exchange messages with a replica that receives from a quorum. */
+    boolean servesAClient(int quorum) {
+        for (int node = 0; node < replicas; node++) {
+            BitSet heard = heardBy(node);
+            if (replicasAmong(heard) < quorum) {
+                continue;
+            }
+            for (int client = heard.nextSetBit(replicas); client >= 0; client = heard.nextSetBit(client + 1)) {
+                if (heardBy(client).get(node)) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
+    /** The nodes that a node receives from, itself included; none if it is down. */
+    private BitSet heardBy(int node) {
+        BitSet heard = new BitSet(size);
+        heard.set(0, size);
+        for (Effect effect : inEffect) {
+            effect.loss.of(node, heard);
+        }
+        return heard.get(node) ? heard : new BitSet();
+    }
+
+    private int replicasAmong(BitSet nodes) {
+        return nodes.get(0, replicas).cardinality();
+    }
+
     /** Null if it takes nobody away, or nobody knows whom: who plays a role is told when the fault begins. */
-    private static @Nullable Loss loss(Fault fault) {
+    private @Nullable Loss loss(Fault fault) {
         boolean[] isAimed = {true};
         fault.aimed(target -> {
             isAimed[0] &= !target.isRole();
@@ -71,20 +110,20 @@ public final class Reach {
         if (!isAimed[0]) {
             return null;
         } else if (takesAway(fault)) {
-            int down = ((NodeFault) fault).node().id();
-            return (node, heard) -> heard.clear(down);
+            int down = localId.applyAsInt(((NodeFault) fault).node().id());
+            return down < 0 ? null : (node, heard) -> heard.clear(down);
         } else if (fault instanceof LinkFault.Isolate isolate) {
             BitSet alone = ids(List.of(isolate.node()));
             return (node, heard) -> lose(alone.get(node) ? heard : alone, node, heard);
         } else if (fault instanceof LinkFault.Partition partition) {
-            return apart(partition.groups().stream().map(Reach::ids).toList());
+            return apart(partition.groups().stream().map(this::ids).toList());
         } else if (fault instanceof LinkFault.OneWay oneWay) {
             BitSet from = ids(oneWay.from());
             BitSet to = ids(oneWay.to());
             // an empty list stands for all others
             return (node, heard) -> {
-                if (to.isEmpty() || to.get(node)) {
-                    lose(from.isEmpty() ? heard : from, node, heard);
+                if (oneWay.to().isEmpty() || to.get(node)) {
+                    lose(oneWay.from().isEmpty() ? heard : from, node, heard);
                 }
             };
         }
@@ -120,9 +159,13 @@ public final class Reach {
         heard.set(node, isUp);
     }
 
-    private static BitSet ids(List<NodeTarget> targets) {
+    private BitSet ids(List<NodeTarget> targets) {
         BitSet ids = new BitSet();
-        targets.forEach(target -> ids.set(target.id()));
+        targets.stream()
+                .mapToInt(NodeTarget::id)
+                .map(localId)
+                .filter(id -> id >= 0)
+                .forEach(ids::set);
         return ids;
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.measure;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
@@ -20,6 +21,9 @@ import java.util.Queue;
  */
 public final class Recovery implements Invariant {
 
+    /** Its name as a check. */
+    public static final String NAME = "recovery";
+
     private final long healedNanos;
     private final long boundNanos;
     private final PendingOperations pending = new PendingOperations();
@@ -28,7 +32,7 @@ public final class Recovery implements Invariant {
     private final Queue<Due> due = new ArrayDeque<>();
 
     private long invoked;
-    private boolean hasSucceeded;
+    private long succeeded;
     private long endNanos;
 
     /**
@@ -44,7 +48,12 @@ public final class Recovery implements Invariant {
 
     @Override
     public String name() {
-        return "recovery";
+        return NAME;
+    }
+
+    @Override
+    public Examined examined() {
+        return Examined.of(succeeded, "operations");
     }
 
     @Override
@@ -60,8 +69,10 @@ public final class Recovery implements Invariant {
             this.invoked++;
             pending.add(invoked.operationId(), timeNanos);
             due.add(new Due(invoked.operationId(), node, timeNanos));
-        } else if (event instanceof ClientEvent.Succeeded succeeded) {
-            hasSucceeded |= pending.remove(succeeded.operationId()) != PendingOperations.ABSENT && !byzantine.get(node);
+        } else if (event instanceof ClientEvent.Succeeded success) {
+            if (pending.remove(success.operationId()) != PendingOperations.ABSENT && !byzantine.get(node)) {
+                succeeded++;
+            }
         } else if (event instanceof ClientEvent completion
                 && pending.contains(completion.operationId())
                 && !byzantine.get(node)) {
@@ -79,7 +90,7 @@ public final class Recovery implements Invariant {
 
     @Override
     public List<Undecided> undecided() {
-        if (hasSucceeded) {
+        if (succeeded > 0) {
             return List.of();
         }
         String reason =

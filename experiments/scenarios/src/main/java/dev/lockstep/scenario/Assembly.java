@@ -1,8 +1,5 @@
 package dev.lockstep.scenario;
 
-import dev.lockstep.check.Invariant;
-import dev.lockstep.check.InvariantViolation;
-import dev.lockstep.check.Undecided;
 import dev.lockstep.fault.Adversary;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultInjector;
@@ -18,21 +15,17 @@ import dev.lockstep.host.Observer;
 import dev.lockstep.measure.ActionOutcome;
 import dev.lockstep.measure.AdministrationLog;
 import dev.lockstep.measure.ClientMeasure;
-import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.measure.LoadStep;
 import dev.lockstep.measure.NodeFailureMeasure;
 import dev.lockstep.measure.PeakRecovery;
-import dev.lockstep.measure.Recovery;
 import dev.lockstep.measure.StairsMeasure;
 import dev.lockstep.measure.SuccessTimeline;
-import dev.lockstep.measure.Watchdog;
 import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Roles;
-import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.workload.Administrator;
 import dev.lockstep.workload.Peak;
 import dev.lockstep.workload.Stairs;
@@ -43,8 +36,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,12 +68,6 @@ final class Assembly {
     private final Hindrances hindrances;
     private final @Nullable SharedCores cores;
     private @Nullable FaultInjector injector;
-    /** Those of the invariants that say that nothing wrong happens, and not that something comes about. */
-    private final List<Invariant> safety = new ArrayList<>();
-    /** All of the invariants. */
-    private final List<Invariant> invariants = new ArrayList<>();
-    /** Checks that were asked for and that this run gives nothing to judge. */
-    private final List<Undecided> withoutObject = new ArrayList<>();
 
     /** Takes on one replica, which gets the next id. */
     interface ReplicaAdder {
@@ -220,68 +205,10 @@ final class Assembly {
         measures.forEach(underTest);
     }
 
-    /** New instances of what the scenario has checked. Called once. */
-    List<Invariant> invariants() {
-        Checks checks = scenario.checks();
-        if (checks.invariants()) {
-            safety.addAll(deployment.invariants());
-        }
-        if (checks.linearizability()) {
-            safety.add(new LinearizableClients(cluster, deployment.executionOrder()));
-        }
-        invariants.addAll(safety);
-        if (checks.watchdog() != null) {
-            invariants.add(new Watchdog(cluster, checks.watchdog(), quorum()));
-        }
-        Duration recovery = checks.recovery();
-        if (recovery != null) {
-            whenHealed(healed -> List.of(new Recovery(healed, recovery)));
-        }
-        Duration hop = checks.synchronousHop();
-        if (hop != null) {
-            whenHealed(healed -> deployment.liveness(new Synchrony(healed, hop)));
-        }
-        return List.copyOf(invariants);
-    }
-
-    /** Something was found out about the run that leaves a question open. */
-    void undecided(Undecided question) {
-        withoutObject.add(question);
-    }
-
-    /** How many replicas it takes to get on, or 0 if that is not known, as where members come and go. */
-    private int quorum() {
-        return administration.isEmpty() ? deployment.quorum() : 0;
-    }
-
-    /** Adds checks of what comes about once all faults have healed; if they never do, says that there is nothing to check. */
-    private void whenHealed(Function<Duration, List<Invariant>> checks) {
-        Optional<Duration> healed = healed();
-        if (healed.isPresent()) {
-            invariants.addAll(checks.apply(healed.get()));
-            return;
-        }
-        String reason = FaultTimes.whyNotHealed(plannedFaults, cluster, quorum());
-        checks.apply(scenario.duration())
-                .forEach(check -> withoutObject.add(new Undecided(check.name(), "the whole run", 0, reason)));
-    }
-
-    /**
-     * What may be said of a run that came to its end.
-     *
-     * @param violationAt gives a violation its place, which is the end of the run
-     */
-    RunVerdicts judge(UnaryOperator<InvariantViolation> violationAt) {
-        return RunVerdicts.ended(invariants, withoutObject, scenario.checks().undecided(), violationAt);
-    }
-
-    /** The names of the safety properties that were checked in a run that has ended, without those that are undecided. */
-    List<String> checked(RunVerdicts judgement) {
-        return safety.stream()
-                .filter(check -> judgement.verdicts().get(check.name()) != CheckVerdict.UNDECIDED)
-                .filter(check -> !(check instanceof LinearizableClients clients) || clients.isProven())
-                .map(Invariant::name)
-                .toList();
+    /** Why {@link #healed} is empty. */
+    String whyNotHealed() {
+        boolean isQuorumKnown = administration.isEmpty() && scenario.groups() == 1;
+        return FaultTimes.whyNotHealed(plannedFaults, cluster, isQuorumKnown ? deployment.quorum() : 0);
     }
 
     /** When all faults are over and nothing waits any longer because of one; empty if one never ends. */

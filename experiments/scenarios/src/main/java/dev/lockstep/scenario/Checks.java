@@ -107,12 +107,6 @@ public record Checks(
                 restartFailedAfter);
     }
 
-    /** Of these checks those that need not know what was before the run: safety is a matter of all that ever happened. */
-    Checks withoutSafety() {
-        return new Checks(
-                false, watchdog, recovery, false, synchronousHop, undecided, nodeFailures, restartFailedAfter);
-    }
-
     /** None of these checks; what a failed node means stays. */
     @Internal
     public Checks withoutAny() {

@@ -2,7 +2,7 @@ package dev.lockstep.scenario;
 
 import dev.lockstep.check.Invariant;
 import dev.lockstep.data.DurationText;
-import dev.lockstep.measure.Recovery;
+import dev.lockstep.groups.GroupedProtocol;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.protocol.AdministrativeAction;
@@ -16,7 +16,6 @@ import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +94,9 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
 
     /** Whether nodes get on without all that have crashed for good. */
     public boolean needsNoQuorum() {
-        return quorum() == 1;
+        int groups = protocol instanceof GroupedProtocol<?> grouped ? grouped.groups() : 1;
+        // a single replica is its own quorum
+        return quorum() == 1 && cluster.replicas() > groups;
     }
 
     /** Whether administrative actions can be drawn. */
@@ -162,28 +163,30 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
         return protocol.recoversByReboot(options, cluster);
     }
 
+    /** The longest time that an operation may take under this synchrony, or null if the protocol states none. */
+    @Nullable
+    Duration livenessBound(Synchrony synchrony) {
+        return protocol.livenessBound(options, cluster, synchrony);
+    }
+
     /**
-     * What must come about under this synchrony: operations within the protocol's bound, and what it promises beside.
+     * What must eventually hold under this synchrony, in addition to the {@link #livenessBound}.
      *
-     * @throws IllegalArgumentException if the protocol promises nothing
+     * @throws IllegalArgumentException if the protocol guarantees neither
      */
-    List<Invariant> liveness(Synchrony synchrony) {
-        List<Invariant> promises = new ArrayList<>();
-        Duration bound = protocol.livenessBound(options, cluster, synchrony);
-        if (bound != null) {
-            promises.add(new Recovery(synchrony.since(), bound));
-        }
+    List<Invariant> convergence(Synchrony synchrony) {
+        List<Invariant> guarantees;
         try {
-            promises.addAll(protocol.convergence(options, cluster, synchrony));
+            guarantees = protocol.convergence(options, cluster, synchrony);
         } catch (IllegalArgumentException e) {
             throw new IllegalArgumentException("options." + DurationText.readable(String.valueOf(e.getMessage())), e);
         }
-        if (promises.isEmpty()) {
+        if (guarantees.isEmpty() && livenessBound(synchrony) == null) {
             throw new IllegalArgumentException("checks.synchronousHop=" + DurationText.format(synchrony.hop())
                     + " must not be set with protocol=" + protocol.name()
                     + ", which has no bound of its own; checks.recovery takes one");
         }
-        return promises;
+        return guarantees;
     }
 
     List<ByzantineBehaviour> behaviours() {

@@ -51,6 +51,7 @@ import org.jspecify.annotations.Nullable;
  * @param latencyHistogram every latency, as text that {@link dev.lockstep.measure.LatencyHistogram} reads; empty if it was not kept
  * @param latencyOverTime latency as the run went on, with operations that did not succeed
  * @param degradation how much worse the system became; null if the load changed on the way, or too few operations succeeded
+ * @param checks the outcome of every check, including those that did not run
  */
 public record RealResult(
         String scenario,
@@ -81,10 +82,14 @@ public record RealResult(
         List<ResourceSample> samples,
         String latencyHistogram,
         LatencyOverTime latencyOverTime,
-        @Nullable Degradation degradation) {
+        @Nullable Degradation degradation,
+        List<CheckResult> checks) {
 
     /** Copies the collections. */
     public RealResult {
+        checks = checks.isEmpty()
+                ? CheckResult.reconstruct(List.of(), violations, undecided, verdicts)
+                : List.copyOf(checks);
         violations = List.copyOf(violations);
         undecided = List.copyOf(undecided);
         verdicts = ImmutableSortedMap.copyOfSorted(verdicts);
@@ -97,6 +102,70 @@ public record RealResult(
         work = ImmutableSortedMap.copyOfSorted(work);
         measures = ImmutableSortedMap.copyOfSorted(measures);
         samples = List.copyOf(samples);
+    }
+
+    /** A result whose list of checks is reconstructed from its verdicts. */
+    public RealResult(
+            String scenario,
+            long seed,
+            String threads,
+            String stopped,
+            double seconds,
+            double measuredFromSeconds,
+            long events,
+            List<Violation> violations,
+            List<Undecided> undecided,
+            SortedMap<String, CheckVerdict> verdicts,
+            List<FaultWindow> faults,
+            List<ActionOutcome> administration,
+            OperationCounts operations,
+            LatencySummary latency,
+            SortedMap<String, LatencySummary> latencyByGroup,
+            List<Long> succeededPerSecond,
+            double operationsPerSecond,
+            SortedMap<String, TrafficByKind> messages,
+            SortedMap<String, Long> drops,
+            long damaged,
+            SortedMap<String, Long> work,
+            SortedMap<String, Number> measures,
+            @Nullable ResourceUse resources,
+            Lateness lateness,
+            @Nullable HeapUse heap,
+            List<ResourceSample> samples,
+            String latencyHistogram,
+            LatencyOverTime latencyOverTime,
+            @Nullable Degradation degradation) {
+        this(
+                scenario,
+                seed,
+                threads,
+                stopped,
+                seconds,
+                measuredFromSeconds,
+                events,
+                violations,
+                undecided,
+                verdicts,
+                faults,
+                administration,
+                operations,
+                latency,
+                latencyByGroup,
+                succeededPerSecond,
+                operationsPerSecond,
+                messages,
+                drops,
+                damaged,
+                work,
+                measures,
+                resources,
+                lateness,
+                heap,
+                samples,
+                latencyHistogram,
+                latencyOverTime,
+                degradation,
+                List.of());
     }
 
     /** A result of which nothing is known of the heap at the end. */
@@ -208,9 +277,14 @@ public record RealResult(
                 lateness);
     }
 
-    /** Whether no check was broken. One may be undecided all the same: {@link #isDecided}. */
+    /** The verdict over all {@link #checks}. It is {@code PASSED} only if one passed and none failed or is undecided. */
+    public CheckStatus status() {
+        return CheckStatus.of(checks);
+    }
+
+    /** Whether no check failed. That includes a run in which nothing was decided: see {@link #status}. */
     public boolean held() {
-        return violations.isEmpty();
+        return status() != CheckStatus.FAILED;
     }
 
     /** Whether every check that was asked for came to an answer. */
@@ -235,6 +309,7 @@ public record RealResult(
         result.violations = violations;
         result.undecided = undecided;
         result.verdicts = verdicts;
+        result.checks = checks;
         result.faults = faults;
         result.faultImpacts = List.of();
         result.administration = administration;

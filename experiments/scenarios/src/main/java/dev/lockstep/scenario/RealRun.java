@@ -32,6 +32,7 @@ public final class RealRun {
     private static final long PROGRESS_EVERY_NANOS = 250_000_000;
 
     private final Assembly assembly;
+    private final RunChecks checks;
     private final Machinery machinery;
     private final Duration warmUp;
     private final List<Invariant> invariants;
@@ -53,8 +54,8 @@ public final class RealRun {
     }
 
     /**
-     * Sets up a run on some machinery. If its disks were written by earlier runs, safety properties are not checked: these are a
-     * matter of all that ever happened.
+     * Sets up a run on some machinery. If its disks were written by earlier runs, safety checks are undecided: they depend
+     * on the whole history.
      *
      * @param seed decides the random draws of nodes, network, faults and workload; not when what happens
      * @param warmUp time at the beginning that is not measured
@@ -71,18 +72,11 @@ public final class RealRun {
         requireShorter(warmUp, scenario.duration());
         requirePossible(scenario);
         Disks disks = machinery.disks();
-        boolean hasPast = disks != null && !disks.areFresh();
-        this.assembly = new Assembly(
-                hasPast
-                        ? scenario.toBuilder()
-                                .checks(scenario.checks().withoutSafety())
-                                .build()
-                        : scenario,
-                seed,
-                warmUp);
+        this.assembly = new Assembly(scenario, seed, warmUp);
+        this.checks = new RunChecks(assembly, disks != null && !disks.areFresh());
         this.machinery = machinery;
         this.warmUp = warmUp;
-        this.invariants = assembly.invariants();
+        this.invariants = checks.active();
         RealTimeHostBuilder builder = hostOn(machinery)
                 .seed(seed)
                 .network(assembly.network())
@@ -170,14 +164,16 @@ public final class RealRun {
             throw new RunFailedException(assembly.scenario().name(), assembly.seed(), host.nowNanos(), recorded(), e);
         }
         long heapBytes = invariants.isEmpty() ? 0 : HeapUse.collected();
-        InvariantViolation violation = check(failure == null);
+        RecordCheck replay = new RecordCheck(invariants, assembly.seed());
+        InvariantViolation violation = invariants.isEmpty() ? null : replay.check(host, failure == null);
         violation = violation == null ? failure : violation;
-        RunVerdicts judgement = violation != null ? RunVerdicts.broken(violation) : assembly.judge(this::atEnd);
+        CheckLedger ledger =
+                violation != null ? checks.cutShort(replay, violation) : checks.completed(replay, this::atEnd);
         MeasuredFigures measured = MeasuredFigures.of(assembly.measures(), host.nowNanos());
-        if (measured.failure() != null && judgement.violation() == null) {
-            judgement = RunVerdicts.broken(atEnd(measured.failure()));
+        if (measured.failure() != null && ledger.violation() == null) {
+            ledger = ledger.failing(atEnd(measured.failure()));
         }
-        String stopped = judgement.violation() != null ? "VIOLATION" : isStopped ? "STOPPED" : "TIME_LIMIT";
+        String stopped = ledger.violation() != null ? "VIOLATION" : isStopped ? "STOPPED" : "TIME_LIMIT";
         return new ResultCollector(assembly, host.traffic(), host.nowNanos())
                 .real(
                         host,
@@ -185,7 +181,7 @@ public final class RealRun {
                         warmUp,
                         recorded(),
                         stopped,
-                        judgement,
+                        ledger,
                         measured.figures(),
                         heap(heapBytes));
     }
@@ -213,11 +209,6 @@ public final class RealRun {
 
     private long recorded() {
         return invariants.isEmpty() ? 0 : host.record().size();
-    }
-
-    /** Replays the record to the checks; returns what did not hold first, or null. */
-    private @Nullable InvariantViolation check(boolean isWhole) {
-        return invariants.isEmpty() ? null : new RecordCheck(invariants, assembly.seed()).check(host, isWhole);
     }
 
     private static void requireShorter(Duration warmUp, Duration duration) {

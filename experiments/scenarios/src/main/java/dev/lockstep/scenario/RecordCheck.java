@@ -1,8 +1,10 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.check.CheckActivity;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.host.Audiences;
 import dev.lockstep.host.Observer;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.realtime.RealTimeHost;
@@ -10,15 +12,18 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the record of a run on real threads, as a simulation checks its run while it goes on. */
-final class RecordCheck implements Observer {
+final class RecordCheck implements Observer, CheckActivity {
 
     private final List<Invariant> invariants;
     private final long seed;
+    private final Audiences audiences;
     private long events;
+    private @Nullable Observer thrower;
 
     RecordCheck(List<Invariant> invariants, long seed) {
         this.invariants = invariants;
         this.seed = seed;
+        this.audiences = new Audiences(List.copyOf(invariants));
     }
 
     /**
@@ -42,9 +47,19 @@ final class RecordCheck implements Observer {
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         events++;
-        for (Invariant invariant : invariants) {
+        for (Observer invariant : audiences.of(event)) {
             check(invariant, timeNanos, node, () -> invariant.observe(timeNanos, node, event));
         }
+    }
+
+    @Override
+    public long deliveredTo(Invariant invariant) {
+        return audiences.deliveredTo(invariant);
+    }
+
+    @Override
+    public boolean hasThrown(Invariant invariant) {
+        return invariant.equals(thrower);
     }
 
     private void finish(long endNanos) {
@@ -53,12 +68,14 @@ final class RecordCheck implements Observer {
         }
     }
 
-    private void check(Invariant invariant, long timeNanos, int node, Runnable step) {
+    private void check(Observer invariant, long timeNanos, int node, Runnable step) {
         try {
             step.run();
         } catch (InvariantViolation violation) {
+            thrower = invariant;
             throw violation.at(seed, timeNanos, events, node);
         } catch (Throwable thrown) {
+            thrower = invariant;
             throw FailedCode.ofObserver(invariant, thrown).at(seed, timeNanos, events, node);
         }
     }

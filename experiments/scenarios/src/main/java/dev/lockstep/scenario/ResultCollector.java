@@ -38,7 +38,8 @@ final class ResultCollector {
     RunResult virtual(
             Simulation simulation,
             String stopped,
-            RunVerdicts judgement,
+            CheckLedger ledger,
+            List<String> checkedSafety,
             SortedMap<String, Number> measures,
             StopWatch watch) {
         ClientMeasure clients = assembly.clientMeasure();
@@ -51,10 +52,11 @@ final class ResultCollector {
         result.virtualSeconds = endNanos / NANOS_PER_SECOND;
         result.wallSeconds = watch.wallSeconds();
         result.cpuSeconds = watch.cpuSeconds();
-        result.checked = assembly.checked(judgement);
-        result.violations = Violation.listOf(judgement.violation());
-        result.undecided = judgement.undecided();
-        result.verdicts = judgement.verdicts();
+        result.checked = checkedSafety;
+        result.checks = ledger.checks();
+        result.violations = Violation.listOf(ledger.violation());
+        result.undecided = ledger.undecided();
+        result.verdicts = ledger.verdicts();
         result.faults = FaultTimes.windows(assembly.resolvedFaults(), endNanos);
         result.faultImpacts = faultImpacts();
         result.administration = assembly.actionOutcomes();
@@ -101,7 +103,7 @@ final class ResultCollector {
             Duration warmUp,
             long events,
             String stopped,
-            RunVerdicts judgement,
+            CheckLedger ledger,
             SortedMap<String, Number> measures,
             @Nullable HeapUse heap) {
         ClientMeasure clients = assembly.clientMeasure();
@@ -113,9 +115,9 @@ final class ResultCollector {
                 endNanos / NANOS_PER_SECOND,
                 warmUp.toNanos() / NANOS_PER_SECOND,
                 events,
-                Violation.listOf(judgement.violation()),
-                judgement.undecided(),
-                judgement.verdicts(),
+                Violation.listOf(ledger.violation()),
+                ledger.undecided(),
+                ledger.verdicts(),
                 FaultTimes.windows(assembly.resolvedFaults(), endNanos),
                 assembly.actionOutcomes(),
                 clients.counts(),
@@ -134,7 +136,8 @@ final class ResultCollector {
                 host.samples(),
                 clients.histogram().text(),
                 clients.latencyOverTime(),
-                assembly.scenario().workload().isSteady() ? clients.degradation(fromNanos(), untilNanos()) : null);
+                assembly.scenario().workload().isSteady() ? clients.degradation(fromNanos(), untilNanos()) : null,
+                ledger.checks());
     }
 
     private SortedMap<String, Long> work(RealTimeHost host) {

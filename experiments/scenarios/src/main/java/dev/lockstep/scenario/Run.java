@@ -27,6 +27,7 @@ public final class Run {
     private static final int SLICES = 200;
 
     private final Assembly assembly;
+    private final RunChecks checks;
     private final Simulation simulation;
     private final Duration callbackBudget = CallbackWatch.budget();
 
@@ -47,6 +48,7 @@ public final class Run {
      */
     Run(Scenario scenario, long seed, List<Observer> observers, Duration measureFrom, UnaryOperator<Node> around) {
         this.assembly = new Assembly(scenario, seed, measureFrom);
+        this.checks = new RunChecks(assembly, false);
         this.simulation = simulation(observers);
         assembly.addNodes(
                 true,
@@ -125,7 +127,13 @@ public final class Run {
         StopWatch watch = StopWatch.start();
         Ending ending = end(progress);
         return new ResultCollector(assembly, simulation.traffic(), simulation.nowNanos())
-                .virtual(simulation, ending.stopped, ending.judgement, ending.measured.figures(), watch);
+                .virtual(
+                        simulation,
+                        ending.stopped,
+                        ending.ledger,
+                        checks.checkedSafety(ending.ledger),
+                        ending.measured.figures(),
+                        watch);
     }
 
     /**
@@ -136,7 +144,19 @@ public final class Run {
      */
     @Internal
     public Optional<Violation> findViolation(ProgressListener progress) {
-        return Violation.listOf(end(progress).judgement.violation()).stream().findFirst();
+        return check(progress).violation();
+    }
+
+    /** The outcome of a run without its metrics. */
+    @Internal
+    public record Checked(List<CheckResult> checks, Optional<Violation> violation) {}
+
+    /** Runs as {@link #findViolation} does, and also returns the outcome of each check. */
+    @Internal
+    public Checked check(ProgressListener progress) {
+        CheckLedger ledger = end(progress).ledger;
+        return new Checked(
+                ledger.checks(), Violation.listOf(ledger.violation()).stream().findFirst());
     }
 
     /** The fingerprint of the run so far, 16 hexadecimal digits. */
@@ -146,30 +166,30 @@ public final class Run {
     }
 
     /** How the run ended, and what the protocol's measures say. */
-    private record Ending(String stopped, RunVerdicts judgement, MeasuredFigures measured) {}
+    private record Ending(String stopped, CheckLedger ledger, MeasuredFigures measured) {}
 
     private Ending end(ProgressListener progress) {
         String stopped = "VIOLATION";
-        RunVerdicts judgement;
+        CheckLedger ledger;
         try {
             String reason = advanceWatched(progress).name();
-            judgement = assembly.judge(this::atEnd);
-            stopped = judgement.violation() == null ? reason : stopped;
+            ledger = checks.completed(simulation.checkActivity(), this::atEnd);
+            stopped = ledger.violation() == null ? reason : stopped;
         } catch (InvariantViolation e) {
             if (e.getCause() instanceof LinkageError misfit && FailedCode.isMisfit(misfit)) {
                 // classes that do not fit together say nothing about the protocol
                 throw misfit;
             }
-            judgement = RunVerdicts.broken(e);
+            ledger = checks.cutShort(simulation.checkActivity(), e);
         } catch (RuntimeException e) {
             throw new RunFailedException(scenario().name(), seed(), simulation.nowNanos(), simulation.events(), e);
         }
         MeasuredFigures measured = MeasuredFigures.of(assembly.measures(), simulation.nowNanos());
-        if (measured.failure() != null && judgement.violation() == null) {
-            judgement = RunVerdicts.broken(atEnd(measured.failure()));
+        if (measured.failure() != null && ledger.violation() == null) {
+            ledger = ledger.failing(atEnd(measured.failure()));
             stopped = "VIOLATION";
         }
-        return new Ending(stopped, judgement, measured);
+        return new Ending(stopped, ledger, measured);
     }
 
     private InvariantViolation atEnd(InvariantViolation violation) {
@@ -182,7 +202,7 @@ public final class Run {
         StartedThreads threads = StartedThreads.notice();
         try {
             StopReason reason = advance(progress);
-            threads.undecided().ifPresent(assembly::undecided);
+            threads.undecided().ifPresent(checks::undecided);
             return reason;
         } catch (Error e) {
             InvariantViolation violation = watch.violation();
@@ -198,10 +218,17 @@ public final class Run {
 
     /** A callback never ends, and Java cannot end it: tells whoever looks after the threads of this process. */
     private void lose(InvariantViolation violation) {
-        RunVerdicts verdict = RunVerdicts.broken(
+        CheckLedger ledger = checks.cutShort(
+                simulation.checkActivity(),
                 violation.at(seed(), simulation.nowNanos(), simulation.events(), simulation.runningNode()));
         RunResult result = new ResultCollector(assembly, simulation.traffic(), simulation.nowNanos())
-                .virtual(simulation, "VIOLATION", verdict, new TreeMap<>(), StopWatch.start());
+                .virtual(
+                        simulation,
+                        "VIOLATION",
+                        ledger,
+                        checks.checkedSafety(ledger),
+                        new TreeMap<>(),
+                        StopWatch.start());
         Thread thread = Thread.currentThread();
         Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
         LostRunException lost = new LostRunException(this, result);
@@ -244,7 +271,7 @@ public final class Run {
         }
         assembly.observers(builder::observer, builder::observerUnderTest);
         observers.forEach(builder::observer);
-        assembly.invariants().forEach(builder::invariant);
+        checks.active().forEach(builder::invariant);
         return builder.build();
     }
 }

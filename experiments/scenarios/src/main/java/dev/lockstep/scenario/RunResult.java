@@ -61,6 +61,7 @@ import org.jspecify.annotations.Nullable;
  * @param operationsByKind what became of operations by their kind; empty in files of before
  * @param slowestOperations those that took longest, slowest first; empty in files of before
  * @param loadSteps what clients got on each step of a load in stairs; empty for other loads, and in files of before
+ * @param checks the outcome of every check, including those that did not run
  */
 public record RunResult(
         String scenario,
@@ -99,10 +100,14 @@ public record RunResult(
         SortedMap<String, Number> measures,
         List<KindLatency> operationsByKind,
         List<SlowOperation> slowestOperations,
-        List<LoadStep> loadSteps) {
+        List<LoadStep> loadSteps,
+        List<CheckResult> checks) {
 
     /** Copies the collections; one that comes out of a file gets the order that it had. */
     public RunResult {
+        checks = checks.isEmpty()
+                ? CheckResult.reconstruct(checked, violations, undecided, verdicts)
+                : List.copyOf(checks);
         checked = List.copyOf(checked);
         violations = List.copyOf(violations);
         undecided = List.copyOf(undecided);
@@ -122,6 +127,86 @@ public record RunResult(
         operationsByKind = List.copyOf(operationsByKind);
         slowestOperations = List.copyOf(slowestOperations);
         loadSteps = List.copyOf(loadSteps);
+    }
+
+    /** A result whose list of checks is reconstructed from its verdicts. */
+    public RunResult(
+            String scenario,
+            long seed,
+            String fingerprint,
+            long events,
+            String stopped,
+            double virtualSeconds,
+            double wallSeconds,
+            double cpuSeconds,
+            List<String> checked,
+            List<Violation> violations,
+            List<Undecided> undecided,
+            SortedMap<String, CheckVerdict> verdicts,
+            List<FaultWindow> faults,
+            List<FaultImpact> faultImpacts,
+            List<ActionOutcome> administration,
+            OperationCounts operations,
+            SortedMap<String, Long> errors,
+            LatencySummary latency,
+            String latencyHistogram,
+            @Nullable LatencySummary latencyAskedOneByOne,
+            SortedMap<String, LatencySummary> latencyByGroup,
+            @Nullable SteadyLatency steadyLatency,
+            LatencyOverTime latencyOverTime,
+            List<PhaseLatency> phases,
+            List<Long> succeededPerSecond,
+            double operationsPerSecond,
+            @Nullable HeldThroughput heldThroughput,
+            @Nullable Degradation degradation,
+            SortedMap<String, TrafficByKind> messages,
+            SortedMap<String, Long> drops,
+            long damaged,
+            List<Double> nodeCpuSeconds,
+            List<NodeUse> nodes,
+            SortedMap<String, Number> measures,
+            List<KindLatency> operationsByKind,
+            List<SlowOperation> slowestOperations,
+            List<LoadStep> loadSteps) {
+        this(
+                scenario,
+                seed,
+                fingerprint,
+                events,
+                stopped,
+                virtualSeconds,
+                wallSeconds,
+                cpuSeconds,
+                checked,
+                violations,
+                undecided,
+                verdicts,
+                faults,
+                faultImpacts,
+                administration,
+                operations,
+                errors,
+                latency,
+                latencyHistogram,
+                latencyAskedOneByOne,
+                latencyByGroup,
+                steadyLatency,
+                latencyOverTime,
+                phases,
+                succeededPerSecond,
+                operationsPerSecond,
+                heldThroughput,
+                degradation,
+                messages,
+                drops,
+                damaged,
+                nodeCpuSeconds,
+                nodes,
+                measures,
+                operationsByKind,
+                slowestOperations,
+                loadSteps,
+                List.of());
     }
 
     /** A result of which nothing is known by kind of operation. */
@@ -271,9 +356,14 @@ public record RunResult(
                 measures);
     }
 
-    /** Whether no check was broken. One may be undecided all the same: {@link #isDecided}. */
+    /** The verdict over all {@link #checks}. It is {@code PASSED} only if one passed and none failed or is undecided. */
+    public CheckStatus status() {
+        return CheckStatus.of(checks);
+    }
+
+    /** Whether no check failed. That includes a run in which nothing was decided: see {@link #status}. */
     public boolean held() {
-        return violations.isEmpty();
+        return status() != CheckStatus.FAILED;
     }
 
     /** Whether every check that was asked for came to an answer. */

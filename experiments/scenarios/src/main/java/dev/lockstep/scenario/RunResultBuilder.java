@@ -71,6 +71,7 @@ final class RunResultBuilder {
     List<KindLatency> operationsByKind;
     List<SlowOperation> slowestOperations;
     List<LoadStep> loadSteps;
+    List<CheckResult> checks;
 
     RunResult build() {
         return new RunResult(
@@ -110,6 +111,7 @@ final class RunResultBuilder {
                 measures,
                 operationsByKind,
                 slowestOperations,
-                loadSteps);
+                loadSteps,
+                checks);
     }
 }

@@ -101,7 +101,7 @@ final class ScenarioValidation {
     private static void checkSynchrony(Scenario scenario, Deployment<?> deployment) {
         Duration hop = scenario.checks().synchronousHop();
         if (hop != null) {
-            deployment.liveness(new Synchrony(Duration.ZERO, hop));
+            deployment.convergence(new Synchrony(Duration.ZERO, hop));
         }
     }
 

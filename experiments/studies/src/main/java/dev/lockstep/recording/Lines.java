@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.collect.ImmutableSortedMap;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.measure.OperationCounts;
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.ResourceMeans;
 import dev.lockstep.scenario.RunResult;
@@ -60,7 +61,7 @@ final class Lines {
                 result.wallSeconds(),
                 result.cpuSeconds(),
                 Recorder.text(Instant.now()),
-                withUndecided(finite(RunFigures.of(result)), result.undecided()),
+                withVerdict(finite(RunFigures.of(result)), result.status(), result.undecided()),
                 WholeResult.of(result));
     }
 
@@ -86,7 +87,7 @@ final class Lines {
                 result.seconds(),
                 null,
                 Recorder.text(Instant.now()),
-                withUndecided(finite(figures(result)), result.undecided()),
+                withVerdict(finite(figures(result)), result.status(), result.undecided()),
                 JsonNodeFactory.instance.pojoNode(result));
     }
 
@@ -110,8 +111,12 @@ final class Lines {
         return figures;
     }
 
-    /** A figure tells how many checks were undecided; where there were none, as in all runs of old, there is no such figure. */
-    private static Map<String, Double> withUndecided(Map<String, Double> figures, List<Undecided> undecided) {
+    /** Marks a run that neither passed nor failed, so that queries need not parse its result. */
+    private static Map<String, Double> withVerdict(
+            Map<String, Double> figures, CheckStatus status, List<Undecided> undecided) {
+        if (status == CheckStatus.NOT_RUN) {
+            figures.put(RunLine.UNCHECKED, 1.0);
+        }
         if (!undecided.isEmpty()) {
             figures.put(RunLine.UNDECIDED_CHECKS, (double) undecided.size());
         }

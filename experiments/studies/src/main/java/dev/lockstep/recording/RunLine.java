@@ -3,6 +3,7 @@ package dev.lockstep.recording;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.ImmutableMap;
 import com.google.common.collect.ImmutableSortedMap;
+import dev.lockstep.node.Internal;
 import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,10 @@ public record RunLine(
 
     /** The figure that says how many checks came to no answer; a run without it has none. */
     public static final String UNDECIDED_CHECKS = "undecidedChecks";
+
+    /** A metric that is 1 for a run in which no check examined anything, and absent otherwise. */
+    @Internal
+    public static final String UNCHECKED = "unchecked";
 
     /** In virtual time. */
     static final String VIRTUAL = "virtual";

@@ -110,6 +110,8 @@ final class RunText {
 
     private SweepRun run(int index, JsonNode object, ObjectNode result, @Nullable Capsule capsule, int worker) {
         Cell cell = plan.cellOf(index);
+        // rows of earlier releases have no list of checks
+        result.withArrayProperty("checks");
         RunResult ended = LockstepMapper.json().bind(result, RunResult.class);
         if (ended.seed() != plan.seedOf(index)
                 || !cell.scenarioHash().equals(object.path("scenarioHash").asText())) {

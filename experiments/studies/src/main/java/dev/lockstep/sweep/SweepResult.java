@@ -1,5 +1,6 @@
 package dev.lockstep.sweep;
 
+import dev.lockstep.scenario.CheckSummary;
 import java.util.List;
 
 /**
@@ -15,6 +16,7 @@ import java.util.List;
  * @param undecided number of runs in which no check failed and some came to no answer
  * @param undecidedRuns the first of them, at most twenty
  * @param leftOut number of runs that were not needed, because their cells had enough seeds
+ * @param checks the outcome of each check over all runs
  */
 public record SweepResult(
         SweepPlan plan,
@@ -26,7 +28,8 @@ public record SweepResult(
         double cpuSeconds,
         int undecided,
         List<UndecidedRun> undecidedRuns,
-        int leftOut) {
+        int leftOut,
+        CheckSummary checks) {
 
     /** A result in which every run was needed. */
     public SweepResult(
@@ -59,6 +62,32 @@ public record SweepResult(
         cells = List.copyOf(cells);
         failures = List.copyOf(failures);
         undecidedRuns = List.copyOf(undecidedRuns);
+    }
+
+    /** A result that does not list its checks. */
+    public SweepResult(
+            SweepPlan plan,
+            int runs,
+            List<CellResult> cells,
+            int failed,
+            List<FailedRun> failures,
+            String fingerprint,
+            double cpuSeconds,
+            int undecided,
+            List<UndecidedRun> undecidedRuns,
+            int leftOut) {
+        this(
+                plan,
+                runs,
+                cells,
+                failed,
+                failures,
+                fingerprint,
+                cpuSeconds,
+                undecided,
+                undecidedRuns,
+                leftOut,
+                CheckSummary.ofCounts(runs, failed, undecided));
     }
 
     /** Whether every run has ended that was needed. */

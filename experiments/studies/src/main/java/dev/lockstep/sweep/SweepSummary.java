@@ -1,6 +1,7 @@
 package dev.lockstep.sweep;
 
 import dev.lockstep.node.ContentHash;
+import dev.lockstep.scenario.CheckSummary;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -17,8 +18,7 @@ final class SweepSummary {
     private int runs;
     private int leftOut;
     private final List<UndecidedRun> undecidedRuns = new ArrayList<>();
-    private int failed;
-    private int undecided;
+    private CheckSummary checks = CheckSummary.EMPTY;
     private double cpuSeconds;
 
     SweepSummary(SweepPlan plan) {
@@ -28,11 +28,12 @@ final class SweepSummary {
 
     void add(SweepRun run) {
         runs++;
+        checks = checks.plus(run.result().checks());
         cells.get(run.cell().index()).add(run);
         fingerprint.add(run.result().fingerprint());
         cpuSeconds += run.result().cpuSeconds();
         if (!run.result().held()) {
-            failed++;
+
             if (failures.size() < MOST_LISTED) {
                 failures.add(new FailedRun(
                         run.cell(),
@@ -40,7 +41,7 @@ final class SweepSummary {
                         run.result().violations().get(0)));
             }
         } else if (!run.result().isDecided()) {
-            undecided++;
+
             if (undecidedRuns.size() < MOST_LISTED) {
                 undecidedRuns.add(new UndecidedRun(
                         run.cell(), run.result().seed(), run.result().undecided()));
@@ -58,12 +59,13 @@ final class SweepSummary {
                 plan,
                 runs,
                 cells.stream().map(CellStatistics::result).toList(),
-                failed,
+                Math.toIntExact(checks.runs().failed()),
                 failures,
                 String.format(Locale.ROOT, "%016x", fingerprint.value()),
                 cpuSeconds,
-                undecided,
+                Math.toIntExact(checks.runs().undecided()),
                 undecidedRuns,
-                leftOut);
+                leftOut,
+                checks);
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.gossip.antientropy;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.LookupOnly;
@@ -26,6 +27,7 @@ final class VersionsAdvance implements Invariant {
     private final BitSet advanced = new BitSet();
 
     private final List<Map<String, Version>> versions;
+    private long updates;
 
     VersionsAdvance(Cluster cluster, boolean isChecked) {
         this.isChecked = isChecked;
@@ -40,8 +42,16 @@ final class VersionsAdvance implements Invariant {
     }
 
     @Override
+    public Examined examined() {
+        return isChecked
+                ? Examined.of(updates, "updates")
+                : Examined.nothing("death certificates expire, so an older version may return");
+    }
+
+    @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof AntiEntropyEvent.Stored stored && isChecked) {
+            updates++;
             Version before = versions.get(node).put(stored.key(), stored.version());
             if (before != null && before.compareTo(stored.version()) > 0) {
                 throw violation("node " + node + " replaced " + before + " of key " + stored.key() + " by the older "

@@ -103,6 +103,8 @@ public final class BroadcastProtocol implements Protocol<BroadcastOptions> {
         if (options.dissemination() != BroadcastOptions.Dissemination.RUMOR) {
             promises.add(new ReachesNeighbours(
                     cluster, synchrony, RepairBound.ofMessages(options, cluster, synchrony.hop())));
+        } else {
+            promises.add(Invariant.notApplicable("reaches-neighbours", "dissemination by rumor may miss nodes"));
         }
         return promises;
     }

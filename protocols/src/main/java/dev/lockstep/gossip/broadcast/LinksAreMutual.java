@@ -1,11 +1,14 @@
 package dev.lockstep.gossip.broadcast;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.check.Undecided;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -28,6 +31,8 @@ final class LinksAreMutual implements Invariant {
     private final Map<Link, Long> oneSided = new TreeMap<>();
 
     private final ArrayDeque<Link> inOrder = new ArrayDeque<>();
+    private long changes;
+    private boolean isDue;
 
     /**
      * A check for one run.
@@ -49,14 +54,21 @@ final class LinksAreMutual implements Invariant {
     }
 
     @Override
+    public Examined examined() {
+        return Examined.of(changes, "link changes");
+    }
+
+    @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         judge(timeNanos);
         if (!views.follow(node, event)) {
             return;
         }
         if (event instanceof BroadcastEvent.Linked linked) {
+            changes++;
             look(timeNanos, node, linked.neighbour());
         } else if (event instanceof BroadcastEvent.Unlinked unlinked) {
+            changes++;
             look(timeNanos, node, unlinked.neighbour());
         } else {
             settledNanos[node] = timeNanos + joinNanos;
@@ -68,7 +80,16 @@ final class LinksAreMutual implements Invariant {
 
     @Override
     public void finish(long endNanos) {
+        isDue = endNanos - sinceNanos > boundNanos;
         judge(endNanos);
+    }
+
+    @Override
+    public List<Undecided> undecided() {
+        return isDue || oneSided.isEmpty()
+                ? List.of()
+                : List.of(new Undecided(
+                        name(), "the end of the run", 0, "the run ended before one-sided links had to be repaired"));
     }
 
     private void look(long timeNanos, int one, int other) {

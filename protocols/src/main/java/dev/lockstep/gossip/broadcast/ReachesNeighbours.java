@@ -1,6 +1,8 @@
 package dev.lockstep.gossip.broadcast;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.check.Undecided;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
@@ -8,6 +10,7 @@ import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -30,6 +33,7 @@ final class ReachesNeighbours implements Invariant {
     private final Map<Long, BitSet> holders = new TreeMap<>();
 
     private final ArrayDeque<Sent> waiting = new ArrayDeque<>();
+    private long broadcasts;
 
     ReachesNeighbours(Cluster cluster, Synchrony synchrony, Duration bound) {
         sinceNanos = synchrony.since().toNanos();
@@ -45,6 +49,11 @@ final class ReachesNeighbours implements Invariant {
     @Override
     public String name() {
         return "reaches-neighbours";
+    }
+
+    @Override
+    public Examined examined() {
+        return Examined.of(broadcasts, "broadcasts");
     }
 
     @Override
@@ -70,7 +79,15 @@ final class ReachesNeighbours implements Invariant {
         }
     }
 
+    @Override
+    public List<Undecided> undecided() {
+        return broadcasts > 0 || waiting.isEmpty()
+                ? List.of()
+                : List.of(new Undecided(name(), "the end of the run", 0, "the run ended before any broadcast was due"));
+    }
+
     private void judge(Sent sent) {
+        broadcasts++;
         BitSet connected = new BitSet();
         ArrayDeque<Integer> next = new ArrayDeque<>();
         connected.set(sent.origin);

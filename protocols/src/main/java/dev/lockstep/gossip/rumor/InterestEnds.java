@@ -1,5 +1,6 @@
 package dev.lockstep.gossip.rumor;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.gossip.Taken;
 import dev.lockstep.host.NodeLifecycle;
@@ -14,6 +15,7 @@ final class InterestEnds implements Invariant {
 
     private final long boundNanos;
     private long lastNewsNanos;
+    private long quietPeriods;
 
     InterestEnds(Synchrony synchrony, Duration bound) {
         lastNewsNanos = synchrony.since().toNanos();
@@ -26,12 +28,29 @@ final class InterestEnds implements Invariant {
     }
 
     @Override
+    public Examined examined() {
+        return quietPeriods > 0
+                ? Examined.of(quietPeriods, "quiet periods")
+                : Examined.nothing("the run never went " + boundNanos / NANOS_PER_SECOND + " s without a new rumor");
+    }
+
+    @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof Taken || event instanceof NodeLifecycle) {
+            endQuietPeriod(timeNanos);
             lastNewsNanos = Math.max(lastNewsNanos, timeNanos);
         } else if (event instanceof RumorEvent.Told && timeNanos - lastNewsNanos > boundNanos) {
             throw violation("node " + node + " still tells rumors " + boundNanos / NANOS_PER_SECOND
                     + " s after the last new one, at " + lastNewsNanos / NANOS_PER_SECOND + " s");
         }
+    }
+
+    @Override
+    public void finish(long endNanos) {
+        endQuietPeriod(endNanos);
+    }
+
+    private void endQuietPeriod(long timeNanos) {
+        quietPeriods += timeNanos - lastNewsNanos > boundNanos ? 1 : 0;
     }
 }

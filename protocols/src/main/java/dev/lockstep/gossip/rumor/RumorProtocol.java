@@ -93,10 +93,11 @@ public final class RumorProtocol implements Protocol<RumorOptions> {
     @Override
     public List<Invariant> convergence(RumorOptions options, Cluster cluster, Synchrony synchrony) {
         Duration bound = convergenceBound(options, cluster, synchrony);
-        return List.of(
-                options.removal() == RumorOptions.Removal.NEVER
-                        ? new ConvergesWithin("everybody-hears", new EverybodyHears(cluster), synchrony, bound)
-                        : new InterestEnds(synchrony, bound));
+        return options.removal() == RumorOptions.Removal.NEVER
+                ? List.of(new ConvergesWithin("everybody-hears", new EverybodyHears(cluster), synchrony, bound))
+                : List.of(
+                        new InterestEnds(synchrony, bound),
+                        Invariant.notApplicable("everybody-hears", "rumors that are removed may miss nodes"));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.lockstep.gossip.swim;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
@@ -14,6 +15,8 @@ final class FoundedDeaths implements Invariant {
     /** The highest incarnation of each member in which a probe of it failed. */
     private final int[] failed;
 
+    private long deaths;
+
     FoundedDeaths(Cluster cluster) {
         failed = new int[cluster.replicas()];
         Arrays.fill(failed, -1);
@@ -25,14 +28,20 @@ final class FoundedDeaths implements Invariant {
     }
 
     @Override
+    public Examined examined() {
+        return Examined.of(deaths, "declarations of death");
+    }
+
+    @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof SwimEvent.ProbeFailed probe) {
             failed[probe.target()] = Math.max(failed[probe.target()], probe.incarnation());
-        } else if (event instanceof SwimEvent.BeliefChanged changed
-                && changed.now() == Status.DEAD
-                && changed.incarnation() > failed[changed.member()]) {
-            throw violation("node " + node + " declares member " + changed.member() + " dead in incarnation "
-                    + changed.incarnation() + ", in which no probe of it has failed");
+        } else if (event instanceof SwimEvent.BeliefChanged changed && changed.now() == Status.DEAD) {
+            deaths++;
+            if (changed.incarnation() > failed[changed.member()]) {
+                throw violation("node " + node + " declares member " + changed.member() + " dead in incarnation "
+                        + changed.incarnation() + ", in which no probe of it has failed");
+            }
         }
     }
 }

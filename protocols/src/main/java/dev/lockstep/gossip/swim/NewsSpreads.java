@@ -1,5 +1,6 @@
 package dev.lockstep.gossip.swim;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
@@ -35,6 +36,7 @@ final class NewsSpreads implements Invariant {
     private final long[] dueNanos;
 
     private long nextNanos = NEVER;
+    private long deaths;
 
     NewsSpreads(SwimOptions options, Cluster cluster, Synchrony synchrony) {
         sinceNanos = synchrony.since().toNanos();
@@ -54,6 +56,11 @@ final class NewsSpreads implements Invariant {
     @Override
     public String name() {
         return "news-spreads";
+    }
+
+    @Override
+    public Examined examined() {
+        return Examined.of(deaths, "declarations of death");
     }
 
     @Override
@@ -115,6 +122,7 @@ final class NewsSpreads implements Invariant {
         nextNanos = NEVER;
         for (int member = 0; member < dueNanos.length; member++) {
             if (dueNanos[member] < timeNanos) {
+                deaths++;
                 BitSet knowing = (BitSet) believers[member].clone();
                 knowing.and(up);
                 int know = knowing.cardinality();

@@ -1,5 +1,6 @@
 package dev.lockstep.gossip.swim;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
@@ -9,6 +10,8 @@ final class OwnIncarnations implements Invariant {
 
     /** The highest incarnation that each member has taken, in all its lives. */
     private final int[] taken;
+
+    private long updates;
 
     OwnIncarnations(Cluster cluster) {
         taken = new int[cluster.replicas()];
@@ -20,15 +23,22 @@ final class OwnIncarnations implements Invariant {
     }
 
     @Override
+    public Examined examined() {
+        return Examined.of(updates, "membership updates");
+    }
+
+    @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof SwimEvent.Refuted refuted) {
             taken[node] = Math.max(taken[node], refuted.incarnation());
         } else if (event instanceof SwimEvent.Joining joining) {
             taken[node] = Math.max(taken[node], joining.incarnation());
-        } else if (event instanceof SwimEvent.BeliefChanged changed
-                && changed.incarnation() > taken[changed.member()]) {
-            throw violation("node " + node + " believes in incarnation " + changed.incarnation() + " of member "
-                    + changed.member() + ", which has taken " + taken[changed.member()] + " at most");
+        } else if (event instanceof SwimEvent.BeliefChanged changed) {
+            updates++;
+            if (changed.incarnation() > taken[changed.member()]) {
+                throw violation("node " + node + " believes in incarnation " + changed.incarnation() + " of member "
+                        + changed.member() + ", which has taken " + taken[changed.member()] + " at most");
+            }
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.gossip.swim;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
@@ -17,6 +18,8 @@ final class Precedence implements Invariant {
     /** For each node, by member, the incarnation in which it takes that one for dead or gone. */
     private final List<TreeMap<Integer, Integer>> absent = new ArrayList<>();
 
+    private long updates;
+
     Precedence(Cluster cluster) {
         for (int node = 0; node < cluster.replicas(); node++) {
             absent.add(new TreeMap<>());
@@ -29,10 +32,16 @@ final class Precedence implements Invariant {
     }
 
     @Override
+    public Examined examined() {
+        return Examined.of(updates, "membership updates");
+    }
+
+    @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof NodeLifecycle.Crashed && node >= 0 && node < absent.size()) {
             absent.get(node).clear();
         } else if (event instanceof SwimEvent.BeliefChanged changed) {
+            updates++;
             TreeMap<Integer, Integer> known = absent.get(node);
             if (!changed.now().isPresent()) {
                 known.put(changed.member(), changed.incarnation());

@@ -1,11 +1,13 @@
 package dev.lockstep.pbft.invariants;
 
+import dev.lockstep.check.Undecided;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.Quorums;
 import java.util.BitSet;
+import java.util.List;
 
 /**
  * The replicas that count as faulty. Some forgot what they had said: their disk was lost, or they write nothing. Others are
@@ -82,6 +84,19 @@ public final class FaultyReplicas {
     /** Whether more were faulty at one time, for whatever reason, than the protocol survives. */
     boolean areTooMany() {
         return !tooMany.isEmpty();
+    }
+
+    /** What a check must report that stops, wholly or in part, once more than f replicas are faulty. */
+    List<Undecided> undecided(String check) {
+        if (!areTooMany()) {
+            return List.of();
+        }
+        String cause = forgotTooMuch() ? "lost their state" : "were faulty at once";
+        return List.of(new Undecided(
+                check,
+                "the rest of the run",
+                0,
+                "more than f = " + quorums.faulty() + " replicas " + cause + ", which is outside PBFT's fault model"));
     }
 
     /** How many were faulty and how many may be, for people. */

@@ -1,12 +1,15 @@
 package dev.lockstep.pbft.invariants;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.check.Undecided;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.Quorums;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 
 /**
@@ -25,6 +28,7 @@ public final class ParticipantsKeepUp implements Invariant {
     private long quietSinceNanos;
     private boolean isJudged;
     private boolean haveClientsLied;
+    private long quietPeriods;
 
     /**
      * A check for one run.
@@ -43,6 +47,18 @@ public final class ParticipantsKeepUp implements Invariant {
     @Override
     public String name() {
         return "participants-keep-up";
+    }
+
+    @Override
+    public List<Undecided> undecided() {
+        return faulty.undecided(name());
+    }
+
+    @Override
+    public Examined examined() {
+        return haveClientsLied && quietPeriods == 0
+                ? Examined.nothing("a client is Byzantine")
+                : Examined.of(quietPeriods, "quiet periods");
     }
 
     @Override
@@ -69,6 +85,7 @@ public final class ParticipantsKeepUp implements Invariant {
             return;
         }
         isJudged = true;
+        quietPeriods++;
         for (int replica = 0; replica < participants.length; replica++) {
             Participant one = participants[replica];
             Participant primary = participants[quorums.primary(one.view)];

@@ -1,5 +1,6 @@
 package dev.lockstep.pbft.invariants;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
@@ -28,6 +29,7 @@ public final class PatienceDoubles implements Invariant {
     private final long timeoutNanos;
     private final int weak;
     private final Watched[] replicas;
+    private long viewChanges;
 
     /** A check for one run. */
     public PatienceDoubles(PbftOptions options, Cluster cluster) {
@@ -42,6 +44,11 @@ public final class PatienceDoubles implements Invariant {
     @Override
     public String name() {
         return "patience-doubles";
+    }
+
+    @Override
+    public Examined examined() {
+        return Examined.of(viewChanges, "repeated view changes");
     }
 
     @Override
@@ -68,6 +75,7 @@ public final class PatienceDoubles implements Invariant {
             long least = timeoutNanos << Math.min(MOST_DOUBLINGS, Math.max(0, replica.givenUp - 1));
             long waited = timeNanos - replica.lastNanos;
             boolean isAlone = replica.isAlone(started.view());
+            viewChanges += replica.givenUp > 0 && isAlone ? 1 : 0;
             if (replica.givenUp > 0 && isAlone && FASTEST_CLOCK * waited < least) {
                 throw violation("replica " + node + " gave up view " + (started.view() - 1) + " after "
                                 + waited / NANOS_PER_SECOND + " s, though it had given up " + replica.givenUp

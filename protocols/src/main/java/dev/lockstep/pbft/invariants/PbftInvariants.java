@@ -2,6 +2,7 @@ package dev.lockstep.pbft.invariants;
 
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.check.Undecided;
 import dev.lockstep.host.ClassTable;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
@@ -19,7 +20,7 @@ import java.util.List;
  * property that is broken, whom the messages of correct replicas prove faulty, and whether the fault plan had more faulty
  * replicas than may be. Properties are promises to correct nodes: what Byzantine ones tell of themselves is not listened to,
  * until they have recovered.
- * When more than f replicas have forgotten what they said, nothing is checked any more.
+ * When more than f replicas have forgotten what they said, checking stops and the result is undecided.
  */
 public final class PbftInvariants implements Invariant {
 
@@ -80,6 +81,11 @@ public final class PbftInvariants implements Invariant {
     @Override
     public String name() {
         return "pbft-safety";
+    }
+
+    @Override
+    public List<Undecided> undecided() {
+        return faulty.undecided(name());
     }
 
     @Override

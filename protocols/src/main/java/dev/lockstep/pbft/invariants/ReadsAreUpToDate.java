@@ -1,6 +1,8 @@
 package dev.lockstep.pbft.invariants;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.check.Undecided;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.LookupOnly;
 import dev.lockstep.node.ProtocolEvent;
@@ -29,6 +31,7 @@ public final class ReadsAreUpToDate implements Invariant {
     private final Map<Long, Place> places = new HashMap<>();
 
     private long executedUpTo;
+    private long reads;
 
     /** A check for one run. */
     public ReadsAreUpToDate(Quorums quorums) {
@@ -39,6 +42,16 @@ public final class ReadsAreUpToDate implements Invariant {
     @Override
     public String name() {
         return "reads-are-up-to-date";
+    }
+
+    @Override
+    public List<Undecided> undecided() {
+        return faulty.undecided(name());
+    }
+
+    @Override
+    public Examined examined() {
+        return Examined.of(reads, "unordered reads");
     }
 
     @Override
@@ -115,6 +128,7 @@ public final class ReadsAreUpToDate implements Invariant {
     }
 
     private void check(int node, State state) {
+        reads++;
         if (state.tentative != NONE) {
             throw violation("replica " + node + " answers a read from a state with batch " + state.tentative
                             + " in it, which is not committed there")

@@ -85,7 +85,7 @@ public final class ReplicasCatchUp implements Invariant {
     public List<Undecided> undecided() {
         int behind = behind();
         return behind == NONE
-                ? List.of()
+                ? faulty.undecided(name())
                 : List.of(new Undecided(
                         name(), "replica " + behind, 0, "there was a new checkpoint until shortly before the end"));
     }

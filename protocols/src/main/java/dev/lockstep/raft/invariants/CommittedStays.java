@@ -33,6 +33,11 @@ final class CommittedStays extends RaftInvariant {
     }
 
     @Override
+    boolean survivesLossOfDisk(int node) {
+        return true;
+    }
+
+    @Override
     void check(int node, RaftEvent event) {
         if (event instanceof RaftEvent.TermAdvanced advanced) {
             terms[node] = advanced.term();

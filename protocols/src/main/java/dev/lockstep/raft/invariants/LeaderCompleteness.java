@@ -34,6 +34,14 @@ final class LeaderCompleteness extends RaftInvariant {
     }
 
     @Override
+    boolean survivesLossOfDisk(int node) {
+        if (node == newestLeader) {
+            newestLeader = RaftMessage.NOBODY;
+        }
+        return true;
+    }
+
+    @Override
     void check(int node, RaftEvent event) {
         if (event instanceof RaftEvent.CommitAdvanced advanced) {
             if (advanced.leader()) {

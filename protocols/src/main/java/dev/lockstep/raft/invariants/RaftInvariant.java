@@ -12,9 +12,9 @@ import java.util.List;
  * A safety property of Raft.
  *
  * <p>Raft promises nothing once a server has lost its disk and comes back under its old name: it may vote a second time
- * in a term, and an entry may lose the majority that held it. Such a server would have to join as a new member. So
- * properties of the whole cluster are no longer checked from the moment on at which the disk of a server is wiped;
- * properties of single servers go on, with a clean sheet for that server.
+ * in a term, and an entry may lose the majority that held it. Such a server would have to join as a new member. After a
+ * disk is wiped, the properties of single servers and those that detect lost or diverging committed entries are still checked.
+ * The others stop, and {@link RaftInvariants} reports that.
  */
 abstract class RaftInvariant implements Invariant {
 
@@ -99,7 +99,7 @@ abstract class RaftInvariant implements Invariant {
     /** A server stands still for a while, and notices nothing meanwhile. */
     void pause(int node) {}
 
-    /** A server lost its disk. Returns whether the property still holds for the others; if so the server starts anew. */
+    /** A server lost its disk. Returns whether the property is still checked. */
     boolean survivesLossOfDisk(int node) {
         return false;
     }

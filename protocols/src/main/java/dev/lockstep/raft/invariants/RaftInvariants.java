@@ -1,8 +1,12 @@
 package dev.lockstep.raft.invariants;
 
 import dev.lockstep.check.Invariant;
+import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.check.Undecided;
 import dev.lockstep.host.ClassTable;
+import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.raft.Configuration;
@@ -11,6 +15,7 @@ import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.raft.ReadMode;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The safety properties of Raft, told only of those events that can break them, when the logs that they look at have
@@ -34,10 +39,16 @@ public final class RaftInvariants implements Invariant {
     /** By server, a bit for each invariant that rests. Clients have no routine, and share one place behind these. */
     private final long[] resting;
 
+    private final Cluster cluster;
+
+    /** The first loss of a disk, in words; null if there was none. */
+    private @Nullable String diskLoss;
+
     /** A bit for each invariant that is told of a kind of events. */
     private record Audience(long members, boolean isRoutine) {}
 
     private RaftInvariants(Cluster cluster, ReplicaLogs logs, List<RaftInvariant> invariants) {
+        this.cluster = cluster;
         this.logs = logs;
         this.invariants = invariants.toArray(new RaftInvariant[0]);
         this.resting = new long[cluster.replicas() + 1];
@@ -78,6 +89,19 @@ public final class RaftInvariants implements Invariant {
         return new RaftInvariants(cluster, logs, invariants);
     }
 
+    /** Placeholders for the properties that {@link #forCluster} omits under these options. */
+    @Internal
+    public static List<Invariant> omitted(RaftOptions options) {
+        List<Invariant> omitted = new ArrayList<>();
+        if (!options.elections().checkQuorum()) {
+            omitted.add(Invariant.notApplicable("leader-has-followers", "options.elections.checkQuorum is false"));
+        }
+        if (options.reads().mode() == ReadMode.LOCAL_STALE) {
+            omitted.add(Invariant.notApplicable("reads-are-current", "options.reads.mode allows stale reads"));
+        }
+        return omitted;
+    }
+
     @Override
     public String name() {
         return "raft-safety";
@@ -92,8 +116,17 @@ public final class RaftInvariants implements Invariant {
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof RaftEvent raftEvent) {
             logs.follow(node, raftEvent);
-            check(timeNanos, node, raftEvent);
+            try {
+                check(timeNanos, node, raftEvent);
+            } catch (InvariantViolation violation) {
+                throw diskLoss == null ? violation : violation.withDetail(violation.detail() + "; " + diskLoss);
+            }
         } else if (event instanceof NodeLifecycle) {
+            if (event instanceof NodeLifecycle.Crashed crashed
+                    && crashed.fate() == DiskFate.WIPE
+                    && cluster.isReplica(node)) {
+                loseDisk(node);
+            }
             for (RaftInvariant invariant : invariants) {
                 invariant.observe(timeNanos, node, event);
             }
@@ -104,6 +137,26 @@ public final class RaftInvariants implements Invariant {
     public void finish(long endNanos) {
         for (RaftInvariant invariant : invariants) {
             invariant.finish(endNanos);
+        }
+    }
+
+    @Override
+    public List<Undecided> undecided() {
+        return diskLoss == null
+                ? List.of()
+                : List.of(
+                        new Undecided(
+                                name(),
+                                "the rest of the run",
+                                0,
+                                diskLoss
+                                        + "; committed entries were still compared, but elections and quorums were not checked"));
+    }
+
+    private void loseDisk(int server) {
+        logs.wiped(server);
+        if (diskLoss == null) {
+            diskLoss = "server " + server + " lost its disk, which is outside Raft's fault model";
         }
     }
 

@@ -99,6 +99,14 @@ public final class ReplicaLogs {
         return storedIndexes[server] >= index && holds(server, index, chain);
     }
 
+    /** A server lost its disk, and may receive again what it had compacted. */
+    void wiped(int server) {
+        chains[server] = new LongList();
+        lastChains[server] = 0;
+        lastIndexes[server] = 0;
+        settledBases[server] = 0;
+    }
+
     /** Follows an event. */
     public void follow(int server, RaftEvent event) {
         if (event instanceof RaftEvent.EntriesAppended appended) {

@@ -32,6 +32,11 @@ final class StateMachineSafety extends RaftInvariant {
     }
 
     @Override
+    boolean survivesLossOfDisk(int node) {
+        return true;
+    }
+
+    @Override
     void check(int node, RaftEvent event) {
         if (event instanceof RaftEvent.EntriesApplied entries) {
             if (entries.firstIndex() != lastApplied[node] + 1) {

@@ -1,0 +1,122 @@
+package dev.lockstep.scenario;
+
+import com.google.common.collect.Comparators;
+import dev.lockstep.node.Internal;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The outcome of each check over any number of runs. It does not depend on the order in which runs are added.
+ *
+ * @param runs the number of runs by their verdict
+ * @param checks one item per check, sorted by name
+ */
+public record CheckSummary(Counts runs, List<Total> checks) {
+
+    /** The summary of no runs. */
+    public static final CheckSummary EMPTY = new CheckSummary(new Counts(0, 0, 0, 0), List.of());
+
+    /** Numbers of runs by status. */
+    public record Counts(long passed, long failed, long undecided, long notRun) {
+
+        private static Counts one(CheckStatus status) {
+            return switch (status) {
+                case PASSED -> new Counts(1, 0, 0, 0);
+                case FAILED -> new Counts(0, 1, 0, 0);
+                case UNDECIDED -> new Counts(0, 0, 1, 0);
+                case NOT_RUN -> new Counts(0, 0, 0, 1);
+            };
+        }
+
+        /** The number of runs with this status. */
+        public long with(CheckStatus status) {
+            return switch (status) {
+                case PASSED -> passed;
+                case FAILED -> failed;
+                case UNDECIDED -> undecided;
+                case NOT_RUN -> notRun;
+            };
+        }
+
+        /** The number of all runs. */
+        public long total() {
+            return passed + failed + undecided + notRun;
+        }
+
+        /** The status of highest precedence that any run has. */
+        public CheckStatus status() {
+            return Arrays.stream(CheckStatus.values())
+                    .filter(status -> with(status) > 0)
+                    .findFirst()
+                    .orElse(CheckStatus.NOT_RUN);
+        }
+
+        private Counts plus(Counts other) {
+            return new Counts(
+                    passed + other.passed, failed + other.failed, undecided + other.undecided, notRun + other.notRun);
+        }
+    }
+
+    /**
+     * One check over all runs that list it.
+     *
+     * @param name name of the check
+     * @param runs the number of runs by its status
+     * @param examined how many items it examined in all; null if that is unknown for some run
+     * @param unit what was counted
+     * @param reason why it did not pass, from one of the runs with the most severe outcome; empty if it always passed
+     */
+    public record Total(String name, Counts runs, @Nullable Long examined, String unit, String reason) {
+
+        private static final Comparator<Total> BY_REASON = Comparator.comparing((Total total) -> total.runs.failed == 0)
+                .thenComparing(total -> total.runs.undecided == 0 && total.runs.failed == 0)
+                .thenComparing(total -> total.reason.isEmpty())
+                .thenComparing(Total::reason);
+
+        private Total plus(Total other) {
+            return new Total(
+                    name,
+                    runs.plus(other.runs),
+                    examined == null || other.examined == null ? null : examined + other.examined,
+                    Comparators.max(unit, other.unit),
+                    BY_REASON.compare(this, other) <= 0 ? reason : other.reason);
+        }
+    }
+
+    /** Copies the list. */
+    public CheckSummary {
+        checks = List.copyOf(checks);
+    }
+
+    /** The summary of one run. */
+    public static CheckSummary of(List<CheckResult> run) {
+        return EMPTY.plus(run);
+    }
+
+    /** The summary of runs of which only the verdicts are known. */
+    @Internal
+    public static CheckSummary ofCounts(long runs, long failed, long undecided) {
+        return new CheckSummary(new Counts(runs - failed - undecided, failed, undecided, 0), List.of());
+    }
+
+    /** This summary with the checks of one more run. */
+    public CheckSummary plus(List<CheckResult> run) {
+        SortedMap<String, Total> totals = new TreeMap<>();
+        checks.forEach(total -> totals.put(total.name, total));
+        for (CheckResult check : run) {
+            Total one =
+                    new Total(check.name(), Counts.one(check.status()), check.examined(), check.unit(), check.reason());
+            totals.merge(check.name(), one, Total::plus);
+        }
+        return new CheckSummary(runs.plus(Counts.one(CheckStatus.of(run))), List.copyOf(totals.values()));
+    }
+
+    /** The verdict over all runs. */
+    public CheckStatus status() {
+        return runs.status();
+    }
+}

@@ -1,0 +1,176 @@
+package dev.lockstep.scenario;
+
+import dev.lockstep.check.CheckActivity;
+import dev.lockstep.check.Invariant;
+import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.check.Undecided;
+import dev.lockstep.groups.GroupIds;
+import dev.lockstep.measure.LinearizableClients;
+import dev.lockstep.measure.Recovery;
+import dev.lockstep.measure.Watchdog;
+import dev.lockstep.protocol.Synchrony;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/** The checks of one run. Creates those that the scenario enables and accounts for all others, so that none is skipped silently. */
+final class RunChecks {
+
+    private static final String INVARIANTS = "invariants";
+    private static final String CONVERGENCE = "convergence";
+
+    private final Assembly assembly;
+    private final Checks settings;
+    private final Deployment<?> deployment;
+    private final GroupIds groups;
+
+    /** Every check, with placeholders for those that do not run. */
+    private final List<Invariant> all = new ArrayList<>();
+
+    private final List<Invariant> active = new ArrayList<>();
+    private final List<String> safety = new ArrayList<>();
+    private final List<Undecided> undecidable = new ArrayList<>();
+
+    /**
+     * Creates the checks.
+     *
+     * @param hasPast whether nodes start from files that an earlier run wrote
+     */
+    RunChecks(Assembly assembly, boolean hasPast) {
+        this.assembly = assembly;
+        this.settings = assembly.scenario().checks();
+        this.deployment = assembly.scenario().deployment();
+        this.groups = GroupIds.of(assembly.scenario().groups(), assembly.cluster());
+        addSafety(hasPast ? "nodes started from the files of an earlier run, whose history is unknown" : null);
+        active.forEach(check -> safety.add(check.name()));
+        addProgress();
+        addLiveness();
+    }
+
+    /** The invariants that the host must run. */
+    List<Invariant> active() {
+        return List.copyOf(active);
+    }
+
+    /** Records a finding about the run that leaves a question open. */
+    void undecided(Undecided question) {
+        undecidable.add(question);
+    }
+
+    /**
+     * The ledger of a run that reached its end.
+     *
+     * @param atEnd locates a violation at the end of the run
+     */
+    CheckLedger completed(CheckActivity activity, UnaryOperator<InvariantViolation> atEnd) {
+        List<Undecided> undecided = new ArrayList<>(undecidable);
+        CheckLedger ledger;
+        try {
+            active.forEach(check -> CheckLedger.query(check, () -> undecided.addAll(check.undecided())));
+            ledger = CheckLedger.completed(all, activity, undecided);
+        } catch (InvariantViolation brokenCheck) {
+            return cutShort(activity, atEnd.apply(brokenCheck));
+        }
+        if (settings.undecided() != UndecidedChecks.FAIL || undecided.isEmpty()) {
+            return ledger;
+        }
+        Undecided first = undecided.get(0);
+        return ledger.failing(
+                atEnd.apply(new InvariantViolation(first.check(), first.text() + "; checks.undecided=FAIL")));
+    }
+
+    /** The ledger of a run that a violation ended. */
+    CheckLedger cutShort(CheckActivity activity, InvariantViolation violation) {
+        return CheckLedger.cutShort(all, activity, violation);
+    }
+
+    /** The safety checks that passed. After a violation: the invariants that ran up to it. */
+    List<String> checkedSafety(CheckLedger ledger) {
+        return ledger.checks().stream()
+                .filter(check -> check.status() == CheckStatus.PASSED
+                        || (ledger.violation() != null
+                                && check.status() != CheckStatus.NOT_RUN
+                                && !check.name().equals(LinearizableClients.NAME)))
+                .map(CheckResult::name)
+                .filter(safety::contains)
+                .toList();
+    }
+
+    private void addSafety(@Nullable String obstacle) {
+        List<Invariant> invariants = settings.invariants() ? deployment.invariants() : List.of();
+        invariants.forEach(invariant -> add(invariant, obstacle));
+        if (invariants.isEmpty()) {
+            skip(INVARIANTS, settings.invariants() ? "the protocol declares none" : "checks.invariants is false");
+        }
+        if (settings.linearizability()) {
+            add(new LinearizableClients(assembly.cluster(), deployment.executionOrder()), obstacle);
+        } else {
+            skip(LinearizableClients.NAME, "checks.linearizability is false");
+        }
+    }
+
+    private void addProgress() {
+        Duration timeout = settings.watchdog();
+        if (timeout == null) {
+            skip(Watchdog.NAME, "checks.watchdog is not set");
+            return;
+        }
+        int quorum = deployment.quorum();
+        add(
+                groups.perGroup(group -> new Watchdog(
+                        groups.one(),
+                        timeout,
+                        quorum,
+                        node -> groups.groupOf(node) == group ? groups.within(node) : -1)),
+                null);
+    }
+
+    /** Adds the checks of what must eventually hold once all faults have healed. */
+    private void addLiveness() {
+        Duration recovery = settings.recovery();
+        Duration hop = settings.synchronousHop();
+        List<Duration> bounds = new ArrayList<>();
+        List<Invariant> convergence = List.of();
+        if (recovery != null || hop != null) {
+            Optional<Duration> healed = assembly.healed();
+            Duration since = healed.orElse(assembly.scenario().duration());
+            String obstacle = healed.isPresent() ? null : assembly.whyNotHealed();
+            Optional.ofNullable(recovery).ifPresent(bounds::add);
+            if (hop != null) {
+                Synchrony synchrony = new Synchrony(since, hop);
+                Optional.ofNullable(deployment.livenessBound(synchrony)).ifPresent(bounds::add);
+                convergence = deployment.convergence(synchrony);
+            }
+            bounds.forEach(bound -> add(groups.perGroup(group -> new Recovery(since, bound)), obstacle));
+            convergence.forEach(check -> add(check, obstacle));
+        }
+        if (bounds.isEmpty()) {
+            skip(Recovery.NAME, "checks.recovery is not set");
+        }
+        if (convergence.isEmpty()) {
+            skip(CONVERGENCE, hop == null ? "checks.synchronousHop is not set" : "the protocol declares none");
+        }
+    }
+
+    /**
+     * Adds an enabled check.
+     *
+     * @param obstacle why this run cannot decide it, or null
+     */
+    private void add(Invariant check, @Nullable String obstacle) {
+        if (obstacle == null) {
+            all.add(check);
+            active.add(check);
+        } else {
+            skip(check.name(), obstacle);
+            undecidable.add(new Undecided(check.name(), "the whole run", 0, obstacle));
+        }
+    }
+
+    private void skip(String name, String reason) {
+        all.add(Invariant.notApplicable(name, reason));
+    }
+}
