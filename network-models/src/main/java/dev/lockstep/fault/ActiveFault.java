@@ -1,22 +1,26 @@
 package dev.lockstep.fault;
 
-import dev.lockstep.byzantine.Misbehaviour;
-import dev.lockstep.network.LinkRule;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
-/** A fault that has begun and is not over. */
+/** A fault that has begun, and whether it has had an effect. */
 final class ActiveFault {
 
     private final int index;
     private final Fault fault;
-    private final @Nullable LinkRule rule;
+    private final FaultType type;
+    private final long identity;
+    private Injection injection = Injection.instant(true, "");
     private boolean holdsPause;
-    private @Nullable Misbehaviour misbehaviour;
+    private double cpuFactor = 1;
+    private double diskFactor = 1;
+    private long exposedSinceNanos = Long.MAX_VALUE;
 
-    ActiveFault(int index, Fault fault, @Nullable LinkRule rule) {
+    ActiveFault(int index, Fault fault, long identity) {
         this.index = index;
         this.fault = fault;
-        this.rule = rule;
+        this.type = FaultType.of(fault);
+        this.identity = identity;
     }
 
     int index() {
@@ -27,10 +31,35 @@ final class ActiveFault {
         return fault;
     }
 
-    /** The rule that it put in force, or null if it is not about links. */
+    FaultType type() {
+        return type;
+    }
+
+    /** Distinguishes its random draws from those of other faults. */
+    long identity() {
+        return identity;
+    }
+
+    /** Until this is called the fault counts as effective: a check may end the run while it is being injected. */
+    void injected(Injection applied) {
+        injection = applied;
+    }
+
+    /** Ends the fault, and fixes whether it had an effect. */
+    void undo() {
+        Injection applied = injection;
+        injection = Injection.instant(applied.hasEffect().getAsBoolean(), applied.whyNoEffect());
+        applied.undo().run();
+    }
+
+    /** Why it has had no effect, or null if it has had one. */
     @Nullable
-    LinkRule rule() {
-        return rule;
+    String whyNoEffect() {
+        if (injection.hasEffect().getAsBoolean()) {
+            return null;
+        }
+        boolean needsTime = type.end() != FaultType.End.INSTANT && type.nodeState() != FaultType.NodeState.DOWN;
+        return needsTime && Duration.ZERO.equals(fault.window()) ? "its duration is zero" : injection.whyNoEffect();
     }
 
     /** Whether it has paused its node and the node did not crash since. */
@@ -42,13 +71,27 @@ final class ActiveFault {
         holdsPause = holds;
     }
 
-    /** What its node does while it is open, or null if it is not about that. */
-    @Nullable
-    Misbehaviour misbehaviour() {
-        return misbehaviour;
+    /** Sets the factors by which it slows its nodes. */
+    void slowBy(double cpu, double disk) {
+        cpuFactor = cpu;
+        diskFactor = disk;
     }
 
-    void setMisbehaviour(Misbehaviour begun) {
-        misbehaviour = begun;
+    double cpuFactor() {
+        return cpuFactor;
+    }
+
+    double diskFactor() {
+        return diskFactor;
+    }
+
+    /** From this time on, no other fault masks it. */
+    void expose(long nowNanos) {
+        exposedSinceNanos = Math.min(exposedSinceNanos, nowNanos);
+    }
+
+    /** Whether it has been unmasked for more than an instant. */
+    boolean wasExposed(long nowNanos) {
+        return exposedSinceNanos < nowNanos;
     }
 }

@@ -19,7 +19,7 @@ final class ByzantineEffects {
     }
 
     /** Begins a fault whose window is among the open ones. */
-    void begin(ActiveFault window, NodeFault.Byzantine fault, long identity) {
+    Injection begin(NodeFault.Byzantine fault, long identity) {
         BitSet victims = new BitSet();
         fault.victims().forEach(victim -> victims.set(victim.id()));
         long group = Mix.mix(host.seed(), ContentHash.hash(fault.behaviour()));
@@ -32,18 +32,17 @@ final class ByzantineEffects {
                 victims,
                 Mix.mix(host.seed(), identity),
                 group);
-        window.setMisbehaviour(misbehaviour);
+
         int node = fault.node().id();
         host.publish(node, new NodeLifecycle.Compromised(fault.behaviour()));
         adversary.compromises().begin(node, misbehaviour);
-    }
-
-    /** Ends a fault whose window is no longer among the open ones. */
-    void end(ActiveFault window, NodeFault.Byzantine fault) {
-        Misbehaviour begun = window.misbehaviour();
-        if (begun != null) {
-            adversary.compromises().end(fault.node().id(), begun);
-            host.publish(fault.node().id(), new NodeLifecycle.Reformed(fault.behaviour()));
-        }
+        Runnable undo = () -> {
+            adversary.compromises().end(node, misbehaviour);
+            host.publish(node, new NodeLifecycle.Reformed(fault.behaviour()));
+        };
+        return new Injection(
+                undo,
+                () -> adversary.compromises().hasDeviated(node, misbehaviour),
+                "the behaviour changed nothing that the node sent, received or stored");
     }
 }

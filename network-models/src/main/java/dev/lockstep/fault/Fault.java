@@ -38,7 +38,7 @@ public sealed interface Fault permits NodeFault, LinkFault, Fault.Heal, Fault.Ov
      * out. The form that can be read again is that of {@link FaultPlan#toYaml()}.
      */
     default String text() {
-        return FaultText.of(this);
+        return FaultType.handler(this).text(this);
     }
 
     /**

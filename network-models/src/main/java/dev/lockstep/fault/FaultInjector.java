@@ -1,6 +1,7 @@
 package dev.lockstep.fault;
 
 import dev.lockstep.host.Host;
+import dev.lockstep.network.ActiveRule;
 import dev.lockstep.network.LinkRule;
 import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.node.ContentHash;
@@ -10,9 +11,12 @@ import dev.lockstep.protocol.Roles;
 import dev.lockstep.random.Mix;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes the faults of a plan happen in a run.
@@ -43,16 +47,18 @@ import java.util.Map;
 public final class FaultInjector {
 
     private final FaultPlan plan;
-    private final int replicas;
-    private final Aim aim;
+    private final Cluster cluster;
+    private final Roles roles;
     private final ModeledNetwork network;
-    private final LinkEffects linkEffects;
     private final Host host;
     private final NodeEffects nodeEffects;
     private final ByzantineEffects byzantineEffects;
     private final List<Fault> resolved;
     private final int[] ranks;
     private final OpenWindows open = new OpenWindows();
+
+    /** By position in the plan: why the fault has had no effect, or null if it has had one. */
+    private final List<Supplier<@Nullable String>> outcomes;
 
     private FaultInjector(
             FaultPlan plan,
@@ -62,16 +68,16 @@ public final class FaultInjector {
             Hindrances hindrances,
             ModeledNetwork network,
             Host host) {
-        this.replicas = cluster.replicas();
+        this.cluster = cluster;
         this.plan = plan;
-        this.aim = new Aim(roles);
+        this.roles = roles;
         this.network = network;
-        this.linkEffects = new LinkEffects(cluster);
         this.host = host;
         this.nodeEffects = new NodeEffects(host, open, hindrances);
         this.byzantineEffects = new ByzantineEffects(host, adversary);
         this.resolved = new ArrayList<>(plan.faults());
         this.ranks = ranks(plan.faults());
+        this.outcomes = new ArrayList<>(Collections.nCopies(plan.size(), () -> "the run ended before it"));
     }
 
     /**
@@ -86,7 +92,7 @@ public final class FaultInjector {
     public static FaultInjector install(
             FaultPlan plan, Cluster cluster, Roles roles, Adversary adversary, ModeledNetwork network, Host host) {
         for (Fault fault : plan.faults()) {
-            if (Hindrances.needsWrapping(fault)) {
+            if (FaultType.of(fault).wrapper() == FaultType.Wrapper.HINDERED) {
                 throw new IllegalArgumentException(
                         "fault=" + fault.text() + " must be one of a scenario, which wraps its nodes");
             }
@@ -131,84 +137,99 @@ public final class FaultInjector {
         return open.size();
     }
 
-    private void begin(int index) {
-        Fault planned = plan.faults().get(index);
-        Fault fault = planned instanceof Fault.Overload overload && overload.count() > 0
-                ? Aim.draw(overload, replicas, key(index))
-                : aim.resolve(planned);
-        if (fault == null) {
-            host.publish(-1, new FaultEvent.Skipped(index, planned));
-            return;
-        }
-        resolved.set(index, fault);
-        host.publish(-1, new FaultEvent.Began(index, fault));
-        if (fault instanceof Fault.Heal) {
-            open.all().stream().filter(window -> window.fault().isHealed()).forEach(this::close);
-        } else if (fault instanceof NodeFault.Restart restart) {
-            restart(restart.node().id());
-        } else {
-            open(index, fault);
-            return;
-        }
-        host.publish(-1, new FaultEvent.Ended(index, fault));
+    /**
+     * Why a fault has had no effect so far, or null if it has had one. On real threads, call it after the run.
+     *
+     * @param index position of the fault in the plan
+     */
+    @Internal
+    public @Nullable String whyNoEffect(int index) {
+        return outcomes.get(index).get();
     }
 
-    private void open(int index, Fault fault) {
-        if (fault instanceof NodeFault.Reboot reboot) {
-            makeHonest(reboot.node().id());
+    Host host() {
+        return host;
+    }
+
+    Cluster cluster() {
+        return cluster;
+    }
+
+    NodeEffects nodes() {
+        return nodeEffects;
+    }
+
+    ByzantineEffects byzantine() {
+        return byzantineEffects;
+    }
+
+    /** Puts a rule of the network in force. It has an effect once it applies to a message. */
+    Injection enforce(LinkRule rule, String whyNoEffect) {
+        ActiveRule active = new ActiveRule(rule);
+        host.changeNetwork(() -> network.activate(active));
+        return new Injection(
+                () -> host.changeNetwork(() -> network.deactivate(active)), active::wasApplied, whyNoEffect);
+    }
+
+    /** Closes all windows that a heal ends, and returns whether any of them had an effect. */
+    boolean heal() {
+        List<ActiveFault> healed =
+                open.all().stream().filter(window -> window.fault().isHealed()).toList();
+        healed.forEach(this::close);
+        return healed.stream().anyMatch(window -> window.whyNoEffect() == null);
+    }
+
+    /** Closes the windows of a node that end in this way, and returns whether there were any. */
+    boolean closeEndedBy(FaultType.End end, int node) {
+        List<ActiveFault> ended = open.of(node).stream()
+                .filter(window -> window.type().end() == end)
+                .toList();
+        ended.forEach(this::close);
+        return !ended.isEmpty();
+    }
+
+    private void begin(int index) {
+        Fault planned = plan.faults().get(index);
+        for (NodeTarget target : planned.targets()) {
+            if (target.role() != null && roles.nodeIn(target.role()) < 0) {
+                outcomes.set(index, () -> "it was skipped because no node had the role " + target + " at that time");
+                host.publish(-1, new FaultEvent.Skipped(index, planned));
+                return;
+            }
         }
-        LinkRule rule = fault instanceof LinkFault link ? linkEffects.rule(link, identity(index)) : null;
-        ActiveFault window = new ActiveFault(index, fault, rule);
-        open.add(window);
-        if (rule != null) {
-            host.changeNetwork(() -> network.add(rule));
+        long identity = identity(index);
+        Fault fault =
+                FaultType.handler(planned).resolve(planned, this::resolve, cluster, Mix.mix(host.seed(), identity));
+        ActiveFault window = new ActiveFault(index, fault, identity);
+        resolved.set(index, fault);
+        outcomes.set(index, window::whyNoEffect);
+        host.publish(-1, new FaultEvent.Began(index, fault));
+        inject(window);
+    }
+
+    private NodeTarget resolve(NodeTarget target) {
+        return target.role() == null ? target : NodeTarget.node(roles.nodeIn(target.role()));
+    }
+
+    private void inject(ActiveFault window) {
+        Fault fault = window.fault();
+        boolean isInstant = window.type().end() == FaultType.End.INSTANT;
+        if (!isInstant) {
+            open.add(window);
         }
-        if (fault instanceof NodeFault.Byzantine byzantine) {
-            byzantineEffects.begin(window, byzantine, identity(index));
-        } else if (fault instanceof NodeFault nodeFault) {
-            nodeEffects.begin(window, nodeFault, key(index));
-        } else if (fault instanceof Fault.Overload overload) {
-            nodeEffects.changed(overload);
-        }
+        window.injected(FaultType.handler(fault).inject(fault, window, this));
         Duration length = fault.window();
-        if (length != null && length.toNanos() <= Long.MAX_VALUE - host.nowNanos()) {
+        if (isInstant) {
+            host.publish(-1, new FaultEvent.Ended(window.index(), fault));
+        } else if (length != null && length.toNanos() <= Long.MAX_VALUE - host.nowNanos()) {
             host.schedule(host.nowNanos() + length.toNanos(), at -> close(window));
         }
     }
 
     private void close(ActiveFault window) {
-        if (!open.remove(window)) {
-            return;
-        }
-        LinkRule rule = window.rule();
-        if (rule != null) {
-            host.changeNetwork(() -> network.remove(rule));
-        }
-        if (window.fault() instanceof NodeFault.Byzantine byzantine) {
-            byzantineEffects.end(window, byzantine);
-        } else if (window.fault() instanceof NodeFault fault) {
-            nodeEffects.end(window, fault);
-        } else if (window.fault() instanceof Fault.Overload overload) {
-            nodeEffects.changed(overload);
-        }
-        host.publish(-1, new FaultEvent.Ended(window.index(), window.fault()));
-    }
-
-    private void restart(int node) {
-        for (ActiveFault window : open.of(node)) {
-            if (NodeEffects.isDowntime(window.fault())) {
-                close(window);
-            }
-        }
-        host.restart(node);
-    }
-
-    /** What runs on a node from its reboot on is honest. */
-    private void makeHonest(int node) {
-        for (ActiveFault window : open.of(node)) {
-            if (window.fault() instanceof NodeFault.Byzantine) {
-                close(window);
-            }
+        if (open.remove(window)) {
+            window.undo();
+            host.publish(-1, new FaultEvent.Ended(window.index(), window.fault()));
         }
     }
 
@@ -222,10 +243,6 @@ public final class FaultInjector {
                 .add(fault.at().toNanos())
                 .add((long) ranks[index])
                 .value();
-    }
-
-    private long key(int index) {
-        return Mix.mix(host.seed(), identity(index));
     }
 
     /** For each fault the number of those of the same kind and time that stand before it. */

@@ -3,8 +3,10 @@ package dev.lockstep.fault;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Shorthand;
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -64,36 +66,40 @@ public record FaultPlan(List<Fault> faults) {
      */
     public void validate(Cluster cluster, Collection<String> roleNames, Behaviours behaviours) {
         for (int i = 0; i < faults.size(); i++) {
-            if (faults.get(i) instanceof NodeFault.Byzantine byzantine) {
-                requireFit("faults[" + i + "]", byzantine, cluster, behaviours);
-            } else if (faults.get(i) instanceof Fault.Overload overload && overload.count() > cluster.replicas()) {
-                throw new IllegalArgumentException("faults[" + i + "]: count=" + overload.count()
-                        + " must be at most the number of replicas, " + cluster.replicas() + ", in " + overload.text());
+            Fault fault = faults.get(i);
+            String problem = FaultType.handler(fault).problem(fault, cluster, behaviours);
+            if (problem != null) {
+                throw new IllegalArgumentException("faults[" + i + "]: " + problem + ", in " + fault.text());
             }
-            for (NodeTarget target : faults.get(i).targets()) {
+            for (NodeTarget target : fault.targets()) {
                 boolean known = target.isRole() ? roleNames.contains(target.role()) : target.id() < cluster.size();
                 if (!known) {
                     throw new IllegalArgumentException("faults[" + i + "]: node=" + target
                             + " must be a node id from 0 to " + (cluster.size() - 1)
                             + (roleNames.isEmpty() ? "" : " or a role out of: " + String.join(", ", roleNames))
                             + ", in "
-                            + faults.get(i).text());
+                            + fault.text());
                 }
             }
         }
     }
 
-    private static void requireFit(String path, NodeFault.Byzantine fault, Cluster cluster, Behaviours behaviours) {
-        if (!behaviours.names().contains(fault.behaviour())) {
-            throw new IllegalArgumentException(path + ": behaviour=" + fault.behaviour() + " must be one of: "
-                    + String.join(", ", behaviours.names()) + ", in " + fault.text());
+    /** The nodes that may need a wrapper: those that its faults name, or all if one of them names a role. */
+    @Internal
+    public BitSet nodesNeeding(FaultType.Wrapper wrapper, Cluster cluster) {
+        BitSet nodes = new BitSet();
+        for (Fault fault : faults) {
+            if (FaultType.of(fault).wrapper() == wrapper) {
+                for (NodeTarget target : FaultType.subjects(fault)) {
+                    if (target.isRole()) {
+                        nodes.set(0, cluster.size());
+                    } else {
+                        nodes.set(target.id());
+                    }
+                }
+            }
         }
-        boolean forClients = behaviours.named(fault.behaviour()).isForClients();
-        int id = fault.node().id();
-        if (fault.node().isRole() ? forClients : cluster.size() > id && cluster.isClient(id) != forClients) {
-            throw new IllegalArgumentException(path + ": behaviour=" + fault.behaviour() + " must be that of a "
-                    + (forClients ? "client" : "replica") + ", in " + fault.text());
-        }
+        return nodes;
     }
 
     /** One fault per line, in the words of {@link Fault#text()}. An empty plan is an empty text. */

@@ -28,6 +28,7 @@ final class GarbageCollections {
         if (host.isUp(pressure.node().id())) {
             host.pause(pressure.node().id());
             window.setHoldsPause(true);
+            window.expose(host.nowNanos());
         }
         after(pressure.collection().toNanos(), this::goOn);
     }

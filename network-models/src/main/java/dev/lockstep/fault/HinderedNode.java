@@ -60,6 +60,7 @@ final class HinderedNode implements Node {
             goOn(context);
         } else if (isOfNetwork && (hindrance.isStalled || !incoming.isEmpty())) {
             incoming.add(new Waiting(from, message));
+            hindrance.countStalledMessage();
         } else {
             call(context, (running, tapped) -> running.receive(tapped, from, message));
         }
@@ -139,6 +140,7 @@ final class HinderedNode implements Node {
             // a message may tell of a write that is still to fail in this callback
             if (to != id() && (hindrance.isStalled || storage.mayRefuse() || !outgoing.isEmpty())) {
                 outgoing.add(new Waiting(to, message));
+                hindrance.countStalledMessage();
             } else {
                 host().send(to, message);
             }

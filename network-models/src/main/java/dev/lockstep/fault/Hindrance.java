@@ -12,4 +12,24 @@ final class Hindrance {
 
     /** What becomes of the disk of a process that has ended at a write; null if the latest one has not. */
     volatile @Nullable DiskFate ending;
+
+    private long stalledMessages;
+    private long rejectedWrites;
+
+    synchronized void countStalledMessage() {
+        stalledMessages++;
+    }
+
+    synchronized long stalledMessages() {
+        return stalledMessages;
+    }
+
+    /** A write failed, or the node learned that it would. */
+    synchronized void countRejectedWrite() {
+        rejectedWrites++;
+    }
+
+    synchronized long rejectedWrites() {
+        return rejectedWrites;
+    }
 }

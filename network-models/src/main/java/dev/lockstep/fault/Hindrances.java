@@ -6,11 +6,11 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntConsumer;
-import java.util.stream.IntStream;
 
 /**
  * The faults of a run that stand between a node and its host, whichever that is: stalls, and disks that refuse writes. Only nodes
@@ -24,18 +24,9 @@ public final class Hindrances implements Observer {
 
     /** For the nodes that a plan names; for all if it names a role. */
     public Hindrances(FaultPlan plan, Cluster cluster) {
-        for (Fault fault : plan.faults()) {
-            if (needsWrapping(fault) || fault instanceof NodeFault.DiskErrors) {
-                NodeTarget target = ((NodeFault) fault).node();
-                IntStream nodes = target.isRole() ? IntStream.range(0, cluster.size()) : IntStream.of(target.id());
-                nodes.forEach(node -> byNode.putIfAbsent(node, new Hindrance()));
-            }
-        }
-    }
-
-    /** Whether a host knows nothing of a fault. */
-    static boolean needsWrapping(Fault fault) {
-        return fault instanceof NodeFault.Stall || fault instanceof NodeFault.DiskFull;
+        BitSet nodes = plan.nodesNeeding(FaultType.Wrapper.HINDERED, cluster);
+        nodes.or(plan.nodesNeeding(FaultType.Wrapper.OPTIONAL, cluster));
+        nodes.stream().forEach(node -> byNode.put(node, new Hindrance()));
     }
 
     /** What builds a node, in place of its own factory. */

@@ -3,13 +3,20 @@ package dev.lockstep.fault;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.random.Mix;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.ToLongFunction;
 
 /** Does node faults to the nodes of a host, given the windows that are open. */
 final class NodeEffects {
 
     /** A host refuses a factor of 10^9. */
     private static final double MOST_FACTOR = Math.nextDown(1e9);
+
+    private static final String NODE_DOWN = "the node was down";
 
     private final Host host;
     private final OpenWindows open;
@@ -21,60 +28,105 @@ final class NodeEffects {
         this.open = open;
     }
 
-    /** Begins a fault whose window is among the open ones, with the key of its draws. */
-    void begin(ActiveFault window, NodeFault fault, long key) {
-        int node = fault.node().id();
-        if (fault instanceof NodeFault.Crash crash) {
-            host.crash(node, crash.disk());
-            forgetPauses(node);
-        } else if (fault instanceof NodeFault.Reboot) {
-            host.publish(node, new NodeLifecycle.Rebooted());
-            host.crash(node, DiskFate.KEEP);
-            forgetPauses(node);
-        } else if (fault instanceof NodeFault.Pause && host.isUp(node)) {
-            host.pause(node);
-            window.setHoldsPause(true);
-        } else if (fault instanceof NodeFault.MemoryPressure pressure) {
-            new GarbageCollections(host, open, window, pressure, key).collect();
-        } else if (fault instanceof NodeFault.Stall) {
-            setStall(node);
-            host.publish(node, new NodeLifecycle.Stalled());
-        } else if (fault instanceof NodeFault.Slow) {
-            setFactors(node);
-        } else if (fault instanceof NodeFault.DiskErrors || fault instanceof NodeFault.DiskFull) {
-            setDisk(node);
-        } else if (fault instanceof NodeFault.Clock clock) {
-            step(node, clock.step());
-            setDrift(node);
-        }
+    /** A crash of a node that is already down has an effect only if it prolongs the downtime. */
+    Injection crash(ActiveFault window, int node, DiskFate fate) {
+        boolean isFirst = host.isUp(node) || downtime(node).orElseThrow().equals(window);
+        host.crash(node, fate);
+        forgetPauses(node);
+        return new Injection(
+                () -> downtime(node).ifPresentOrElse(this::expose, () -> restart(node)),
+                () -> isFirst || wasExposed(window),
+                "the node was already down");
     }
 
-    /** Ends a fault whose window is no longer among the open ones. */
-    void end(ActiveFault window, NodeFault fault) {
-        int node = fault.node().id();
-        if (isDowntime(fault)) {
-            if (!staysDown(node)) {
-                host.restart(node);
-            }
-        } else if (window.holdsPause()) {
-            host.resume(node);
-        } else if (fault instanceof NodeFault.Slow) {
-            setFactors(node);
-        } else if (fault instanceof NodeFault.DiskErrors || fault instanceof NodeFault.DiskFull) {
-            setDisk(node);
-            restartIfMended(node);
-        } else if (fault instanceof NodeFault.Stall) {
-            setStall(node);
-            host.input(node, HinderedNode.GO_ON);
-        } else if (fault instanceof NodeFault.Clock clock) {
+    /** Starts a node if it is down, which unmasks the faults that began in its downtime. */
+    void restart(int node) {
+        if (!host.isUp(node)) {
+            open.of(node).forEach(this::expose);
+        }
+        host.restart(node);
+    }
+
+    /** A pause of a node that is already paused has an effect only if it outlasts the earlier ones. */
+    Injection pause(ActiveFault window, int node) {
+        if (!host.isUp(node)) {
+            return Injection.instant(false, NODE_DOWN);
+        }
+        host.pause(node);
+        window.setHoldsPause(true);
+        exposeOldestPause(node);
+        return new Injection(
+                () -> resume(window, node),
+                () -> wasExposed(window),
+                "the node was already paused, or the pause ended at once");
+    }
+
+    Injection collectGarbage(ActiveFault window, NodeFault.MemoryPressure pressure) {
+        new GarbageCollections(host, open, window, pressure, Mix.mix(host.seed(), window.identity())).collect();
+        return new Injection(() -> resume(window, pressure.node().id()), () -> wasExposed(window), NODE_DOWN);
+    }
+
+    Injection slow(ActiveFault window, double cpuFactor, double diskFactor) {
+        List<Integer> nodes =
+                window.fault().targets().stream().map(NodeTarget::id).toList();
+        window.slowBy(cpuFactor, diskFactor);
+        nodes.forEach(this::setFactors);
+        nodes.forEach(node -> exposeUnlessDown(window, node));
+        BooleanSupplier cpu = scalesWork(cpuFactor, nodes, host::cpuNanos);
+        BooleanSupplier disk = scalesWork(diskFactor, nodes, host::diskNanos);
+        return new Injection(
+                        () -> nodes.forEach(this::setFactors),
+                        () -> wasExposed(window) && (cpu.getAsBoolean() || disk.getAsBoolean()),
+                        "there was no work to slow down: the node was down or idle, or its work costs no time")
+                .unless(cpuFactor == 1 && diskFactor == 1, "cpuFactor and diskFactor are both 1");
+    }
+
+    /** Drift accumulates while a node is down; a step is reverted unseen. */
+    Injection skewClock(ActiveFault window, NodeFault.Clock clock) {
+        int node = clock.node().id();
+        boolean drifts = clock.driftPartsPerMillion() != 0;
+        step(node, clock.step());
+        setDrift(node);
+        if (drifts) {
+            expose(window);
+        } else {
+            exposeUnlessDown(window, node);
+        }
+        Runnable undo = () -> {
             step(node, clock.step().negated());
             setDrift(node);
-        }
+        };
+        return new Injection(undo, () -> wasExposed(window), NODE_DOWN + ", or the fault ended at once")
+                .unless(!drifts && clock.step().isZero(), "its step and drift are both zero");
     }
 
-    /** A window of overload was opened or closed. */
-    void changed(Fault.Overload overload) {
-        overload.nodes().forEach(node -> setFactors(node.id()));
+    /** A disk fault also has an effect if it keeps down a process that an earlier one ended. */
+    Injection rejectWrites(int node) {
+        Hindrance hindrance = hindrances.of(node);
+        long before = hindrance.rejectedWrites();
+        boolean keepsDown = hindrance.ending != null;
+        setDisk(node);
+        Runnable undo = () -> {
+            setDisk(node);
+            restartIfMended(node);
+        };
+        return new Injection(
+                undo, () -> keepsDown || hindrance.rejectedWrites() > before, "the node wrote nothing to its disk");
+    }
+
+    /** A stall also has an effect if it takes over the messages that wait in an earlier one. */
+    Injection stall(int node) {
+        Hindrance hindrance = hindrances.of(node);
+        long before = hindrance.stalledMessages();
+        boolean takesOver = hindrance.isStalled && before > 0;
+        setStall(node);
+        host.publish(node, new NodeLifecycle.Stalled());
+        Runnable undo = () -> {
+            setStall(node);
+            host.input(node, HinderedNode.GO_ON);
+        };
+        return new Injection(
+                undo, () -> takesOver || hindrance.stalledMessages() > before, "the node sent and received no message");
     }
 
     /** The process of a node has ended at a write. On real threads its disk may work again by now. */
@@ -89,18 +141,50 @@ final class NodeEffects {
 
     private void restartIfMended(int node) {
         boolean isMended = !open.has(node, NodeFault.DiskErrors.class) && !open.has(node, NodeFault.DiskFull.class);
-        if (hindrances.of(node).ending != null && isMended && !staysDown(node)) {
-            host.restart(node);
+        if (hindrances.of(node).ending != null && isMended && downtime(node).isEmpty()) {
+            restart(node);
         }
     }
 
-    /** Whether a node is down while a window of this fault is open. */
-    static boolean isDowntime(Fault fault) {
-        return fault instanceof NodeFault.Crash || fault instanceof NodeFault.Reboot;
+    /** The oldest window that keeps a node down. */
+    private Optional<ActiveFault> downtime(int node) {
+        return open.first(node, window -> window.type().nodeState() == FaultType.NodeState.DOWN);
     }
 
-    private boolean staysDown(int node) {
-        return open.of(node).stream().anyMatch(window -> isDowntime(window.fault()));
+    private void resume(ActiveFault window, int node) {
+        if (window.holdsPause()) {
+            host.resume(node);
+            exposeOldestPause(node);
+        }
+    }
+
+    private void exposeOldestPause(int node) {
+        open.first(node, window -> window.type() == FaultType.PAUSE && window.holdsPause())
+                .ifPresent(this::expose);
+    }
+
+    /** A node that no window keeps down may be restarted by the host at any time. */
+    private void exposeUnlessDown(ActiveFault window, int node) {
+        if (host.isUp(node) || downtime(node).isEmpty()) {
+            expose(window);
+        }
+    }
+
+    private void expose(ActiveFault window) {
+        window.expose(host.nowNanos());
+    }
+
+    private boolean wasExposed(ActiveFault window) {
+        return window.wasExposed(host.nowNanos());
+    }
+
+    /** Whether a factor applies to any work from now on. Assumed where work is not metered, or may be rounded to zero. */
+    private static BooleanSupplier scalesWork(double factor, List<Integer> nodes, ToLongFunction<Integer> busyNanos) {
+        long before = nodes.stream().mapToLong(busyNanos).sum();
+        return () -> factor != 1
+                && (factor < 1
+                        || before < 0
+                        || nodes.stream().mapToLong(busyNanos).sum() != before);
     }
 
     /** A crash ends all pauses of a node. */
@@ -116,21 +200,16 @@ final class NodeEffects {
         double cpu = 1;
         double disk = 1;
         for (ActiveFault window : open.of(node)) {
-            if (window.fault() instanceof NodeFault.Slow slow) {
-                cpu *= slow.cpuFactor();
-                disk *= slow.diskFactor();
-            } else if (window.fault() instanceof Fault.Overload overload) {
-                cpu *= overload.cpuFactor();
-                disk *= overload.diskFactor();
-            }
+            cpu *= window.cpuFactor();
+            disk *= window.diskFactor();
         }
         host.setCpuFactor(node, Math.min(MOST_FACTOR, cpu));
         host.setDiskFactor(node, Math.min(MOST_FACTOR, disk));
     }
 
     private void setStall(int node) {
-        hindrances.of(node).sendsBlock = open.of(node).stream()
-                .anyMatch(window -> window.fault() instanceof NodeFault.Stall stall && stall.sendsBlock());
+        hindrances.of(node).sendsBlock =
+                open.faults(node, NodeFault.Stall.class).stream().anyMatch(NodeFault.Stall::sendsBlock);
         hindrances.of(node).isStalled = open.has(node, NodeFault.Stall.class);
     }
 
@@ -142,10 +221,8 @@ final class NodeEffects {
     /** Drifts of windows that overlap add, within what a host can model. */
     private void setDrift(int node) {
         double drift = 0;
-        for (ActiveFault window : open.of(node)) {
-            if (window.fault() instanceof NodeFault.Clock clock) {
-                drift += clock.driftPartsPerMillion();
-            }
+        for (NodeFault.Clock clock : open.faults(node, NodeFault.Clock.class)) {
+            drift += clock.driftPartsPerMillion();
         }
         host.setClockDrift(node, Math.max(NodeFault.Clock.MIN_DRIFT, Math.min(NodeFault.Clock.MAX_DRIFT, drift)));
     }

@@ -4,8 +4,10 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /** The windows that are open, in the order in which they were opened. What is done to one node looks at its own only. */
 final class OpenWindows {
@@ -34,7 +36,23 @@ final class OpenWindows {
 
     /** Whether a node has a fault of this kind. */
     boolean has(int node, Class<? extends Fault> kind) {
-        return of(node).stream().anyMatch(window -> kind.isInstance(window.fault()));
+        return first(node, window -> kind.isInstance(window.fault())).isPresent();
+    }
+
+    /** The open faults of one kind that a node has. */
+    <F extends Fault> List<F> faults(int node, Class<F> kind) {
+        return of(node).stream()
+                .map(ActiveFault::fault)
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .toList();
+    }
+
+    /** The oldest window of a node that matches. */
+    Optional<ActiveFault> first(int node, Predicate<ActiveFault> matches) {
+        return byNode.getOrDefault(node, Collections.emptySet()).stream()
+                .filter(matches)
+                .findFirst();
     }
 
     int size() {
@@ -52,9 +70,6 @@ final class OpenWindows {
     }
 
     private static List<NodeTarget> nodes(Fault fault) {
-        if (fault instanceof NodeFault ofNode) {
-            return List.of(ofNode.node());
-        }
-        return fault instanceof Fault.Overload overload ? overload.nodes() : List.of();
+        return FaultType.of(fault).scope() == FaultType.Scope.LINKS ? List.of() : FaultType.subjects(fault);
     }
 }

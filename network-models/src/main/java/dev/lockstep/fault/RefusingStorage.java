@@ -89,12 +89,12 @@ final class RefusingStorage implements Storage {
 
     @Override
     public boolean isFailing() {
-        return host().isFailing();
+        return counted(host().isFailing());
     }
 
     @Override
     public boolean isFull() {
-        return isFull;
+        return counted(isFull);
     }
 
     @Override
@@ -104,7 +104,7 @@ final class RefusingStorage implements Storage {
 
     /** Whether this callback may end at a write. */
     boolean mayRefuse() {
-        return !areErrorsExpected && (isFull || isFailing());
+        return !areErrorsExpected && (isFull || host().isFailing());
     }
 
     /** A callback begins. The disk stays as it is until its end, so that who has asked for room has it. */
@@ -112,9 +112,16 @@ final class RefusingStorage implements Storage {
         isFull = hindrance.isDiskFull;
     }
 
+    private boolean counted(boolean isRejected) {
+        if (isRejected) {
+            hindrance.countRejectedWrite();
+        }
+        return isRejected;
+    }
+
     private void requireRoom() {
         requireWorking();
-        if (isFull) {
+        if (isFull()) {
             throw new Refused("its disk is full", DiskFate.KEEP);
         }
     }

@@ -3,26 +3,32 @@ package dev.lockstep.network;
 import dev.lockstep.host.DropReason;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Drops what is sent over a link that some rule blocks. */
 final class BlockStage implements LinkStage {
 
     private final LinkCount blocked;
-    private final List<LinkSet> active = new ArrayList<>();
+    private final List<ActiveRule> active = new ArrayList<>();
+
+    /** The active rules that have not dropped a message yet; usually none. */
+    private final List<ActiveRule> unused = new ArrayList<>();
 
     BlockStage(int nodes) {
         this.blocked = new LinkCount(nodes);
     }
 
-    void add(LinkRule.Block rule) {
-        active.add(rule.links());
-        blocked.add(rule.links());
+    void add(ActiveRule rule) {
+        active.add(rule);
+        unused.add(rule);
+        blocked.add(rule.rule().links());
     }
 
     /** Takes a rule back, unless it is not in effect. */
-    void remove(LinkRule.Block rule) {
-        if (active.remove(rule.links())) {
-            blocked.remove(rule.links());
+    void remove(ActiveRule rule) {
+        if (active.remove(rule)) {
+            unused.remove(rule);
+            blocked.remove(rule.rule().links());
         }
     }
 
@@ -30,6 +36,20 @@ final class BlockStage implements LinkStage {
     public void pass(Flight flight) {
         if (blocked.contains(flight.from(), flight.to())) {
             flight.drop(DropReason.PARTITION);
+            ActiveRule candidate = oldest(unused, flight);
+            if (candidate != null && candidate.equals(oldest(active, flight))) {
+                candidate.markApplied();
+                unused.remove(candidate);
+            }
         }
+    }
+
+    private static @Nullable ActiveRule oldest(List<ActiveRule> rules, Flight flight) {
+        for (int i = 0; i < rules.size(); i++) {
+            if (rules.get(i).covers(flight)) {
+                return rules.get(i);
+            }
+        }
+        return null;
     }
 }

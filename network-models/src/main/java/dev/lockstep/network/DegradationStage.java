@@ -10,6 +10,7 @@ import dev.lockstep.random.Mix;
 final class DegradationStage implements LinkStage {
 
     private final LinkRule.Degradation rule;
+    private final ActiveRule activation;
     private final Distribution delayNanos;
     private final Distribution duplicateNanos;
     private final Distribution reorderNanos;
@@ -21,7 +22,8 @@ final class DegradationStage implements LinkStage {
     private final long reorderDelayPurpose;
     private final long corruptPurpose;
 
-    DegradationStage(LinkRule.Degradation rule, NetworkConfig config) {
+    DegradationStage(LinkRule.Degradation rule, ActiveRule activation, NetworkConfig config) {
+        this.activation = activation;
         this.rule = rule;
         this.delayNanos = rule.delay().nanos();
         this.duplicateNanos = config.duplication().extraDelay().nanos();
@@ -35,8 +37,8 @@ final class DegradationStage implements LinkStage {
         this.corruptPurpose = purpose("corrupt");
     }
 
-    LinkRule.Degradation rule() {
-        return rule;
+    ActiveRule activation() {
+        return activation;
     }
 
     @Override
@@ -44,6 +46,7 @@ final class DegradationStage implements LinkStage {
         if (!rule.links().contains(flight.from(), flight.to())) {
             return;
         }
+        activation.markApplied();
         if (Draws.happens(flight.draw(lossPurpose), rule.loss())) {
             flight.drop(DropReason.LOSS);
             return;

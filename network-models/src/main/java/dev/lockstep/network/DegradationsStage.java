@@ -14,13 +14,13 @@ final class DegradationsStage implements LinkStage {
         this.config = config;
     }
 
-    void add(LinkRule.Degradation rule) {
-        active.add(new DegradationStage(rule, config));
+    void add(LinkRule.Degradation rule, ActiveRule activation) {
+        active.add(new DegradationStage(rule, activation, config));
     }
 
-    void remove(LinkRule.Degradation rule) {
+    void remove(ActiveRule rule) {
         for (int i = 0; i < active.size(); i++) {
-            if (active.get(i).rule().equals(rule)) {
+            if (active.get(i).activation().equals(rule)) {
                 active.remove(i);
                 return;
             }

@@ -1,5 +1,6 @@
 package dev.lockstep.network;
 
+import dev.lockstep.node.Internal;
 import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
@@ -9,9 +10,11 @@ import org.jspecify.annotations.Nullable;
 public final class LinkSet {
 
     private final @Nullable BitSet[] receiversBySender;
+    private final @Nullable BitSet[] sendersByReceiver;
 
-    private LinkSet(@Nullable BitSet[] receiversBySender) {
+    private LinkSet(@Nullable BitSet[] receiversBySender, @Nullable BitSet[] sendersByReceiver) {
         this.receiversBySender = receiversBySender;
+        this.sendersByReceiver = sendersByReceiver;
     }
 
     /**
@@ -26,7 +29,12 @@ public final class LinkSet {
         for (int sender : from) {
             rows[sender] = receivers;
         }
-        return new LinkSet(rows);
+        @Nullable BitSet[] columns = new BitSet[nodes];
+        BitSet senders = bits(from);
+        for (int receiver = 0; receiver < nodes; receiver++) {
+            columns[receiver] = receivers.get(receiver) ? senders : null;
+        }
+        return new LinkSet(rows, columns);
     }
 
     /**
@@ -37,18 +45,43 @@ public final class LinkSet {
      */
     public static LinkSet across(int nodes, List<? extends Collection<Integer>> groups) {
         BitSet named = new BitSet();
-        groups.forEach(group -> named.or(bits(group)));
+        List<BitSet> members = groups.stream().map(LinkSet::bits).toList();
+        members.forEach(named::or);
         @Nullable BitSet[] rows = new BitSet[nodes];
         for (int node = named.nextSetBit(0); node >= 0; node = named.nextSetBit(node + 1)) {
             BitSet cut = (BitSet) named.clone();
-            for (Collection<Integer> group : groups) {
-                if (group.contains(node)) {
-                    cut.andNot(bits(group));
+            for (BitSet group : members) {
+                if (group.get(node)) {
+                    cut.andNot(group);
                 }
             }
-            rows[node] = cut;
+            // neighbours are mostly in the same groups, and share one row
+            rows[node] = node > 0 && cut.equals(rows[node - 1]) ? rows[node - 1] : cut;
         }
-        return new LinkSet(rows);
+        return new LinkSet(rows, rows);
+    }
+
+    /** Whether it has no link between two different nodes. */
+    @Internal
+    public boolean isEmpty() {
+        for (int sender = 0; sender < receiversBySender.length; sender++) {
+            BitSet receivers = receiversBySender[sender];
+            if (receivers != null && receivers.cardinality() > (receivers.get(sender) ? 1 : 0)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Removes from {@code nodes} every other node whose link to the receiver is in this set. */
+    @Internal
+    public void removeSenders(int receiver, BitSet nodes) {
+        BitSet senders = sendersByReceiver[receiver];
+        if (senders != null) {
+            boolean hasReceiver = nodes.get(receiver);
+            nodes.andNot(senders);
+            nodes.set(receiver, hasReceiver);
+        }
     }
 
     /** Whether the link is in the set. */

@@ -3,6 +3,7 @@ package dev.lockstep.network;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Network;
 import dev.lockstep.host.Transmission;
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,6 +24,7 @@ public final class ModeledNetwork implements Network {
     private final BlockStage blocks;
     private final DegradationsStage degradations;
     private final Transport transport;
+    private final List<ActiveRule> added = new ArrayList<>();
     private @Nullable Flight flight;
 
     /**
@@ -87,19 +89,38 @@ public final class ModeledNetwork implements Network {
 
     /** Puts a rule in force from now on. The same rule may be in force several times. */
     public void add(LinkRule rule) {
-        if (rule instanceof LinkRule.Block block) {
-            blocks.add(block);
-        } else if (rule instanceof LinkRule.Degradation degradation) {
-            degradations.add(degradation);
-        }
+        ActiveRule active = new ActiveRule(rule);
+        added.add(active);
+        activate(active);
     }
 
     /** Takes a rule out of force, once. Nothing happens if it is not in force. */
     public void remove(LinkRule rule) {
-        if (rule instanceof LinkRule.Block block) {
-            blocks.remove(block);
-        } else if (rule instanceof LinkRule.Degradation degradation) {
-            degradations.remove(degradation);
+        for (int i = 0; i < added.size(); i++) {
+            if (added.get(i).rule().equals(rule)) {
+                deactivate(added.remove(i));
+                return;
+            }
+        }
+    }
+
+    /** As {@link #add}, for a caller that needs to know whether the rule is ever applied. */
+    @Internal
+    public void activate(ActiveRule active) {
+        if (active.rule() instanceof LinkRule.Degradation degradation) {
+            degradations.add(degradation, active);
+        } else {
+            blocks.add(active);
+        }
+    }
+
+    /** Reverts {@link #activate}. */
+    @Internal
+    public void deactivate(ActiveRule active) {
+        if (active.rule() instanceof LinkRule.Degradation) {
+            degradations.remove(active);
+        } else {
+            blocks.remove(active);
         }
     }
 

@@ -12,6 +12,7 @@ import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** A correct node, whose messages pass the behaviours that are in force. */
 final class ByzantineNode implements Node {
@@ -40,6 +41,7 @@ final class ByzantineNode implements Node {
         if (from != context.id()) {
             for (Stage stage : stages) {
                 if (!stage.deviation.onReceive(stage, from, message)) {
+                    stage.markDeviated();
                     return;
                 }
             }
@@ -85,7 +87,7 @@ final class ByzantineNode implements Node {
         }
         Stage stage = stages.get(position);
         if (stage.misbehaviour.isVictim(to) && stage.isChosen(message)) {
-            stage.deviation.onSend(stage, to, message);
+            stage.intercept(to, message);
         } else {
             pass(position + 1, to, message);
         }
@@ -95,7 +97,11 @@ final class ByzantineNode implements Node {
     private Object stored(Object value) {
         Object altered = value;
         for (Stage stage : stages) {
-            altered = stage.deviation.onStore(stage, altered);
+            Object before = altered;
+            altered = stage.deviation.onStore(stage, before);
+            if (!stage.hasDeviated && !before.equals(altered)) {
+                stage.markDeviated();
+            }
         }
         return altered;
     }
@@ -127,10 +133,34 @@ final class ByzantineNode implements Node {
         private final Deviation deviation;
         private int position;
         private long draws;
+        private boolean hasDeviated;
+
+        /** The message that a correct node would send now, until the behaviour has sent it. */
+        private @Nullable Message expected;
+
+        private int expectedReceiver;
 
         Stage(Misbehaviour misbehaviour, Deviation deviation) {
             this.misbehaviour = misbehaviour;
             this.deviation = deviation;
+        }
+
+        /** Hands a message to the behaviour, which deviates unless it sends exactly that message, once. */
+        void intercept(int to, Message message) {
+            expected = message;
+            expectedReceiver = to;
+            deviation.onSend(this, to, message);
+            if (expected != null) {
+                expected = null;
+                markDeviated();
+            }
+        }
+
+        void markDeviated() {
+            if (!hasDeviated) {
+                hasDeviated = true;
+                compromises.markDeviated(self(), misbehaviour);
+            }
         }
 
         boolean isChosen(Message message) {
@@ -145,6 +175,10 @@ final class ByzantineNode implements Node {
 
         @Override
         public void send(int to, Message message) {
+            if (!hasDeviated && !(to == expectedReceiver && message.equals(expected))) {
+                markDeviated();
+            }
+            expected = null;
             pass(position + 1, to, message);
         }
 

@@ -1,10 +1,14 @@
 package dev.lockstep.byzantine;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.protocol.Cluster;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Which nodes of a run deviate at the moment, and how. Windows may overlap; behaviours then act one after the other. */
 public final class Compromises {
@@ -37,6 +41,16 @@ public final class Compromises {
         return context -> new TwinNode(correct, new ByzantineNode(correct.create(context), cluster, this), this);
     }
 
+    /** Whether a misbehaviour has changed anything that its node sent, received or stored. */
+    @Internal
+    public boolean hasDeviated(int node, Misbehaviour misbehaviour) {
+        return states[node].hasDeviated(misbehaviour.key());
+    }
+
+    void markDeviated(int node, Misbehaviour misbehaviour) {
+        states[node].markDeviated(misbehaviour.key());
+    }
+
     /** How a node deviates at the moment. */
     List<Misbehaviour> of(int node) {
         return states[node].open;
@@ -46,5 +60,19 @@ public final class Compromises {
     private static final class State {
 
         private volatile List<Misbehaviour> open = List.of();
+
+        /** Keys of the misbehaviours that changed something; null for a node that has always been correct. */
+        private @Nullable Set<Long> deviated;
+
+        synchronized void markDeviated(long key) {
+            if (deviated == null) {
+                deviated = new TreeSet<>();
+            }
+            deviated.add(key);
+        }
+
+        synchronized boolean hasDeviated(long key) {
+            return deviated != null && deviated.contains(key);
+        }
     }
 }

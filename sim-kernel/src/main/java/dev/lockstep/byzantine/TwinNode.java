@@ -83,6 +83,7 @@ final class TwinNode implements Node {
         second = null;
         timers.forget(SECOND);
         if (now != null) {
+            compromises.markDeviated(context.id(), now);
             secondContext = new CopyContext(SECOND);
             secondContext.use(context);
             secondContext.storage.fork(context.storage());

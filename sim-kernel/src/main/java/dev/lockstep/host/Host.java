@@ -54,6 +54,18 @@ public interface Host {
     /** Whether the node is up. */
     boolean isUp(int node);
 
+    /** Modeled CPU time that a node has spent, in nanoseconds; negative if this host does not model it. */
+    @Internal
+    default long cpuNanos(int node) {
+        return -1;
+    }
+
+    /** Modeled time that a node's disk has spent writing, in nanoseconds; negative if this host does not model it. */
+    @Internal
+    default long diskNanos(int node) {
+        return -1;
+    }
+
     /** Crashes a node: its object, timers, inbox and unsent messages are forgotten. Nothing happens if it is down. */
     void crash(int node, DiskFate fate);
 

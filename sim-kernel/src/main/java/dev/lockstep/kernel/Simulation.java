@@ -207,6 +207,7 @@ public final class Simulation implements Host {
     }
 
     /** CPU time that a node has spent, in nanoseconds. */
+    @Override
     public long cpuNanos(int node) {
         nodes.require(node);
         return nodes.cpuNanos(node);
@@ -228,6 +229,7 @@ public final class Simulation implements Host {
     }
 
     /** Time that a node's disk has spent writing, in nanoseconds. */
+    @Override
     public long diskNanos(int node) {
         nodes.require(node);
         SimulatedStorage storage = nodes.storage(node);

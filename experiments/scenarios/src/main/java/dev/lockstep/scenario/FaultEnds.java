@@ -2,10 +2,12 @@ package dev.lockstep.scenario;
 
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
-import dev.lockstep.fault.NodeFault;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeTarget;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -13,42 +15,46 @@ import org.jspecify.annotations.Nullable;
 /** Finds when faults of a plan end: with their own window, or before, by another fault of the plan. */
 final class FaultEnds {
 
-    private final TreeSet<Duration> heals = new TreeSet<>();
-    private final Map<NodeTarget, TreeSet<Duration>> restarts = new HashMap<>();
-    private final Map<NodeTarget, TreeSet<Duration>> reboots = new HashMap<>();
+    private final Map<Fault, Start> starts = new HashMap<>();
+    private final Map<Trigger, TreeSet<Start>> triggers = new HashMap<>();
+
+    /** Faults of one instant begin in the order of the plan, and none ends a later one. */
+    private record Start(Duration at, int index) {
+        static final Comparator<Start> ORDER = Comparator.comparing(Start::at).thenComparingInt(Start::index);
+    }
+
+    private record Trigger(FaultType type, List<NodeTarget> nodes) {}
 
     FaultEnds(FaultPlan plan) {
-        for (Fault fault : plan.faults()) {
-            if (fault instanceof Fault.Heal) {
-                heals.add(fault.at());
-            } else if (fault instanceof NodeFault.Restart restart) {
-                restarts.computeIfAbsent(restart.node(), node -> new TreeSet<>())
-                        .add(fault.at());
-            } else if (fault instanceof NodeFault.Reboot reboot) {
-                reboots.computeIfAbsent(reboot.node(), node -> new TreeSet<>()).add(fault.at());
-            }
+        for (int i = 0; i < plan.size(); i++) {
+            Fault fault = plan.faults().get(i);
+            Start start = new Start(fault.at(), i);
+            starts.put(fault, start);
+            Trigger trigger = new Trigger(FaultType.of(fault), FaultType.subjects(fault));
+            triggers.computeIfAbsent(trigger, unseen -> new TreeSet<>(Start.ORDER))
+                    .add(start);
         }
     }
 
-    /** The end of a fault, or null if it has none. */
+    /** The end of a fault of the plan, or null if it has none. */
     @Nullable
     Duration of(Fault fault) {
         Duration window = fault.window();
         Duration end = window == null ? null : fault.at().plus(window);
         if (fault.isHealed()) {
-            end = earlier(end, heals.ceiling(fault.at()));
+            end = earlier(end, next(FaultType.HEAL, List.of(), fault));
         }
-        if (fault instanceof NodeFault.Crash || fault instanceof NodeFault.Reboot) {
-            end = earlier(end, next(restarts, (NodeFault) fault));
-        } else if (fault instanceof NodeFault.Byzantine byzantine) {
-            end = earlier(end, next(reboots, byzantine));
-        }
-        return end;
+        return switch (FaultType.of(fault).end()) {
+            case INSTANT, WINDOW -> end;
+            case RESTART -> earlier(end, next(FaultType.RESTART, FaultType.subjects(fault), fault));
+            case REBOOT -> earlier(end, next(FaultType.REBOOT, FaultType.subjects(fault), fault));
+        };
     }
 
-    private static @Nullable Duration next(Map<NodeTarget, TreeSet<Duration>> times, NodeFault fault) {
-        TreeSet<Duration> ofNode = times.get(fault.node());
-        return ofNode == null ? null : ofNode.ceiling(fault.at());
+    private @Nullable Duration next(FaultType type, List<NodeTarget> nodes, Fault after) {
+        TreeSet<Start> candidates = triggers.get(new Trigger(type, nodes));
+        Start next = candidates == null ? null : candidates.higher(starts.get(after));
+        return next == null ? null : next.at();
     }
 
     private static @Nullable Duration earlier(@Nullable Duration one, @Nullable Duration other) {

@@ -4,7 +4,7 @@ import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
-import dev.lockstep.fault.LinkFault;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.measure.Reach;
 import dev.lockstep.protocol.Cluster;
@@ -42,11 +42,11 @@ final class FaultTimes {
         Duration latest = Duration.ZERO;
         FaultEnds ends = new FaultEnds(plan);
         for (Fault fault : plan.faults()) {
-            if (fault instanceof NodeFault.Byzantine) {
+            if (!fault.isHealed()) {
                 continue;
             }
             Duration end = ends.of(fault);
-            if (end == null && needsNoQuorum && fault instanceof NodeFault.Crash) {
+            if (end == null && needsNoQuorum && FaultType.of(fault).nodeState() == FaultType.NodeState.DOWN) {
                 end = fault.at();
             }
             if (end == null) {
@@ -69,7 +69,7 @@ final class FaultTimes {
         Duration until = Duration.ZERO;
         Duration settled = Duration.ZERO;
         List<Fault> ofLinks = plan.faults().stream()
-                .filter(fault -> fault instanceof LinkFault)
+                .filter(fault -> FaultType.of(fault).scope() == FaultType.Scope.LINKS)
                 .sorted(Comparator.comparing(Fault::at))
                 .toList();
         FaultEnds ends = new FaultEnds(plan);
@@ -91,8 +91,8 @@ final class FaultTimes {
         TreeMap<Duration, Duration> ending = new TreeMap<>();
         for (Fault fault : faults) {
             Duration end = ends.of(fault);
-            if (end != null && fault instanceof LinkFault.Degrade degrade) {
-                Duration longest = longest(degrade.delay());
+            Duration longest = longest(FaultType.handler(fault).delay(fault));
+            if (end != null && !longest.isZero()) {
                 beginning.merge(fault.at(), longest, Duration::plus);
                 ending.merge(end, longest, Duration::plus);
             }
@@ -127,7 +127,7 @@ final class FaultTimes {
     static String whyNotHealed(FaultPlan plan, Cluster cluster, int quorum) {
         FaultEnds ends = new FaultEnds(plan);
         List<Fault> endless = plan.faults().stream()
-                .filter(fault -> !(fault instanceof NodeFault.Byzantine) && ends.of(fault) == null)
+                .filter(fault -> fault.isHealed() && ends.of(fault) == null)
                 .sorted(Comparator.comparing(Fault::at))
                 .toList();
         if (endless.isEmpty()) {

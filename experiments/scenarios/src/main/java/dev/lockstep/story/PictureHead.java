@@ -1,8 +1,7 @@
 package dev.lockstep.story;
 
 import dev.lockstep.fault.Fault;
-import dev.lockstep.fault.LinkFault;
-import dev.lockstep.fault.NodeFault;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.NodeLifecycle;
@@ -145,23 +144,15 @@ record PictureHead(
                 continue;
             }
             bands.add(new Band(
-                    FaultWords.began(fault),
+                    FaultType.handler(fault).began(fault),
                     from,
                     to,
-                    hit(fault).stream()
+                    FaultType.subjects(fault).stream()
                             .filter(target -> !target.isRole())
                             .map(NodeTarget::id)
                             .toList()));
         }
         return bands;
-    }
-
-    /** The nodes on whose lines a fault is drawn; none for one that lies across all. */
-    private static List<NodeTarget> hit(Fault fault) {
-        if (fault instanceof NodeFault ofNode) {
-            return List.of(ofNode.node());
-        }
-        return fault instanceof LinkFault.Isolate || fault instanceof Fault.Overload ? fault.targets() : List.of();
     }
 
     /** What changed the course of the run, from its beginning on, and all else that was told lately. */

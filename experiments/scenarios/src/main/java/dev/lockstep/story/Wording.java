@@ -2,8 +2,7 @@ package dev.lockstep.story;
 
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
-import dev.lockstep.fault.LinkFault;
-import dev.lockstep.fault.NodeFault;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
@@ -84,13 +83,16 @@ final class Wording {
     private static Told fault(FaultEvent event) {
         Fault fault = event.fault();
         if (event instanceof FaultEvent.Began) {
-            return new Told(Weight.TURN, FaultWords.began(fault), false);
+            return new Told(Weight.TURN, FaultType.handler(fault).began(fault), false);
         } else if (event instanceof FaultEvent.Skipped) {
             return new Told(Weight.DETAIL, "", false);
         }
-        boolean isFelt =
-                fault instanceof LinkFault || fault instanceof NodeFault.Byzantine || fault instanceof NodeFault.Stall;
-        return new Told(isFelt ? Weight.STEP : Weight.DETAIL, FaultWords.ended(fault), false);
+        boolean isFelt = switch (FaultType.of(fault).scope()) {
+            case LINKS, MESSAGES -> true;
+            case NODE, PLAN -> false;
+        };
+        return new Told(
+                isFelt ? Weight.STEP : Weight.DETAIL, FaultType.handler(fault).ended(fault), false);
     }
 
     private static String client(ClientEvent event) {

@@ -2,10 +2,10 @@ package dev.lockstep.shrink;
 
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
-import dev.lockstep.fault.LinkFault;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.protocol.Cluster;
-import java.util.List;
+import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -54,32 +54,15 @@ final class Fit {
 
     private static FaultPlan renamed(FaultPlan plan, IntUnaryOperator names, IntUnaryOperator namesInGroups) {
         return new FaultPlan(plan.faults().stream()
-                .flatMap(fault -> fault instanceof LinkFault.Partition partition
-                        ? parted(partition, namesInGroups)
-                        : Stream.of(amongThoseLeft(fault, names))
-                                .filter(one -> one.targets().stream().allMatch(target -> exists(target, names)))
-                                .map(one -> one.aimed(target -> renamed(target, names))))
+                .flatMap(fault ->
+                        renamed(fault, FaultType.of(fault) == FaultType.PARTITION ? namesInGroups : names).stream())
                 .toList());
     }
 
-    /** An overload goes on without the nodes that are gone, as long as one is left. */
-    private static Fault amongThoseLeft(Fault fault, IntUnaryOperator names) {
-        List<NodeTarget> left =
-                fault.targets().stream().filter(target -> exists(target, names)).toList();
-        return fault instanceof Fault.Overload overload && !left.isEmpty() ? overload.on(left) : fault;
-    }
-
-    private static Stream<Fault> parted(LinkFault.Partition partition, IntUnaryOperator names) {
-        List<List<NodeTarget>> groups = partition.groups().stream()
-                .map(group -> group.stream()
-                        .filter(member -> exists(member, names))
-                        .map(member -> renamed(member, names))
-                        .toList())
-                .filter(group -> !group.isEmpty())
-                .toList();
-        return groups.size() < 2
-                ? Stream.empty()
-                : Stream.of(new LinkFault.Partition(partition.at(), partition.lasts(), groups));
+    private static Optional<Fault> renamed(Fault fault, IntUnaryOperator names) {
+        return FaultType.handler(fault)
+                .restrict(fault, target -> exists(target, names))
+                .map(left -> left.aimed(target -> renamed(target, names)));
     }
 
     private static boolean exists(NodeTarget target, IntUnaryOperator names) {

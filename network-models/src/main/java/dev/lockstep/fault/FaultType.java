@@ -1,0 +1,163 @@
+package dev.lockstep.fault;
+
+import static dev.lockstep.fault.FaultType.Exploration.GENERATED;
+import static dev.lockstep.fault.FaultType.Exploration.MUTATED;
+import static dev.lockstep.fault.FaultType.Exploration.NEVER;
+import static dev.lockstep.fault.FaultType.NodeState.DOWN;
+import static dev.lockstep.fault.FaultType.NodeState.UNRESPONSIVE;
+import static dev.lockstep.fault.FaultType.NodeState.UP;
+import static dev.lockstep.fault.FaultType.Scope.LINKS;
+import static dev.lockstep.fault.FaultType.Scope.MESSAGES;
+import static dev.lockstep.fault.FaultType.Scope.NODE;
+import static dev.lockstep.fault.FaultType.Scope.PLAN;
+
+import dev.lockstep.node.Internal;
+import java.util.List;
+
+/**
+ * The table of fault kinds, one row for each record of {@link Fault}. Injection, printing, healing times, causal traces,
+ * shrinking and exploration all read it. No column has a default, so a new kind does not compile until it fills in each.
+ */
+@Internal
+public enum FaultType {
+    CRASH(new NodeHandlers.Crash(), NODE, DOWN, End.RESTART, Wrapper.NONE, MUTATED),
+    RESTART(new NodeHandlers.Restart(), NODE, UP, End.INSTANT, Wrapper.NONE, NEVER),
+    REBOOT(new NodeHandlers.Reboot(), NODE, DOWN, End.RESTART, Wrapper.NONE, NEVER),
+    PAUSE(new NodeHandlers.Pause(), NODE, UNRESPONSIVE, End.WINDOW, Wrapper.NONE, MUTATED),
+    MEMORY_PRESSURE(new NodeHandlers.MemoryPressure(), NODE, UP, End.WINDOW, Wrapper.NONE, NEVER),
+    SLOW(new NodeHandlers.Slow(), NODE, UP, End.WINDOW, Wrapper.NONE, GENERATED),
+    OVERLOAD(new NodeHandlers.Overload(), NODE, UP, End.WINDOW, Wrapper.NONE, NEVER),
+    CLOCK(new NodeHandlers.Clock(), NODE, UP, End.WINDOW, Wrapper.NONE, GENERATED),
+    DISK_ERRORS(new NodeHandlers.DiskErrors(), NODE, UNRESPONSIVE, End.WINDOW, Wrapper.OPTIONAL, NEVER),
+    DISK_FULL(new NodeHandlers.DiskFull(), NODE, UNRESPONSIVE, End.WINDOW, Wrapper.HINDERED, NEVER),
+    STALL(new NodeHandlers.Stall(), MESSAGES, UNRESPONSIVE, End.WINDOW, Wrapper.HINDERED, NEVER),
+    BYZANTINE(new NodeHandlers.Byzantine(), MESSAGES, UP, End.REBOOT, Wrapper.BYZANTINE, GENERATED),
+    PARTITION(new LinkHandlers.Partition(), LINKS, UP, End.WINDOW, Wrapper.NONE, MUTATED),
+    ISOLATE(new LinkHandlers.Isolate(), LINKS, UP, End.WINDOW, Wrapper.NONE, MUTATED),
+    ONE_WAY(new LinkHandlers.OneWay(), LINKS, UP, End.WINDOW, Wrapper.NONE, MUTATED),
+    DEGRADE(new LinkHandlers.Degrade(), LINKS, UP, End.WINDOW, Wrapper.NONE, MUTATED),
+    HEAL(new HealHandler(), PLAN, UP, End.INSTANT, Wrapper.NONE, GENERATED);
+
+    /** What a fault acts on. */
+    public enum Scope {
+        /** The process or machine of its nodes. */
+        NODE,
+        /** The messages of one node, inside that node. */
+        MESSAGES,
+        /** The network. Messages may still be in flight or await retransmission when it ends. */
+        LINKS,
+        /** Other faults. */
+        PLAN
+    }
+
+    /** The state of a fault's nodes while it lasts. Only nodes that are {@link #UP} count towards a quorum. */
+    public enum NodeState {
+        UP,
+        UNRESPONSIVE,
+        DOWN
+    }
+
+    /** What ends a fault, in addition to a heal if {@link Fault#isHealed()}. */
+    public enum End {
+        /** It happens at one instant. */
+        INSTANT,
+        /** The end of its window. */
+        WINDOW,
+        /** The end of its window, or a restart of its node. */
+        RESTART,
+        /** The end of its window, or a reboot of its node. */
+        REBOOT
+    }
+
+    /** The decorator that a fault's node needs from the start of the run. */
+    public enum Wrapper {
+        NONE,
+        /** That of {@link Hindrances}. */
+        HINDERED,
+        /** That of {@link Hindrances}; without it the fault affects only nodes that query the host. */
+        OPTIONAL,
+        /** That of the {@link Adversary}. */
+        BYZANTINE
+    }
+
+    /** How random fault plans and exploration use a kind. */
+    public enum Exploration {
+        /** It occurs only where a scenario lists it. */
+        NEVER,
+        /** It is generated but not moved or repeated: overlapping copies could exceed the protocol's fault model. */
+        GENERATED,
+        /** It is generated, and guided search may drop, move or repeat it. */
+        MUTATED
+    }
+
+    private static final List<FaultType> ALL = List.of(values());
+
+    @SuppressWarnings("ImmutableEnumChecker") // handlers are stateless
+    private final FaultHandler<?> handler;
+
+    private final Scope scope;
+    private final NodeState nodeState;
+    private final End end;
+    private final Wrapper wrapper;
+    private final Exploration exploration;
+
+    FaultType(
+            FaultHandler<?> handler,
+            Scope scope,
+            NodeState nodeState,
+            End end,
+            Wrapper wrapper,
+            Exploration exploration) {
+        this.handler = handler;
+        this.scope = scope;
+        this.nodeState = nodeState;
+        this.end = end;
+        this.wrapper = wrapper;
+        this.exploration = exploration;
+    }
+
+    /** The row of a fault. */
+    public static FaultType of(Fault fault) {
+        for (FaultType type : ALL) {
+            if (type.faultClass() == fault.getClass()) {
+                return type;
+            }
+        }
+        throw new IllegalStateException(fault.getClass().getName() + " has no row in FaultType");
+    }
+
+    /** The handler of a fault. Its methods accept faults of that kind only. */
+    @SuppressWarnings("unchecked") // the row was selected by its handler's class
+    public static <F extends Fault> FaultHandler<F> handler(F fault) {
+        return (FaultHandler<F>) of(fault).handler;
+    }
+
+    /** The nodes that suffer a fault; empty if it acts on links or on the cluster as a whole. */
+    public static List<NodeTarget> subjects(Fault fault) {
+        return handler(fault).subjects(fault);
+    }
+
+    public Class<? extends Fault> faultClass() {
+        return handler.faultClass();
+    }
+
+    public Scope scope() {
+        return scope;
+    }
+
+    public NodeState nodeState() {
+        return nodeState;
+    }
+
+    public End end() {
+        return end;
+    }
+
+    public Wrapper wrapper() {
+        return wrapper;
+    }
+
+    public Exploration exploration() {
+        return exploration;
+    }
+}

@@ -1,0 +1,313 @@
+package dev.lockstep.fault;
+
+import static dev.lockstep.fault.FaultText.lasting;
+import static dev.lockstep.fault.FaultText.name;
+import static dev.lockstep.fault.FaultText.names;
+import static dev.lockstep.fault.FaultText.subject;
+import static dev.lockstep.fault.FaultText.subjectList;
+import static dev.lockstep.fault.FaultText.window;
+
+import dev.lockstep.data.DurationDistribution;
+import dev.lockstep.network.LinkRule;
+import dev.lockstep.network.LinkSet;
+import dev.lockstep.protocol.Cluster;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The handlers of faults that act on links, each as a rule of the network. */
+final class LinkHandlers {
+
+    private LinkHandlers() {}
+
+    /** A fault that blocks links. */
+    abstract static class Blocking<F extends LinkFault> extends FaultHandler<F> {
+
+        Blocking(Class<F> faultClass) {
+            super(faultClass);
+        }
+
+        @Override
+        public abstract LinkSet cut(F fault, Cluster cluster);
+
+        /** The reason to report if the cut is empty. */
+        abstract String whyNoLink();
+
+        @Override
+        final Injection inject(F fault, ActiveFault window, FaultInjector injector) {
+            LinkSet links = cut(fault, injector.cluster());
+            return injector.enforce(new LinkRule.Block(links), "its links carried no message or were already cut")
+                    .unless(links.isEmpty(), "it cuts no link: " + whyNoLink());
+        }
+    }
+
+    static final class Partition extends Blocking<LinkFault.Partition> {
+
+        Partition() {
+            super(LinkFault.Partition.class);
+        }
+
+        @Override
+        String text(LinkFault.Partition fault) {
+            return "partition " + fault.groups().stream().map(List::toString).collect(Collectors.joining(" "))
+                    + window(fault);
+        }
+
+        @Override
+        public String began(LinkFault.Partition fault) {
+            return "the network parts" + lasting(fault) + ": "
+                    + fault.groups().stream().map(FaultText::subjectList).collect(Collectors.joining(" | "));
+        }
+
+        @Override
+        public String ended(LinkFault.Partition fault) {
+            return "the network is whole again";
+        }
+
+        @Override
+        public LinkSet cut(LinkFault.Partition fault, Cluster cluster) {
+            return LinkSet.across(
+                    cluster.size(),
+                    fault.groups().stream().map(LinkHandlers::ids).toList());
+        }
+
+        @Override
+        String whyNoLink() {
+            return "nodes that share a group or are in no group stay connected, so list both sides";
+        }
+
+        @Override
+        List<NodeTarget> subjects(LinkFault.Partition fault) {
+            return List.of();
+        }
+
+        /** A node that a role names leaves the groups that name it by its id. */
+        @Override
+        Fault resolve(LinkFault.Partition fault, UnaryOperator<NodeTarget> roles, Cluster cluster, long key) {
+            List<NodeTarget> byRole = fault.targets().stream()
+                    .filter(NodeTarget::isRole)
+                    .map(roles)
+                    .toList();
+            return withGroups(fault, groups(fault, member -> !byRole.contains(member)))
+                    .aimed(roles);
+        }
+
+        /** One isolated node, or one group against all others. */
+        @Override
+        public Stream<Fault> simpler(LinkFault.Partition fault) {
+            Stream<Fault> twoSides = fault.groups().stream()
+                    .map(group -> List.of(group, others(fault, group)))
+                    .filter(sides -> !sides.get(1).isEmpty())
+                    .map(sides -> withGroups(fault, sides));
+            return Stream.concat(isolations(fault), twoSides);
+        }
+
+        @Override
+        public long shapeComplexity(LinkFault.Partition fault) {
+            return 1L + fault.targets().size();
+        }
+
+        @Override
+        public Optional<Fault> restrict(LinkFault.Partition fault, Predicate<NodeTarget> remains) {
+            List<List<NodeTarget>> groups = groups(fault, remains);
+            return groups.size() < 2 ? Optional.empty() : Optional.of(withGroups(fault, groups));
+        }
+
+        private static Fault withGroups(LinkFault.Partition fault, List<List<NodeTarget>> groups) {
+            return new LinkFault.Partition(fault.at(), fault.lasts(), groups);
+        }
+
+        private static List<List<NodeTarget>> groups(LinkFault.Partition fault, Predicate<NodeTarget> remains) {
+            return fault.groups().stream()
+                    .map(group -> group.stream().filter(remains).toList())
+                    .filter(group -> !group.isEmpty())
+                    .toList();
+        }
+
+        private static List<NodeTarget> others(LinkFault.Partition fault, List<NodeTarget> group) {
+            return fault.targets().stream()
+                    .distinct()
+                    .filter(node -> !group.contains(node))
+                    .toList();
+        }
+    }
+
+    static final class Isolate extends Blocking<LinkFault.Isolate> {
+
+        Isolate() {
+            super(LinkFault.Isolate.class);
+        }
+
+        @Override
+        String text(LinkFault.Isolate fault) {
+            return "isolate " + name(fault.node()) + window(fault);
+        }
+
+        @Override
+        public String began(LinkFault.Isolate fault) {
+            return subject(fault.node()) + " is cut off from all others" + lasting(fault);
+        }
+
+        @Override
+        public String ended(LinkFault.Isolate fault) {
+            return subject(fault.node()) + " is connected again";
+        }
+
+        @Override
+        public LinkSet cut(LinkFault.Isolate fault, Cluster cluster) {
+            List<Integer> alone = List.of(fault.node().id());
+            return LinkSet.across(cluster.size(), List.of(alone, replicasExcept(alone, cluster)));
+        }
+
+        @Override
+        String whyNoLink() {
+            return "there is no other replica";
+        }
+    }
+
+    static final class OneWay extends Blocking<LinkFault.OneWay> {
+
+        OneWay() {
+            super(LinkFault.OneWay.class);
+        }
+
+        @Override
+        String text(LinkFault.OneWay fault) {
+            return "one-way" + ends(fault.from(), fault.to()) + window(fault);
+        }
+
+        @Override
+        public String began(LinkFault.OneWay fault) {
+            return "nothing gets through from " + side(fault.from()) + " to " + side(fault.to()) + lasting(fault);
+        }
+
+        @Override
+        public String ended(LinkFault.OneWay fault) {
+            return FaultText.MESSAGES_FLOW;
+        }
+
+        @Override
+        public LinkSet cut(LinkFault.OneWay fault, Cluster cluster) {
+            List<Integer> from = ids(fault.from());
+            List<Integer> to = ids(fault.to());
+            return LinkSet.oneWay(
+                    cluster.size(),
+                    from.isEmpty() ? replicasExcept(to, cluster) : from,
+                    to.isEmpty() ? replicasExcept(from, cluster) : to);
+        }
+
+        @Override
+        String whyNoLink() {
+            return "no other node is on the opposite side";
+        }
+
+        @Override
+        List<NodeTarget> subjects(LinkFault.OneWay fault) {
+            return List.of();
+        }
+
+        @Override
+        public Stream<Fault> simpler(LinkFault.OneWay fault) {
+            return isolations(fault);
+        }
+
+        @Override
+        public long shapeComplexity(LinkFault.OneWay fault) {
+            return 1;
+        }
+
+        private static String side(List<NodeTarget> targets) {
+            return targets.isEmpty() ? "anybody" : subjectList(targets);
+        }
+    }
+
+    static final class Degrade extends FaultHandler<LinkFault.Degrade> {
+
+        Degrade() {
+            super(LinkFault.Degrade.class);
+        }
+
+        @Override
+        Injection inject(LinkFault.Degrade fault, ActiveFault window, FaultInjector injector) {
+            int nodes = injector.cluster().size();
+            LinkRule rule = new LinkRule.Degradation(
+                    LinkSet.oneWay(nodes, allIfEmpty(fault.from(), nodes), allIfEmpty(fault.to(), nodes)),
+                    window.identity(),
+                    fault.delay(),
+                    fault.loss(),
+                    fault.duplicate(),
+                    fault.reorder(),
+                    fault.corrupt());
+            boolean isNeutral = fault.delay().equals(DurationDistribution.ZERO)
+                    && fault.loss() + fault.duplicate() + fault.reorder() + fault.corrupt() == 0;
+            return injector.enforce(rule, "its links carried no message")
+                    .unless(isNeutral, "its delay and all its probabilities are zero");
+        }
+
+        @Override
+        String text(LinkFault.Degrade fault) {
+            return "degrade " + links(fault) + window(fault) + details(fault);
+        }
+
+        @Override
+        public String began(LinkFault.Degrade fault) {
+            return links(fault) + " get worse" + lasting(fault) + details(fault);
+        }
+
+        @Override
+        public String ended(LinkFault.Degrade fault) {
+            return FaultText.MESSAGES_FLOW;
+        }
+
+        @Override
+        List<NodeTarget> subjects(LinkFault.Degrade fault) {
+            return List.of();
+        }
+
+        @Override
+        public DurationDistribution delay(LinkFault.Degrade fault) {
+            return fault.delay();
+        }
+
+        private static String links(LinkFault.Degrade fault) {
+            String ends = ends(fault.from(), fault.to());
+            return ends.isEmpty() ? "all links" : "links" + ends;
+        }
+
+        private static FaultText.Details details(LinkFault.Degrade fault) {
+            return new FaultText.Details()
+                    .add("delay ", FaultText.delay(fault.delay()))
+                    .add("loss ", fault.loss(), 0)
+                    .add("duplicate ", fault.duplicate(), 0)
+                    .add("reorder ", fault.reorder(), 0)
+                    .add("corrupt ", fault.corrupt(), 0);
+        }
+
+        private static List<Integer> allIfEmpty(List<NodeTarget> targets, int nodes) {
+            return targets.isEmpty() ? IntStream.range(0, nodes).boxed().toList() : ids(targets);
+        }
+    }
+
+    private static Stream<Fault> isolations(LinkFault fault) {
+        return fault.targets().stream().distinct().map(node -> new LinkFault.Isolate(node, fault.at(), fault.lasts()));
+    }
+
+    private static String ends(List<NodeTarget> from, List<NodeTarget> to) {
+        return (from.isEmpty() ? "" : " from " + names(from)) + (to.isEmpty() ? "" : " to " + names(to));
+    }
+
+    private static List<Integer> replicasExcept(List<Integer> nodes, Cluster cluster) {
+        return IntStream.range(0, cluster.replicas())
+                .filter(node -> !nodes.contains(node))
+                .boxed()
+                .toList();
+    }
+
+    private static List<Integer> ids(List<NodeTarget> targets) {
+        return targets.stream().map(NodeTarget::id).toList();
+    }
+}

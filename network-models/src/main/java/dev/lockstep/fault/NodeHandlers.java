@@ -1,0 +1,476 @@
+package dev.lockstep.fault;
+
+import static dev.lockstep.fault.FaultText.at;
+import static dev.lockstep.fault.FaultText.lasting;
+import static dev.lockstep.fault.FaultText.name;
+import static dev.lockstep.fault.FaultText.names;
+import static dev.lockstep.fault.FaultText.subject;
+import static dev.lockstep.fault.FaultText.subjectList;
+import static dev.lockstep.fault.FaultText.window;
+
+import dev.lockstep.byzantine.Behaviours;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.host.DiskFate;
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.random.Mix;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The handlers of faults that act on nodes. {@link NodeEffects} combines those that overlap. */
+final class NodeHandlers {
+
+    private NodeHandlers() {}
+
+    static final class Crash extends FaultHandler<NodeFault.Crash> {
+
+        Crash() {
+            super(NodeFault.Crash.class);
+        }
+
+        @Override
+        Injection inject(NodeFault.Crash fault, ActiveFault window, FaultInjector injector) {
+            return injector.nodes().crash(window, fault.node().id(), fault.disk());
+        }
+
+        @Override
+        String text(NodeFault.Crash fault) {
+            return "crash " + name(fault.node()) + at(fault)
+                    + (fault.restartAfter() == null
+                            ? ""
+                            : ", restart after " + DurationText.format(fault.restartAfter()))
+                    + (fault.disk() == DiskFate.KEEP ? "" : ", disk " + fault.disk());
+        }
+
+        @Override
+        public String began(NodeFault.Crash fault) {
+            return subject(fault.node())
+                    + switch (fault.disk()) {
+                        case KEEP -> " crashes";
+                        case LOSE_UNSYNCED -> " crashes, and loses what was not synced to its disk";
+                        case TORN_TAIL -> " crashes, and its last writes are torn";
+                        case WIPE -> " crashes, and loses its disk";
+                    };
+        }
+
+        @Override
+        public String ended(NodeFault.Crash fault) {
+            return "the downtime of " + subject(fault.node()) + " ends";
+        }
+    }
+
+    static final class Restart extends FaultHandler<NodeFault.Restart> {
+
+        Restart() {
+            super(NodeFault.Restart.class);
+        }
+
+        @Override
+        Injection inject(NodeFault.Restart fault, ActiveFault window, FaultInjector injector) {
+            int node = fault.node().id();
+            boolean wasDown = !injector.host().isUp(node);
+            injector.closeEndedBy(FaultType.End.RESTART, node);
+            injector.nodes().restart(node);
+            return Injection.instant(wasDown, "the node was already up");
+        }
+
+        @Override
+        String text(NodeFault.Restart fault) {
+            return "restart " + name(fault.node()) + at(fault);
+        }
+
+        @Override
+        public String began(NodeFault.Restart fault) {
+            return "restart " + subject(fault.node());
+        }
+
+        @Override
+        public String ended(NodeFault.Restart fault) {
+            return subject(fault.node()) + " is up";
+        }
+    }
+
+    static final class Reboot extends FaultHandler<NodeFault.Reboot> {
+
+        Reboot() {
+            super(NodeFault.Reboot.class);
+        }
+
+        @Override
+        Injection inject(NodeFault.Reboot fault, ActiveFault window, FaultInjector injector) {
+            int node = fault.node().id();
+            boolean wasByzantine = injector.closeEndedBy(FaultType.End.REBOOT, node);
+            injector.host().publish(node, new NodeLifecycle.Rebooted());
+            Injection crash = injector.nodes().crash(window, node, DiskFate.KEEP);
+            return wasByzantine ? new Injection(crash.undo(), () -> true, "") : crash;
+        }
+
+        @Override
+        String text(NodeFault.Reboot fault) {
+            return "reboot " + name(fault.node()) + at(fault) + ", which takes " + DurationText.format(fault.takes());
+        }
+
+        @Override
+        public String began(NodeFault.Reboot fault) {
+            return subject(fault.node()) + " is rebooted";
+        }
+
+        @Override
+        public String ended(NodeFault.Reboot fault) {
+            return "the reboot of " + subject(fault.node()) + " ends";
+        }
+    }
+
+    static final class Pause extends FaultHandler<NodeFault.Pause> {
+
+        Pause() {
+            super(NodeFault.Pause.class);
+        }
+
+        @Override
+        Injection inject(NodeFault.Pause fault, ActiveFault window, FaultInjector injector) {
+            return injector.nodes().pause(window, fault.node().id());
+        }
+
+        @Override
+        String text(NodeFault.Pause fault) {
+            return "pause " + name(fault.node()) + window(fault);
+        }
+
+        @Override
+        public String began(NodeFault.Pause fault) {
+            return subject(fault.node()) + " freezes" + lasting(fault);
+        }
+
+        @Override
+        public String ended(NodeFault.Pause fault) {
+            return "the pause of " + subject(fault.node()) + " ends";
+        }
+    }
+
+    static final class MemoryPressure extends FaultHandler<NodeFault.MemoryPressure> {
+
+        MemoryPressure() {
+            super(NodeFault.MemoryPressure.class);
+        }
+
+        @Override
+        Injection inject(NodeFault.MemoryPressure fault, ActiveFault window, FaultInjector injector) {
+            return injector.nodes().collectGarbage(window, fault);
+        }
+
+        @Override
+        String text(NodeFault.MemoryPressure fault) {
+            return "memory pressure on " + name(fault.node()) + window(fault) + details(fault);
+        }
+
+        @Override
+        public String began(NodeFault.MemoryPressure fault) {
+            return subject(fault.node()) + " is short of memory" + lasting(fault) + details(fault);
+        }
+
+        @Override
+        public String ended(NodeFault.MemoryPressure fault) {
+            return subject(fault.node()) + " has enough memory again";
+        }
+
+        private static String details(NodeFault.MemoryPressure fault) {
+            return ": collections of " + DurationText.format(fault.collection()) + ", "
+                    + DurationText.format(fault.between()) + " apart";
+        }
+    }
+
+    static final class Slow extends FaultHandler<NodeFault.Slow> {
+
+        Slow() {
+            super(NodeFault.Slow.class);
+        }
+
+        @Override
+        Injection inject(NodeFault.Slow fault, ActiveFault window, FaultInjector injector) {
+            return injector.nodes().slow(window, fault.cpuFactor(), fault.diskFactor());
+        }
+
+        @Override
+        String text(NodeFault.Slow fault) {
+            return "slow " + name(fault.node()) + window(fault) + factors(fault.cpuFactor(), fault.diskFactor());
+        }
+
+        @Override
+        public String began(NodeFault.Slow fault) {
+            return subject(fault.node()) + " gets slow" + lasting(fault)
+                    + factors(fault.cpuFactor(), fault.diskFactor());
+        }
+
+        @Override
+        public String ended(NodeFault.Slow fault) {
+            return "the slowdown of " + subject(fault.node()) + " ends";
+        }
+    }
+
+    static final class Overload extends FaultHandler<Fault.Overload> {
+
+        /** More nodes do not fit a line, and are counted. */
+        private static final int MAX_NAMED = 8;
+
+        Overload() {
+            super(Fault.Overload.class);
+        }
+
+        @Override
+        Injection inject(Fault.Overload fault, ActiveFault window, FaultInjector injector) {
+            return injector.nodes().slow(window, fault.cpuFactor(), fault.diskFactor());
+        }
+
+        @Override
+        String text(Fault.Overload fault) {
+            return "overload " + nodes(fault) + window(fault) + factors(fault.cpuFactor(), fault.diskFactor());
+        }
+
+        @Override
+        public String began(Fault.Overload fault) {
+            return "other work slows " + nodes(fault) + lasting(fault) + factors(fault.cpuFactor(), fault.diskFactor());
+        }
+
+        @Override
+        public String ended(Fault.Overload fault) {
+            return "the other work is over";
+        }
+
+        @Override
+        @Nullable
+        String problem(Fault.Overload fault, Cluster cluster, Behaviours behaviours) {
+            return fault.count() > cluster.replicas()
+                    ? "count=" + fault.count() + " must be at most the number of replicas, " + cluster.replicas()
+                    : null;
+        }
+
+        /** For one key, the replicas sampled for a smaller count are among those of a larger one. */
+        @Override
+        Fault resolve(Fault.Overload fault, UnaryOperator<NodeTarget> roles, Cluster cluster, long key) {
+            if (fault.count() == 0) {
+                return fault.aimed(roles);
+            }
+            return fault.on(IntStream.range(0, cluster.replicas())
+                    .boxed()
+                    .sorted(Comparator.comparingLong(node -> Mix.mix(key, node)))
+                    .limit(fault.count())
+                    .sorted()
+                    .map(NodeTarget::node)
+                    .toList());
+        }
+
+        /** Either half of its nodes, and all except one. */
+        @Override
+        public Stream<Fault> simpler(Fault.Overload fault) {
+            List<NodeTarget> nodes = fault.nodes();
+            if (nodes.size() < 2) {
+                return Stream.empty();
+            }
+            int half = nodes.size() / 2;
+            Stream<List<NodeTarget>> exceptOne = nodes.stream()
+                    .map(spared ->
+                            nodes.stream().filter(node -> !node.equals(spared)).toList());
+            return Stream.concat(Stream.of(nodes.subList(0, half), nodes.subList(half, nodes.size())), exceptOne)
+                    .distinct()
+                    .map(fault::on);
+        }
+
+        @Override
+        public Optional<Fault> restrict(Fault.Overload fault, Predicate<NodeTarget> remains) {
+            List<NodeTarget> left = fault.nodes().stream().filter(remains).toList();
+            return left.isEmpty() ? super.restrict(fault, remains) : Optional.of(fault.on(left));
+        }
+
+        private static String nodes(Fault.Overload fault) {
+            int named = fault.nodes().size();
+            if (named == 0) {
+                return fault.count() + (fault.count() == 1 ? " replica" : " replicas");
+            }
+            return named > MAX_NAMED ? named + " nodes" : (named > 1 ? "nodes " : "") + names(fault.nodes());
+        }
+    }
+
+    static final class Clock extends FaultHandler<NodeFault.Clock> {
+
+        Clock() {
+            super(NodeFault.Clock.class);
+        }
+
+        @Override
+        Injection inject(NodeFault.Clock fault, ActiveFault window, FaultInjector injector) {
+            return injector.nodes().skewClock(window, fault);
+        }
+
+        @Override
+        String text(NodeFault.Clock fault) {
+            return "clock of " + name(fault.node()) + window(fault) + details(fault);
+        }
+
+        @Override
+        public String began(NodeFault.Clock fault) {
+            String clock = "the clock of " + subject(fault.node());
+            if (!fault.step().isZero()) {
+                return clock + " goes wrong" + lasting(fault) + details(fault);
+            }
+            BigDecimal percent = new BigDecimal(Math.abs(fault.driftPartsPerMillion()) / 10_000, new MathContext(3));
+            return clock + " runs " + percent.stripTrailingZeros().toPlainString() + " % "
+                    + (fault.driftPartsPerMillion() < 0 ? "slow" : "fast") + lasting(fault);
+        }
+
+        @Override
+        public String ended(NodeFault.Clock fault) {
+            return "the clock fault of " + subject(fault.node()) + " ends";
+        }
+
+        private static FaultText.Details details(NodeFault.Clock fault) {
+            double drift = fault.driftPartsPerMillion();
+            return new FaultText.Details()
+                    .add("step ", fault.step().isZero() ? null : DurationText.format(fault.step()))
+                    .add("drift ", drift == 0 ? null : FaultText.number(drift) + " ppm");
+        }
+    }
+
+    static final class DiskErrors extends FaultHandler<NodeFault.DiskErrors> {
+
+        DiskErrors() {
+            super(NodeFault.DiskErrors.class);
+        }
+
+        @Override
+        Injection inject(NodeFault.DiskErrors fault, ActiveFault window, FaultInjector injector) {
+            return injector.nodes().rejectWrites(fault.node().id());
+        }
+
+        @Override
+        String text(NodeFault.DiskErrors fault) {
+            return "disk errors of " + name(fault.node()) + window(fault);
+        }
+
+        @Override
+        public String began(NodeFault.DiskErrors fault) {
+            return "the disk of " + subject(fault.node()) + " has errors" + lasting(fault);
+        }
+
+        @Override
+        public String ended(NodeFault.DiskErrors fault) {
+            return "the disk of " + subject(fault.node()) + " works again";
+        }
+    }
+
+    static final class DiskFull extends FaultHandler<NodeFault.DiskFull> {
+
+        DiskFull() {
+            super(NodeFault.DiskFull.class);
+        }
+
+        @Override
+        Injection inject(NodeFault.DiskFull fault, ActiveFault window, FaultInjector injector) {
+            return injector.nodes().rejectWrites(fault.node().id());
+        }
+
+        @Override
+        String text(NodeFault.DiskFull fault) {
+            return "full disk of " + name(fault.node()) + window(fault);
+        }
+
+        @Override
+        public String began(NodeFault.DiskFull fault) {
+            return "the disk of " + subject(fault.node()) + " is full" + lasting(fault);
+        }
+
+        @Override
+        public String ended(NodeFault.DiskFull fault) {
+            return "the disk of " + subject(fault.node()) + " has room again";
+        }
+    }
+
+    static final class Stall extends FaultHandler<NodeFault.Stall> {
+
+        Stall() {
+            super(NodeFault.Stall.class);
+        }
+
+        @Override
+        Injection inject(NodeFault.Stall fault, ActiveFault window, FaultInjector injector) {
+            return injector.nodes().stall(fault.node().id());
+        }
+
+        @Override
+        String text(NodeFault.Stall fault) {
+            return "stall " + name(fault.node()) + window(fault) + (fault.sendsBlock() ? ": sends block" : "");
+        }
+
+        @Override
+        public String began(NodeFault.Stall fault) {
+            return "messages from and to " + subject(fault.node()) + " wait" + lasting(fault);
+        }
+
+        @Override
+        public String ended(NodeFault.Stall fault) {
+            return FaultText.MESSAGES_FLOW;
+        }
+    }
+
+    static final class Byzantine extends FaultHandler<NodeFault.Byzantine> {
+
+        Byzantine() {
+            super(NodeFault.Byzantine.class);
+        }
+
+        @Override
+        Injection inject(NodeFault.Byzantine fault, ActiveFault window, FaultInjector injector) {
+            return injector.byzantine().begin(fault, window.identity());
+        }
+
+        @Override
+        String text(NodeFault.Byzantine fault) {
+            return "byzantine " + name(fault.node()) + ", " + fault.behaviour() + window(fault)
+                    + new FaultText.Details()
+                            .add("share ", fault.share(), 1)
+                            .add("to ", fault.victims().isEmpty() ? null : names(fault.victims()));
+        }
+
+        @Override
+        public String began(NodeFault.Byzantine fault) {
+            return subject(fault.node()) + " turns Byzantine" + lasting(fault) + ": " + fault.behaviour()
+                    + (fault.victims().isEmpty() ? "" : ", towards " + subjectList(fault.victims()));
+        }
+
+        @Override
+        public String ended(NodeFault.Byzantine fault) {
+            return subject(fault.node()) + " stops its Byzantine behaviour";
+        }
+
+        @Override
+        List<NodeTarget> subjects(NodeFault.Byzantine fault) {
+            return List.of(fault.node());
+        }
+
+        @Override
+        @Nullable
+        String problem(NodeFault.Byzantine fault, Cluster cluster, Behaviours behaviours) {
+            if (!behaviours.names().contains(fault.behaviour())) {
+                return "behaviour=" + fault.behaviour() + " must be one of: " + String.join(", ", behaviours.names());
+            }
+            boolean forClients = behaviours.named(fault.behaviour()).isForClients();
+            int id = fault.node().id();
+            if (fault.node().isRole() ? forClients : cluster.size() > id && cluster.isClient(id) != forClients) {
+                return "behaviour=" + fault.behaviour() + " must be that of a " + (forClients ? "client" : "replica");
+            }
+            return null;
+        }
+    }
+
+    private static FaultText.Details factors(double cpu, double disk) {
+        return new FaultText.Details().add("cpu x", cpu, 1).add("disk x", disk, 1);
+    }
+}
