@@ -5,6 +5,7 @@ import static dev.lockstep.raft.RaftMessage.NOBODY;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.raft.Role.Follower;
 import dev.lockstep.raft.Role.Leader;
+import java.util.BitSet;
 
 /**
  * CheckQuorum: a leader that no majority acknowledges for an election timeout steps down (dissertation 6.2). It keeps its
@@ -20,6 +21,11 @@ final class QuorumCheck {
     private final Server server;
     private final long intervalNanos;
 
+    /** For observers only: who has responded since a majority last had, and the heartbeats since then. */
+    private final BitSet responded = new BitSet();
+
+    private long unansweredHeartbeats;
+
     QuorumCheck(Server server) {
         this.server = server;
         this.intervalNanos = server.options.electionTimeoutMin().toNanos();
@@ -27,6 +33,8 @@ final class QuorumCheck {
 
     /** Begins with a new leader. */
     void begin(NodeContext context) {
+        responded.clear();
+        unansweredHeartbeats = 0;
         if (server.options.elections().checkQuorum()) {
             context.setTimer(RaftTimer.QUORUM, intervalNanos);
         }
@@ -36,6 +44,18 @@ final class QuorumCheck {
     void onAcknowledged(Leader leader, int from, ServerMessage answer) {
         if (answer.term() == server.term()) {
             leader.heard.set(from);
+            responded.set(from);
+        }
+    }
+
+    /** Reports for how long, in the leader's own heartbeats, no majority has responded. */
+    void onHeartbeat(NodeContext context) {
+        responded.set(server.id);
+        if (server.configuration().isQuorum(responded)) {
+            responded.clear();
+            unansweredHeartbeats = 0;
+        } else if (++unansweredHeartbeats > 1) {
+            context.emit(new RaftEvent.HeartbeatsUnanswered(server.term(), unansweredHeartbeats));
         }
     }
 

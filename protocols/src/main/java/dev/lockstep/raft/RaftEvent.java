@@ -43,6 +43,13 @@ public sealed interface RaftEvent extends ProtocolEvent {
     /** A leader goes on leading, as this server did not take over in time. */
     record TransferGivenUp(long term, int to) implements RaftEvent {}
 
+    /**
+     * A leader's heartbeat timer expired repeatedly without a majority having responded in between.
+     *
+     * @param heartbeats how many times in a row; at least 2
+     */
+    record HeartbeatsUnanswered(long term, long heartbeats) implements RaftEvent {}
+
     /** A server became leader (§5.2). */
     record LeaderElected(long term) implements RaftEvent {}
 

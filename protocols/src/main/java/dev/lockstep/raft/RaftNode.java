@@ -150,6 +150,7 @@ final class RaftNode implements Node {
             reads.onTimeout();
         } else if (server.role() instanceof Leader leader) {
             if (timer == RaftTimer.HEARTBEAT) {
+                quorumCheck.onHeartbeat(context);
                 replication.onHeartbeatTimeout(context, leader);
             } else if (timer == RaftTimer.QUORUM) {
                 quorumCheck.onTimeout(context, leader);

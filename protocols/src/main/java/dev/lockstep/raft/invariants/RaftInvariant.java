@@ -46,8 +46,6 @@ abstract class RaftInvariant implements Invariant {
                 && crashed.fate() == DiskFate.WIPE
                 && cluster.isReplica(node)) {
             voided = voided || !survivesLossOfDisk(node);
-        } else if (event instanceof NodeLifecycle.Paused && cluster.isReplica(node)) {
-            pause(node);
         }
     }
 
@@ -95,9 +93,6 @@ abstract class RaftInvariant implements Invariant {
 
     /** Checks what speaks of the end of the run. */
     void end(long endNanos) {}
-
-    /** A server stands still for a while, and notices nothing meanwhile. */
-    void pause(int node) {}
 
     /** A server lost its disk. Returns whether the property is still checked. */
     boolean survivesLossOfDisk(int node) {

@@ -109,7 +109,7 @@ public final class RaftInvariants implements Invariant {
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
-        return List.of(RaftEvent.class, NodeLifecycle.Crashed.class, NodeLifecycle.Paused.class);
+        return List.of(RaftEvent.class, NodeLifecycle.Crashed.class);
     }
 
     @Override

@@ -427,25 +427,17 @@ class RaftInvariantsTest {
     }
 
     @Test
-    void aLeaderThatAMajorityHasLeftTakesRequestsForAFewTimeoutsOnly() {
+    void aLeaderWithoutResponsesMustStepDownWithinFiveTimeoutsOfItsOwnHeartbeats() {
         leaveBehind(0);
-        takeRequest(0, 1, 1);
-        takeRequest(0, 2, 5 * TIMEOUT_NANOS);
-        assertThatThrownBy(() -> takeRequest(0, 3, 5 * TIMEOUT_NANOS + 2))
-                .isInstanceOfSatisfying(
-                        InvariantViolation.class,
-                        violation -> assertThat(violation.invariant()).isEqualTo("leader-has-followers"));
+        tell(0, new RaftEvent.HeartbeatsUnanswered(1, 35));
+        assertBroken("leader-has-followers", 0, new RaftEvent.HeartbeatsUnanswered(1, 36));
     }
 
     @Test
-    void aLeaderThatWasPausedHasTimeToNoticeThatItWasLeft() {
+    void aLeaderWithALongInboxMayTakeRequestsLongAfterItWasReplaced() {
         leaveBehind(0);
         takeRequest(0, 1, 1);
-        tell(0, new NodeLifecycle.Paused());
-        tell(CLIENT, new NodeLifecycle.Paused());
-        takeRequest(0, 2, 50 * TIMEOUT_NANOS);
-        takeRequest(0, 3, 55 * TIMEOUT_NANOS);
-        assertThatThrownBy(() -> takeRequest(0, 4, 55 * TIMEOUT_NANOS + 1)).isInstanceOf(InvariantViolation.class);
+        assertThatCode(() -> takeRequest(0, 2, 50 * TIMEOUT_NANOS)).doesNotThrowAnyException();
     }
 
     @Test
