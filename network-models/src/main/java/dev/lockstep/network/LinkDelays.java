@@ -1,6 +1,7 @@
 package dev.lockstep.network;
 
 import dev.lockstep.random.Distribution;
+import java.util.List;
 
 /** How long messages travel from one node to another. */
 interface LinkDelays {
@@ -13,4 +14,7 @@ interface LinkDelays {
 
     /** The largest of the means. */
     double longestMeanNanos();
+
+    /** The delay distributions of all links in use. */
+    List<Distribution> all();
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.network;
 
 import dev.lockstep.random.Distribution;
+import java.util.List;
 
 /** The same delay between all nodes. */
 record MeshDelays(Distribution delay, double meanNanos) implements LinkDelays {
@@ -22,5 +23,10 @@ record MeshDelays(Distribution delay, double meanNanos) implements LinkDelays {
     @Override
     public double longestMeanNanos() {
         return meanNanos;
+    }
+
+    @Override
+    public List<Distribution> all() {
+        return List.of(between(0, 1));
     }
 }

@@ -5,6 +5,7 @@ import dev.lockstep.host.Network;
 import dev.lockstep.host.Transmission;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.random.Distribution;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,6 +47,12 @@ public final class ModeledNetwork implements Network {
             case DATAGRAM -> new DatagramTransport(line);
             case IN_ORDER -> new InOrderTransport(line, new RoundTrips(delays, config.retransmission()));
         };
+    }
+
+    /** The distributions of the propagation delay of all links in use, in nanoseconds. */
+    @Internal
+    public static List<Distribution> propagationDelays(Topology topology, Cluster cluster) {
+        return delays(topology, cluster).all();
     }
 
     @Override

@@ -4,6 +4,7 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.random.Distribution;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -98,5 +99,10 @@ final class RegionDelays implements LinkDelays {
         for (int i = 0; i < regions.size(); i++) {
             matrix.requireKnown("topology.regions." + field + "[" + i + "]", regions.get(i));
         }
+    }
+
+    @Override
+    public List<Distribution> all() {
+        return Arrays.stream(delayByPair).filter(Objects::nonNull).toList();
     }
 }

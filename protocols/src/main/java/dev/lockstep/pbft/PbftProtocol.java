@@ -25,6 +25,7 @@ import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Narrator;
+import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.protocol.Synchrony;
@@ -32,7 +33,9 @@ import dev.lockstep.protocol.Tunable;
 import dev.lockstep.protocol.Tunable.Limit;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** PBFT as a plug-in: a replicated key-value store that survives replicas that do anything whatever. */
 public final class PbftProtocol implements Protocol<PbftOptions> {
@@ -58,6 +61,11 @@ public final class PbftProtocol implements Protocol<PbftOptions> {
     @Override
     public PbftOptions defaultOptions() {
         return PbftOptions.DEFAULTS;
+    }
+
+    @Override
+    public Set<OperationKind> operations() {
+        return EnumSet.allOf(OperationKind.class);
     }
 
     @Override

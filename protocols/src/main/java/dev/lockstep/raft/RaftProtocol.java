@@ -11,6 +11,7 @@ import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Narrator;
+import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.protocol.Synchrony;
@@ -32,7 +33,9 @@ import dev.lockstep.statemachine.ReplicatedMachine;
 import dev.lockstep.statemachine.SharedExecution;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** Raft as a plug-in: a replicated key-value store with elections, log replication and client sessions. */
 public final class RaftProtocol implements Protocol<RaftOptions> {
@@ -53,6 +56,11 @@ public final class RaftProtocol implements Protocol<RaftOptions> {
     @Override
     public RaftOptions defaultOptions() {
         return RaftOptions.DEFAULTS;
+    }
+
+    @Override
+    public Set<OperationKind> operations() {
+        return EnumSet.allOf(OperationKind.class);
     }
 
     @Override

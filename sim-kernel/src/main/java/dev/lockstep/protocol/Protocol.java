@@ -6,6 +6,7 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,9 +109,37 @@ public interface Protocol<O extends Record> {
         return options;
     }
 
-    /** Whether clients can ask for what they wrote. Where there is nothing to read, every read fails. */
+    /**
+     * The operations that clients support, or null if the protocol does not declare them. Generated workloads contain only
+     * these; without a declaration, only the kinds that the scenario's own workload uses.
+     */
+    default @Nullable Set<OperationKind> operations() {
+        return null;
+    }
+
+    /** Whether clients can read. If false, {@link OperationKind#GET} is unsupported whatever {@link #operations} says. */
     default boolean servesReads() {
-        return true;
+        Set<OperationKind> declared = operations();
+        return declared == null || declared.contains(OperationKind.GET);
+    }
+
+    /**
+     * Whether responses are meant to be linearizable, so that {@code explore} checks this unasked. By default they are if the
+     * protocol serves reads, unless it looks eventually consistent: it declares {@link #convergence} checks, but neither an
+     * {@link #executionOrder} nor a {@link #quorum} above 1.
+     */
+    default boolean isLinearizable(O options, Cluster cluster) {
+        return executionOrder(options, cluster) != null
+                || (servesReads() && (quorum(options, cluster) > 1 || !declaresConvergence(options, cluster)));
+    }
+
+    private boolean declaresConvergence(O options, Cluster cluster) {
+        try {
+            return !convergence(options, cluster, new Synchrony(Duration.ZERO, Duration.ofNanos(1)))
+                    .isEmpty();
+        } catch (IllegalArgumentException noBoundWithTheseOptions) {
+            return true;
+        }
     }
 
     /**

@@ -9,10 +9,13 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExecutionOrder;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
+import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Roles;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** MicroRaft, as it is published, as a plug-in. */
 public final class MicroRaftProtocol implements Protocol<MicroRaftOptions> {
@@ -40,6 +43,11 @@ public final class MicroRaftProtocol implements Protocol<MicroRaftOptions> {
     @Override
     public MicroRaftOptions defaultOptions() {
         return MicroRaftOptions.DEFAULTS;
+    }
+
+    @Override
+    public Set<OperationKind> operations() {
+        return EnumSet.allOf(OperationKind.class);
     }
 
     @Override

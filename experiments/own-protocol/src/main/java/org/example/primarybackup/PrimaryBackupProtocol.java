@@ -5,9 +5,12 @@ import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Measure;
+import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Roles;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** Primary-backup as a plug-in. */
 public final class PrimaryBackupProtocol implements Protocol<PrimaryBackupOptions> {
@@ -28,6 +31,11 @@ public final class PrimaryBackupProtocol implements Protocol<PrimaryBackupOption
     @Override
     public PrimaryBackupOptions defaultOptions() {
         return PrimaryBackupOptions.DEFAULTS;
+    }
+
+    @Override
+    public Set<OperationKind> operations() {
+        return EnumSet.allOf(OperationKind.class);
     }
 
     @Override

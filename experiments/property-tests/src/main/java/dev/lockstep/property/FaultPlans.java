@@ -26,13 +26,22 @@ record FaultPlans(Cluster cluster, List<String> roles, int faults, List<FaultKin
     private static final int PART_OF_THE_TIME = 8;
 
     FaultPlan draw(Random random) {
+        return draw(random, Double.POSITIVE_INFINITY);
+    }
+
+    /** A plan whose clock faults add up to at most this drift. */
+    FaultPlan draw(Random random, double driftPartsPerMillion) {
         int count = random.nextInt(faults + 1);
         Map<FaultKind, Integer> counts = new EnumMap<>(FaultKind.class);
         for (int i = 0; i < count; i++) {
             counts.merge(kinds.get(random.nextInt(kinds.size())), 1, Integer::sum);
         }
         FaultPlan drawn = new FaultGenerator(
-                        intensity(counts, maxDown(random)), cluster, roles, new Behaviours(List.of()), 0)
+                        intensity(counts, maxDown(random), driftPartsPerMillion),
+                        cluster,
+                        roles,
+                        new Behaviours(List.of()),
+                        0)
                 .generate(random.nextLong());
         // every fault has an end of its own, so there is nothing left for a heal to do
         return new FaultPlan(drawn.faults().stream()
@@ -45,7 +54,7 @@ record FaultPlans(Cluster cluster, List<String> roles, int faults, List<FaultKin
         return random.nextInt(4) == 0 ? cluster.replicas() : Math.max(1, (cluster.replicas() - 1) / 2);
     }
 
-    private FaultIntensity intensity(Map<FaultKind, Integer> counts, int maxDown) {
+    private FaultIntensity intensity(Map<FaultKind, Integer> counts, int maxDown, double driftPartsPerMillion) {
         FaultIntensity usual = FaultIntensity.defaults();
         Duration lasts = healBy.minus(FROM).dividedBy(PART_OF_THE_TIME);
         return new FaultIntensity(
@@ -61,7 +70,9 @@ record FaultPlans(Cluster cluster, List<String> roles, int faults, List<FaultKin
                 usual.maxSlowFactor(),
                 counts.getOrDefault(FaultKind.CLOCK, 0),
                 usual.maxClockStep(),
-                usual.maxDriftPartsPerMillion(),
+                Math.min(
+                        usual.maxDriftPartsPerMillion(),
+                        Math.floor(driftPartsPerMillion / counts.getOrDefault(FaultKind.CLOCK, 1))),
                 counts.getOrDefault(FaultKind.PARTITION, 0),
                 counts.getOrDefault(FaultKind.DEGRADE, 0),
                 usual.maxLoss(),

@@ -35,7 +35,7 @@ public final class LockstepDomain implements DomainContext {
                 new Provider<>(FaultPlan.class, ScenarioSpace::faultPlans),
                 new Provider<>(Cluster.class, ScenarioSpace::clusters),
                 new Provider<>(NetworkConfig.class, space -> Networks.arbitrary(space.orderings())),
-                new Provider<>(Workload.class, space -> Workloads.arbitrary()));
+                new Provider<>(Workload.class, ScenarioSpace::workloads));
     }
 
     @Override

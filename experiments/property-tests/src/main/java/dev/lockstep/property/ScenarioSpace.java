@@ -7,12 +7,15 @@ import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.FaultModel;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.shrink.ClusterSimplifier;
 import dev.lockstep.shrink.Frame;
 import dev.lockstep.shrink.PlanSimplifier;
 import dev.lockstep.shrink.ScenarioSimplifier;
+import dev.lockstep.workload.OperationKinds;
+import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -103,6 +106,17 @@ record ScenarioSpace(
         return new DrawnArbitrary<>(this::cluster, new Cluster(sizes.get(0), 1), new ClusterSimplifier(sizes));
     }
 
+    Arbitrary<Workload> workloads() {
+        return Workloads.arbitrary().map(this::supported);
+    }
+
+    /** The workload without unsupported operations; a protocol that declares none gets reads and puts. */
+    private Workload supported(Workload workload) {
+        return protocol == null
+                ? workload
+                : OperationKinds.restrict(workload, OperationKinds.supported(protocol, Workloads.plain()));
+    }
+
     /** Plans that fit every cluster of this space. */
     Arbitrary<FaultPlan> faultPlans() {
         Cluster cluster = new Cluster(sizes.get(0), 1);
@@ -152,8 +166,12 @@ record ScenarioSpace(
         Scenario drawn = quiet(cluster).toBuilder()
                 .network(Networks.draw(random, orderings))
                 // what piles up in an outage would have to be put in order, which takes exponential time
-                .workload(linearizability ? Workloads.closed(random) : Workloads.draw(random))
-                .faults(plans(cluster).draw(random))
+                .workload(supported(linearizability ? Workloads.closed(random) : Workloads.draw(random)))
+                .faults(plans(cluster)
+                        .draw(
+                                random,
+                                FaultModel.maxDriftPartsPerMillion(
+                                        FixedFields.in(quiet(cluster), set).deployment(), 1)))
                 .shuffleTies(random.nextBoolean())
                 .build();
         return Actions.drawnFor(drawn, actions, healBy(duration), random);
@@ -170,7 +188,7 @@ record ScenarioSpace(
                 .nodes(cluster.replicas())
                 .clients(cluster.clients())
                 .network(Networks.plain(orderings))
-                .workload(Workloads.plain())
+                .workload(supported(Workloads.plain()))
                 .checks(checks())
                 .duration(duration)
                 .build();

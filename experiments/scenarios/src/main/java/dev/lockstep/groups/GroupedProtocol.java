@@ -13,12 +13,14 @@ import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Narrator;
+import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.protocol.Tunable;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -170,6 +172,16 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     @Override
     public O randomOptions(O options, Cluster cluster, KeyedDraw draw) {
         return protocol.randomOptions(options, ids(cluster).one(), draw);
+    }
+
+    @Override
+    public @Nullable Set<OperationKind> operations() {
+        return protocol.operations();
+    }
+
+    @Override
+    public boolean isLinearizable(O options, Cluster cluster) {
+        return protocol.isLinearizable(options, ids(cluster).one());
     }
 
     @Override

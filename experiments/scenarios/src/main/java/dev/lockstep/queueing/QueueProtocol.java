@@ -5,8 +5,11 @@ import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Measure;
+import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /**
  * Servers that take a random time for each operation. A single node is a server with its queue. Of several nodes the first
@@ -27,6 +30,17 @@ public final class QueueProtocol implements Protocol<QueueOptions> {
     @Override
     public QueueOptions defaultOptions() {
         return QueueOptions.defaults();
+    }
+
+    @Override
+    public Set<OperationKind> operations() {
+        return EnumSet.allOf(OperationKind.class);
+    }
+
+    /** Servers store nothing. */
+    @Override
+    public boolean isLinearizable(QueueOptions options, Cluster cluster) {
+        return false;
     }
 
     @Override

@@ -87,8 +87,13 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
         return liveness.compareTo(convergence) >= 0 ? liveness : convergence;
     }
 
-    /** Whether what clients are told is one history, which can be checked for linearizability. */
+    /** Whether responses are meant to be linearizable. */
     public boolean isLinearizable() {
+        return protocol.isLinearizable(options, cluster);
+    }
+
+    /** Whether the protocol reports the order in which it executes operations. */
+    public boolean hasExecutionOrder() {
         return executionOrder() != null;
     }
 

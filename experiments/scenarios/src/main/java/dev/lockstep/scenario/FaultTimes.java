@@ -161,7 +161,7 @@ final class FaultTimes {
     }
 
     /** How many replicas a plan makes Byzantine at one time; whoever has a role may be another one each time. */
-    private static long byzantineReplicas(FaultPlan plan, Cluster cluster, boolean recovering) {
+    static long byzantineReplicas(FaultPlan plan, Cluster cluster, boolean recovering) {
         List<NodeFault> changes = plan.faults().stream()
                 .filter(fault -> fault instanceof NodeFault.Byzantine || fault instanceof NodeFault.Reboot)
                 .map(NodeFault.class::cast)

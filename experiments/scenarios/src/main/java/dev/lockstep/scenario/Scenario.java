@@ -14,6 +14,7 @@ import dev.lockstep.network.Topology;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Milestones;
+import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -215,10 +216,13 @@ public record Scenario(
                 .build();
     }
 
-    /** What users should know of the tables that the scenario was made of, each in a line; most scenarios have nothing. */
+    /** Warnings about the scenario's input tables and workload, one line each; most scenarios have none. */
     public List<String> notes() {
         List<String> notes = new ArrayList<>(network.topology().notes(cluster()));
         notes.addAll(workload.notes(duration));
+        if (clients > 0) {
+            OperationKinds.warning(Protocols.named(protocol), workload).ifPresent(notes::add);
+        }
         return notes;
     }
 

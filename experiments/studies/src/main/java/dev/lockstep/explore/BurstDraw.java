@@ -45,7 +45,7 @@ final class BurstDraw {
     private final Duration healAt;
     private final boolean areSlow;
     private final List<Fault> faults = new ArrayList<>();
-    private final HangingDisks disks = new HangingDisks();
+    private final HangingDisks disks;
     private final List<ScheduledAction> actions = new ArrayList<>();
 
     /**
@@ -57,6 +57,7 @@ final class BurstDraw {
         this.seed = seed;
         this.deployment = deployment;
         this.times = times;
+        this.disks = new HangingDisks(times);
         this.scale = times.scale();
         this.healAt = times.healAt();
         this.cuts = new CutDraw(deployment.cluster(), scale);

@@ -5,6 +5,7 @@ import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.FaultModel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -15,8 +16,6 @@ import java.util.List;
  */
 final class ClockDraw {
 
-    private static final double MOST_DRIFT = 0.3;
-    private static final double MILLION = 1e6;
     /** A host models clocks that run at half the speed, and no slower; one that is turned round needs twice this. */
     private static final double MOST_TO_TURN = 250_000;
 
@@ -24,20 +23,9 @@ final class ClockDraw {
 
     private ClockDraw() {}
 
-    /**
-     * The largest drift of one fault that the protocol forgives when so many fall together on one clock, and as many on
-     * another one the other way, in millionths: {@code (1 + k d) / (1 - k d) = 1 + tolerated}.
-     */
-    static double driftPartsPerMillion(Deployment<?> deployment, int faults) {
-        double tolerated = deployment.toleratedClockDrift();
-        double apart = tolerated / (2 + tolerated);
-        // rounded down, or rounding breaks the bound
-        return Math.floor(Math.min(MOST_DRIFT, apart / Math.max(1, faults)) * MILLION);
-    }
-
     /** Clocks that are apart between two times. No other fault may make a clock drift meanwhile. */
     static List<Fault> apart(KeyedDraw draw, Deployment<?> deployment, Duration from, Duration until) {
-        double most = Math.min(MOST_TO_TURN, driftPartsPerMillion(deployment, 1));
+        double most = Math.min(MOST_TO_TURN, FaultModel.maxDriftPartsPerMillion(deployment, 1));
         double drift = draw.happens("fast", 0.7) ? most : -most;
         List<Fault> faults = new ArrayList<>();
         for (int node = 0; node < deployment.cluster().replicas(); node++) {

@@ -1,6 +1,7 @@
 package dev.lockstep.explore;
 
 import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.scenario.FaultModel;
 import dev.lockstep.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -31,7 +32,9 @@ final class GuidedStrategy implements Strategy {
         if (kept.isEmpty() || draw.happens("new", NEW)) {
             return source.scenario(seed);
         }
-        return new ChangedFault(draw).of(draw.oneOf("from", kept));
+        Scenario parent = draw.oneOf("from", kept);
+        Scenario changed = new ChangedFault(draw).of(parent);
+        return new FaultModel(parent).admits(changed) ? changed : parent;
     }
 
     @Override

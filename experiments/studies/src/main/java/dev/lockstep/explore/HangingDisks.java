@@ -13,10 +13,16 @@ import java.util.Optional;
  */
 final class HangingDisks {
 
-    /** What a write takes in the median on a disk that is not slow. */
-    private static final Duration USUAL = Duration.ofNanos(100_000);
+    /** Keeps the factor finite on a disk that takes no time. */
+    private static final double MIN_SYNC_NANOS = 10_000;
+
+    private final double syncNanos;
 
     private final List<NodeFault.Slow> known = new ArrayList<>();
+
+    HangingDisks(TroubleTimes times) {
+        this.syncNanos = Math.max(MIN_SYNC_NANOS, times.syncNanos());
+    }
 
     /**
      * The disk of a replica hangs, unless it does already.
@@ -33,7 +39,7 @@ final class HangingDisks {
         if (hangsAlready) {
             return Optional.empty();
         }
-        double factor = Math.max(2, Math.rint((double) write.toNanos() / USUAL.toNanos()));
+        double factor = Math.max(2, Math.rint((double) write.toNanos() / syncNanos));
         NodeFault.Slow slow = new NodeFault.Slow(node, at, lasts, 1, factor);
         known.add(slow);
         return Optional.of(slow);

@@ -3,6 +3,7 @@ package dev.lockstep.explore;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.ContentHash;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.FileFormat;
@@ -76,7 +77,7 @@ public record HuntFile(
                 FORMAT.name(),
                 FORMAT.version(),
                 LockstepVersion.current(),
-                hunted(plan),
+                hunted(plan, plan.scenario()),
                 plan.seeds().text(),
                 hunt.runs(),
                 hunt.events(),
@@ -93,7 +94,9 @@ public record HuntFile(
      */
     public static HuntFile read(Path file, HuntPlan plan) {
         HuntFile found = FORMAT.read(file, HuntFile.class);
-        if (!found.hunted.equals(hunted(plan)) || !found.beginsLike(plan.seeds())) {
+        boolean isSame = found.hunted.equals(hunted(plan, plan.scenario()))
+                || found.hunted.equals(hunted(plan, StartingPoint.asFormerlyBuilt(plan.scenario(), plan.pins())));
+        if (!isSame || !found.beginsLike(plan.seeds())) {
             throw new InvalidInputException("--out " + file.toAbsolutePath().getParent()
                     + " must be another folder: " + file.getFileName()
                     + " there is of a hunt with another scenario, --set, --strategy or --seeds");
@@ -133,8 +136,8 @@ public record HuntFile(
         return true;
     }
 
-    private static String hunted(HuntPlan plan) {
-        String text = LockstepMapper.json().write(plan.scenario()) + plan.pins().assignments() + plan.strategy();
+    private static String hunted(HuntPlan plan, Scenario scenario) {
+        String text = LockstepMapper.json().write(scenario) + plan.pins().assignments() + plan.strategy();
         return String.format(Locale.ROOT, "%016x", ContentHash.hash(text));
     }
 }

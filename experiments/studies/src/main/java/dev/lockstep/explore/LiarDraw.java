@@ -1,5 +1,6 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.fault.ByzantineIntensity;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.NodeFault;
@@ -52,11 +53,12 @@ final class LiarDraw {
     }
 
     /** Lies that are drawn one by one. */
-    ByzantineIntensity oneByOne() {
+    ByzantineIntensity oneByOne(boolean honestClients) {
         if (!areThere()) {
             return ByzantineIntensity.NONE;
         }
-        boolean haveClients = deployment.cluster().clients() > 0 && draw.happens("lying clients", 0.3);
+        boolean haveClients =
+                !honestClients && deployment.cluster().clients() > 0 && draw.happens("lying clients", 0.3);
         return new ByzantineIntensity(
                 0,
                 isAlways() ? 0 : 1 + (int) draw.below("lies", 5),
@@ -68,6 +70,8 @@ final class LiarDraw {
     }
 
     private boolean isAlways() {
-        return areThere() && draw.happens("always lying", HALF);
+        return areThere()
+                && new Behaviours(deployment.protocol().behaviours()).names().contains(ALL_KINDS)
+                && draw.happens("always lying", HALF);
     }
 }

@@ -2,6 +2,8 @@ package dev.lockstep.explore;
 
 import dev.lockstep.data.ByteSize;
 import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.scenario.Environment;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.Arrivals;
 import dev.lockstep.workload.ClosedLoop;
 import dev.lockstep.workload.KeyChoice;
@@ -29,20 +31,23 @@ final class LoadDraw {
     /** Operations of all clients that may wait for answers at a time. */
     private static final int MOST_WAITING = 8;
 
-    private final KeyedDraw draw;
-    private final Duration farthest;
-    private final boolean servesReads;
+    /** The fraction of the capacity that is offered; the rest drains the backlog of an outage. */
+    private static final double UTILIZATION = 0.5;
 
-    /**
-     * Draws of one run.
-     *
-     * @param farthest how long a message takes at most
-     * @param servesReads whether there is something to read
-     */
-    LoadDraw(KeyedDraw draw, Duration farthest, boolean servesReads) {
+    /** Operations times replicas in one run: keeps long timeouts and large clusters far below the event limit. */
+    private static final double MAX_WORK = 60_000;
+
+    private final KeyedDraw draw;
+    private final Scenario cluster;
+    private final Environment environment;
+    private final TroubleTimes times;
+
+    /** The load of one run on the nodes of a scenario. */
+    LoadDraw(KeyedDraw draw, Scenario cluster, Environment environment, TroubleTimes times) {
         this.draw = draw;
-        this.farthest = farthest;
-        this.servesReads = servesReads;
+        this.cluster = cluster;
+        this.environment = environment;
+        this.times = times;
     }
 
     /**
@@ -50,11 +55,13 @@ final class LoadDraw {
      *
      * @param mayBeOpen whether clients may go on to ask while they wait for answers
      */
-    Workload between(Duration start, Duration stop, int clients, boolean mayBeOpen) {
-        double most = Math.min(MOST_PER_SECOND, 1e9 / (HOPS * (double) farthest.toNanos()));
-        double rate = Math.max(1, Math.rint(most * draw.oneOf("rate", List.of(0.1, 1.0, 1.0))));
+    Workload between(Duration start, Duration stop, boolean mayBeOpen) {
+        int clients = cluster.clients();
+        double fraction = draw.oneOf("rate", List.of(0.1, 1.0, 1.0));
+        double rate = rounded(fraction * maxRate(stop));
         if (mayBeOpen && draw.happens("open", OPEN)) {
-            return new OpenLoop(Arrivals.POISSON, rate, start, stop, operations());
+            return new OpenLoop(
+                    Arrivals.POISSON, Math.min(rate, rounded(maxRateWithRetries())), start, stop, operations());
         }
         int outstanding =
                 Math.min(draw.oneOf("outstanding", List.of(1, 2, 8)), Math.max(1, MOST_WAITING / Math.max(1, clients)));
@@ -62,11 +69,29 @@ final class LoadDraw {
         return new ClosedLoop(outstanding, think, start, stop, operations());
     }
 
+    private double maxRate(Duration stop) {
+        double sequential = 1e9 / (HOPS * (double) times.way().longest().toNanos());
+        double affordable = MAX_WORK * cluster.groups() / cluster.nodes() / (stop.toNanos() / 1e9);
+        return Math.min(
+                Math.min(MOST_PER_SECOND, sequential), Math.min(affordable, UTILIZATION * environment.capacity()));
+    }
+
+    /** Clients retry the whole backlog of an outage once per timeout. If that saturates a replica, it never recovers. */
+    private double maxRateWithRetries() {
+        double retries =
+                (double) times.healAt().toNanos() / times.scale().longest().toNanos();
+        return Math.min(MOST_PER_SECOND, UTILIZATION * 1e9 / (retries * environment.messageNanos()));
+    }
+
+    private static double rounded(double rate) {
+        return rate >= 1 ? Math.rint(rate) : Math.max(1, Math.floor(rate * 100)) / 100;
+    }
+
     /** Every kind of operation on few keys, so that answers say a lot about each other. */
     private OperationMix operations() {
         return new OperationMix(
-                new Keys(draw.oneOf("keys", List.of(1, 3, 20)), KeyChoice.UNIFORM, 0),
-                servesReads ? draw.oneOf("reads", List.of(0.1, 0.5, 0.9)) : 0,
+                new Keys(cluster.groups() * draw.oneOf("keys", List.of(1, 3, 20)), KeyChoice.UNIFORM, 0),
+                draw.oneOf("reads", List.of(0.1, 0.5, 0.9)),
                 draw.oneOf(
                         "writes",
                         List.of(new WriteMix(1, 0, 0, 0), new WriteMix(4, 1, 1, 1), new WriteMix(1, 4, 0, 1))),

@@ -1,8 +1,10 @@
 package dev.lockstep.explore;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.scenario.FaultModel;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.ArrayList;
@@ -12,8 +14,9 @@ import java.util.List;
  * What users have said of a scenario, which stays as it is in every run.
  *
  * @param assignments as of {@code --set}: {@code path=value}
+ * @param statedChecks the fields of {@code checks} that a scenario file sets, even if to their defaults
  */
-public record Pins(List<String> assignments) {
+public record Pins(List<String> assignments, List<String> statedChecks) {
 
     /** Nothing is said. */
     public static final Pins NONE = new Pins(List.of());
@@ -22,14 +25,20 @@ public record Pins(List<String> assignments) {
     private static final List<String> OF_CLUSTER =
             List.of("nodes", "clients", OPTIONS, "network", "costs", "disk", "eventLimit");
 
-    /** Copies the list. */
+    /** Copies the lists. */
     public Pins {
         assignments = List.copyOf(assignments);
+        statedChecks = List.copyOf(statedChecks);
+    }
+
+    /** Assignments without a scenario file. */
+    public Pins(List<String> assignments) {
+        this(assignments, List.of());
     }
 
     /**
-     * What a file says of the cluster and its protocol. Its load, faults, administration, checks and duration are what is
-     * explored.
+     * What a file sets of the cluster, the protocol and the checks. Its load, faults, administration and duration are
+     * generated.
      *
      * @param file what it says, and no more
      * @param scenario that was read from it, with assignments in place
@@ -42,7 +51,9 @@ public record Pins(List<String> assignments) {
             collect(field, tree.path(field), complete.path(field), said);
         }
         said.addAll(assignments);
-        return new Pins(said);
+        List<String> checks = new ArrayList<>();
+        tree.path("checks").fieldNames().forEachRemaining(checks::add);
+        return new Pins(said, checks);
     }
 
     private static void collect(String path, JsonNode named, JsonNode value, List<String> said) {
@@ -60,21 +71,43 @@ public record Pins(List<String> assignments) {
                 .anyMatch(assignment -> assignment.startsWith(field + "=") || assignment.startsWith(field + "."));
     }
 
+    /** The assignments to one field and its parts. */
+    Pins only(String field) {
+        return new Pins(assignments.stream()
+                .filter(assignment -> assignment.startsWith(field))
+                .toList());
+    }
+
+    /** Whether one of the durations in these options is pinned. */
+    boolean hasTimeoutOf(Record options) {
+        return FaultModel.durations(options).keySet().stream().anyMatch(path -> has(OPTIONS + "." + path));
+    }
+
+    /** These pins, and all durations in these options. */
+    Pins withTimeoutsOf(Record options) {
+        List<String> all = new ArrayList<>();
+        FaultModel.durations(options)
+                .forEach((path, value) -> all.add(OPTIONS + "." + path + "=" + DurationText.format(value)));
+        all.addAll(assignments);
+        return new Pins(all, statedChecks);
+    }
+
     /** Drawn options with those that are said in their place; those of the scenario if they do not go together. */
     Record options(Record drawn, Scenario base, Cluster cluster) {
         if (!has(OPTIONS)) {
             return drawn;
         }
-        List<String> ofOptions = assignments.stream()
-                .filter(assignment -> assignment.startsWith(OPTIONS))
-                .toList();
+
         try {
             Scenario withDrawn = base.toBuilder()
                     .nodes(cluster.replicas())
                     .clients(cluster.clients())
                     .options(drawn)
                     .build();
-            return ScenarioTree.of(withDrawn).with(ofOptions).bind().options();
+            return ScenarioTree.of(withDrawn)
+                    .with(only(OPTIONS).assignments)
+                    .bind()
+                    .options();
         } catch (IllegalArgumentException doNotFit) {
             return base.options();
         }

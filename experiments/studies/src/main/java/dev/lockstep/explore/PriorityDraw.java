@@ -21,6 +21,9 @@ final class PriorityDraw {
 
     private static final int MOST_CHANGES = 6;
 
+    /** Each link is one fault, so in larger clusters only the links among the first replicas get a priority. */
+    private static final int MAX_REPLICAS = 32;
+
     private final KeyedDraw draw;
     private final Cluster cluster;
     private final TimeoutScale scale;
@@ -54,8 +57,9 @@ final class PriorityDraw {
     /** All links between replicas, in the order of their priorities. */
     private List<Link> links() {
         List<Link> links = new ArrayList<>();
-        for (int from = 0; from < cluster.replicas(); from++) {
-            for (int to = 0; to < cluster.replicas(); to++) {
+        int replicas = Math.min(MAX_REPLICAS, cluster.replicas());
+        for (int from = 0; from < replicas; from++) {
+            for (int to = 0; to < replicas; to++) {
                 if (from != to) {
                     links.add(new Link(from, to));
                 }

@@ -20,7 +20,7 @@ final class SlowDisks {
 
     /** The disks of all replicas, or of some. Nothing else may make them slow meanwhile. */
     static List<Fault> throughout(KeyedDraw draw, Cluster cluster, TroubleTimes times, Duration from) {
-        HangingDisks disks = new HangingDisks();
+        HangingDisks disks = new HangingDisks(times);
         Duration write = times.write(draw, "slow write");
         boolean areAll = draw.happens("all disks", HALF);
         List<Fault> slow = new ArrayList<>();

@@ -9,19 +9,23 @@ import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.Topology;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Disk;
+import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
 import dev.lockstep.workload.ClosedLoop;
 import dev.lockstep.workload.KeyChoice;
 import dev.lockstep.workload.Keys;
+import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.OperationMix;
 import dev.lockstep.workload.ValueSize;
+import dev.lockstep.workload.Workload;
 import dev.lockstep.workload.WriteMix;
 import java.time.Duration;
 
 /** The scenario to explore of which a user has said no more than the protocol. */
 public final class StartingPoint {
 
+    private static final String DESCRIPTION = "explored from its name alone";
     private static final double HALF = 0.5;
     private static final int FEWEST = 3;
     private static final int SMALL = 20;
@@ -41,11 +45,12 @@ public final class StartingPoint {
         Scenario usual = Scenario.builder(protocol).name(protocol).build();
         Checks checks = Checks.defaults().withoutWatchdog();
         return usual.toBuilder()
-                .description("explored from its name alone")
+                .description(DESCRIPTION)
                 .network(NetworkConfig.defaults()
                         .withOrdering(LinkOrdering.DATAGRAM)
                         .withTopology(Topology.mesh(
                                 DurationDistribution.uniform(Duration.ofMillis(1), Duration.ofMillis(10)))))
+                .workload(supported(usual, usual.workload()))
                 .randomFaults(FaultIntensity.defaults())
                 .checks(usual.deployment().isLinearizable() ? checks.withLinearizability() : checks)
                 .shuffleTies(true)
@@ -66,7 +71,7 @@ public final class StartingPoint {
         Checks checks = Checks.defaults().withoutWatchdog();
         OperationMix operations = new OperationMix(
                 new Keys(1, KeyChoice.UNIFORM, 0),
-                usual.deployment().protocol().servesReads() ? HALF : 0,
+                HALF,
                 new WriteMix(1, 0, 0, 0),
                 new ValueSize.Fixed(new ByteSize(SMALL)));
         return builder.nodes(Math.max(FEWEST, fewest))
@@ -77,14 +82,36 @@ public final class StartingPoint {
                                 DurationDistribution.constant(scale.shortest().dividedBy(HOPS)))))
                 .costs(CostModel.FREE)
                 .disk(Disk.instant())
-                .workload(new ClosedLoop(
-                        2,
-                        scale.shortest().dividedBy(HOPS),
-                        Duration.ofMillis(1),
-                        scale.longest().multipliedBy(5),
-                        operations))
+                .workload(supported(
+                        usual,
+                        new ClosedLoop(
+                                2,
+                                scale.shortest().dividedBy(HOPS),
+                                Duration.ofMillis(1),
+                                scale.longest().multipliedBy(5),
+                                operations)))
                 .checks(usual.deployment().isLinearizable() ? checks.withLinearizability() : checks)
                 .duration(scale.longest().multipliedBy(LONGEST))
                 .build();
+    }
+
+    /** The workload without operations that the protocol does not support. */
+    private static Workload supported(Scenario usual, Workload workload) {
+        return OperationKinds.restrict(
+                workload, OperationKinds.supported(Protocols.named(usual.protocol()), usual.workload()));
+    }
+
+    /** A starting point as versions without declared operations built it, which identifies their stored explorations. */
+    static Scenario asFormerlyBuilt(Scenario scenario, Pins pins) {
+        if (!scenario.description().equals(DESCRIPTION)) {
+            return scenario;
+        }
+        Scenario usual = Scenario.builder(scenario.protocol()).build();
+        Checks checks = Checks.defaults().withoutWatchdog();
+        Scenario former = scenario.toBuilder()
+                .workload(usual.workload())
+                .checks(usual.deployment().hasExecutionOrder() ? checks.withLinearizability() : checks)
+                .build();
+        return pins.applyTo(former, scenario);
     }
 }

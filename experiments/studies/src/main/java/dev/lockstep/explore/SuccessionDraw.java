@@ -33,7 +33,7 @@ final class SuccessionDraw {
     private final TimeoutScale longest;
     private final String role;
     private final List<NodeTarget> replicas;
-    private final HangingDisks disks = new HangingDisks();
+    private final HangingDisks disks;
     private final List<Fault> faults = new ArrayList<>();
     private final List<ScheduledAction> actions = new ArrayList<>();
 
@@ -42,6 +42,7 @@ final class SuccessionDraw {
         this.run = new KeyedDraw(seed, "explore", "successions", 0);
         this.deployment = deployment;
         this.times = times;
+        this.disks = new HangingDisks(times);
         this.longest = new TimeoutScale(times.scale().longest(), times.scale().longest());
         this.role = run.oneOf("role", deployment.roles().names());
         this.replicas = CutDraw.nodes(0, deployment.cluster().replicas());

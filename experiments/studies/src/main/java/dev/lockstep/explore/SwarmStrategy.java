@@ -1,18 +1,27 @@
 package dev.lockstep.explore;
 
+import com.google.common.collect.Comparators;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.Topology;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
-import dev.lockstep.protocol.Synchrony;
+import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.scenario.Checks;
-import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.Environment;
+import dev.lockstep.scenario.FaultModel;
+import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.workload.OperationKinds;
+import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Each run draws which faults, options and loads exist at all (Groce et al., "Swarm testing", 2012): a feature that is left
@@ -28,15 +37,25 @@ final class SwarmStrategy implements Strategy {
     private static final double HALF = 0.5;
     /** The longest way of a message, as a part of the shortest timeout: a question, its answer and more must fit in. */
     private static final double FARTHEST = 0.08;
-    /** No fault makes messages later than by so many times the longest timeout. */
-    private static final int LONGEST_DELAY = 3;
+    /** Load continues for this many timeouts after the healing, and the run for as many after the last deadline. */
+    private static final int TAIL_TIMEOUTS = 5;
+
+    /** With a watchdog of the user, one seed in this many has no faults, so that its limit applies unchanged. */
+    private static final int FAULT_FREE_EVERY = 10;
 
     /** Far above what a run of some hundred operations takes. */
     private static final long EVENT_LIMIT = 20_000_000;
 
+    private static final int NODES_PER_EVENT_LIMIT = 10;
+
     private final Scenario base;
     private final Pins pins;
     private final boolean isScheduled;
+    private final ExploredChecks checks;
+    private final Set<OperationKind> operations;
+
+    /** The user's cluster without faults, load or checks. */
+    private final Scenario idle;
 
     /**
      * A strategy for one hunt.
@@ -44,7 +63,17 @@ final class SwarmStrategy implements Strategy {
      * @param isScheduled whether priorities of links take the place of all faults
      */
     SwarmStrategy(Scenario base, Pins pins, boolean isScheduled) {
-        this.base = base;
+        this.checks = new ExploredChecks(base, pins);
+        this.base = base.toBuilder()
+                .checks(pins.has("checks.linearizability") ? base.checks() : checks.asWritten())
+                .build();
+        this.idle = Trouble.NONE
+                .addTo(base.toBuilder())
+                .pauses(null)
+                .workload(OperationKinds.IDLE)
+                .checks(Checks.none())
+                .build();
+        this.operations = OperationKinds.supported(Protocols.named(base.protocol()), base.workload());
         this.pins = pins;
         this.isScheduled = isScheduled;
     }
@@ -52,81 +81,107 @@ final class SwarmStrategy implements Strategy {
     @Override
     public Scenario scenario(long seed) {
         KeyedDraw draw = new KeyedDraw(seed, "explore", "swarm", 0);
-        Deployment<?> deployment = deployment(draw);
-        TimeoutScale scale = TimeoutScale.of(deployment);
-        Duration farthest = scale.draw(
-                draw,
-                "farthest",
-                0.005,
-                FARTHEST * scale.shortest().toNanos() / scale.longest().toNanos());
-        // the longest way, and as much again for a disk and a queue
-        Duration hop = farthest.multipliedBy(2).plus(scale.shortest().dividedBy(20));
-        NetworkConfig network = network(draw, farthest);
+        Scenario cluster = cluster(draw);
+        FaultModel model = new FaultModel(cluster);
+        Environment environment = model.environment();
+        TimeoutScale scale = TimeoutScale.of(cluster.deployment());
         Duration from = scale.shortest().multipliedBy(2);
         Duration healAt = from.plus(scale.draw(draw, "trouble", 20, 80));
-        boolean isSilent = draw.happens("silent", 0.3);
-        Duration loadStop = isSilent ? healAt : healAt.plus(scale.longest().multipliedBy(5));
-        Trouble trouble = isScheduled
-                ? Trouble.ofPriorities(draw, deployment, from, healAt)
-                : Trouble.ofFaults(seed, draw, deployment, farthest, from, healAt);
-        // messages on links that are in order go on to wait for about as long as an outage was
-        Duration settled = network.ordering() == LinkOrdering.IN_ORDER
-                ? healAt.multipliedBy(2)
-                : healAt.plus(scale.longest().multipliedBy(LONGEST_DELAY));
-        Synchrony synchrony = new Synchrony(settled, hop);
-        // how long messages take on a network that somebody has chosen is not known
-        Duration patience = pins.has("network") ? null : deployment.patience(synchrony);
-        Duration recovery = scale.longest().multipliedBy(60).plus(healAt);
-        Checks checks = Checks.defaults().withoutWatchdog();
-        checks = patience == null ? checks.withRecovery(recovery) : checks.withSynchronousHop(hop);
-        boolean isHistory = deployment.isLinearizable() && !trouble.hasLyingClients();
-        ScenarioBuilder drawn = trouble.addTo(base.toBuilder())
-                .nodes(deployment.cluster().replicas())
-                .clients(deployment.cluster().clients())
-                .options(deployment.options())
-                .network(network)
-                .workload(new LoadDraw(draw, farthest, deployment.protocol().servesReads())
-                        .between(
-                                scale.shortest(), loadStop, deployment.cluster().clients(), !isScheduled))
-                .checks(isHistory ? checks.withLinearizability() : checks)
+        TimeoutScale delay = new TimeoutScale(environment.delay(), environment.delay());
+        TroubleTimes times =
+                new TroubleTimes(scale, delay, healAt, environment.syncNanos(), environment.messageNanos());
+        Duration tail = scale.longest().multipliedBy(TAIL_TIMEOUTS);
+        Scenario faulty = trouble(seed, draw, cluster, from, times)
+                .addTo(cluster.toBuilder())
+                .duration(healAt.plus(tail).plusSeconds(1))
+                .build();
+
+        // delayed and retransmitted messages outlast the faults
+        Duration healed = Runner.prepare(faulty, seed).healedAt().orElse(healAt);
+        Duration settled = Comparators.max(healed, healAt);
+        ExploredChecks.Plan plan = checks.plan(cluster.deployment(), model, healed, hop(environment, scale));
+        boolean isSilent = !checks.mustBeDecided() && draw.happens("silent", 0.3);
+        Duration loadStop = isSilent ? healAt : settled.plus(tail);
+        Workload load = new LoadDraw(draw, cluster, environment, times)
+                .between(scale.shortest(), loadStop, !isScheduled && !checks.hasDeadline());
+        ScenarioBuilder drawn = faulty.toBuilder()
+                .workload(OperationKinds.restrict(load, operations))
+                // recurring pauses never heal, which leaves liveness undecided
+                .pauses(checks.mustBeDecided() || draw.happens("no pauses", HALF) ? null : base.pauses())
+                .checks(plan.checks())
                 .shuffleTies(draw.happens("ties", HALF))
-                .eventLimit(EVENT_LIMIT)
-                .duration(later(loadStop, settled)
-                        .plus(patience == null ? recovery : patience)
-                        // what was asked for last may be tried again, and counts from when it is done
-                        .plus(scale.longest().multipliedBy(5))
+                .eventLimit(EVENT_LIMIT * Math.max(1, cluster.nodes() / NODES_PER_EVENT_LIMIT))
+                .duration(Comparators.max(loadStop, settled)
+                        .plus(plan.horizon())
+                        .plus(tail)
                         .plusSeconds(1));
         return pins.applyTo(drawn.build(), base);
     }
 
-    private static Duration later(Duration one, Duration other) {
-        return one.compareTo(other) >= 0 ? one : other;
+    private Trouble trouble(long seed, KeyedDraw draw, Scenario cluster, Duration from, TroubleTimes times) {
+        if (checks.hasWatchdog() && seed % FAULT_FREE_EVERY == 2) {
+            return Trouble.NONE;
+        }
+        return isScheduled
+                ? Trouble.ofPriorities(draw, cluster.deployment(), from, times.healAt())
+                : Trouble.ofFaults(seed, draw, cluster.deployment(), from, times, checks.mustBeDecided());
     }
 
-    /** The protocol with drawn options on a drawn number of nodes. */
-    private Deployment<?> deployment(KeyedDraw draw) {
-        Deployment<?> usual = base.deployment();
-        List<Integer> sizes = (usual.needsNoQuorum() ? SIZES_OF_CROWDS : SIZES)
-                .stream().filter(nodes -> isAllowed(usual, nodes)).toList();
-        int nodes = pins.has("nodes") || sizes.isEmpty() ? base.nodes() : draw.oneOf("nodes", sizes);
-        int clients =
-                pins.has("clients") || base.clients() == 0 ? base.clients() : draw.oneOf("clients", List.of(1, 2, 4));
-        Cluster cluster = new Cluster(nodes, clients);
-        Record options = usual.with(base.options(), cluster).randomOptions(draw);
-        return usual.with(pins.options(options, base, cluster), cluster);
+    /** The hop of the environment with an allowance for queues. */
+    private static Optional<Duration> hop(Environment environment, TimeoutScale scale) {
+        return environment.synchronousHop().map(hop -> hop.plus(scale.shortest().dividedBy(10)));
     }
 
-    /** Whether the scenario's options go with so many nodes. */
-    private static boolean isAllowed(Deployment<?> usual, int nodes) {
+    /** Size, options and network of a run. The user's timeouts stay if one is pinned, or if generated ones are too short. */
+    private Scenario cluster(KeyedDraw draw) {
+        Cluster size = size(draw);
+        Record options = base.deployment().with(base.options(), size).randomOptions(draw);
+        Scenario generated = cluster(draw, size, pins.options(options, idle, size));
+        if (!pins.hasTimeoutOf(base.options()) && new FaultModel(generated).timeoutsFit()) {
+            return generated;
+        }
+        return cluster(draw, size, pins.withTimeoutsOf(base.options()).options(options, idle, size));
+    }
+
+    private Scenario cluster(KeyedDraw draw, Cluster size, Record options) {
+        ScenarioBuilder sized =
+                idle.toBuilder().nodes(size.replicas()).clients(size.clients()).options(options);
+        Scenario ownNetwork = sized.build();
+        NetworkConfig network = network(draw, TimeoutScale.of(ownNetwork.deployment()));
+        return pins.only("network").applyTo(sized.network(network).build(), ownNetwork);
+    }
+
+    private Cluster size(KeyedDraw draw) {
+        int groups = base.groups();
+        int clients = pins.has("clients") || base.clients() == 0
+                ? base.clients()
+                : groups * draw.oneOf("clients", List.of(1, 2, 4));
+        List<Integer> sizes = base.deployment().needsNoQuorum() ? SIZES_OF_CROWDS : SIZES;
+        List<Cluster> allowed = (pins.has("nodes")
+                        ? Stream.of(base.nodes())
+                        : sizes.stream().map(size -> groups * size))
+                .map(nodes -> new Cluster(nodes, clients))
+                .filter(this::isAllowed)
+                .toList();
+        return allowed.isEmpty() ? base.cluster() : draw.oneOf("nodes", allowed);
+    }
+
+    /** Whether the scenario's options and network work with a cluster of this size. */
+    private boolean isAllowed(Cluster size) {
         try {
-            usual.with(usual.options(), new Cluster(nodes, usual.cluster().clients()));
+            idle.toBuilder().nodes(size.replicas()).clients(size.clients()).build();
             return true;
         } catch (IllegalArgumentException e) {
             return false;
         }
     }
 
-    private static NetworkConfig network(KeyedDraw draw, Duration farthest) {
+    private static NetworkConfig network(KeyedDraw draw, TimeoutScale scale) {
+        Duration farthest = scale.draw(
+                draw,
+                "farthest",
+                0.005,
+                FARTHEST * scale.shortest().toNanos() / scale.longest().toNanos());
         DurationDistribution delay = draw.happens("even", 0.3)
                 ? DurationDistribution.constant(farthest)
                 : DurationDistribution.uniform(farthest.dividedBy(20), farthest);

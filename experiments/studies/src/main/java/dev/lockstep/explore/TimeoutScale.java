@@ -2,9 +2,8 @@ package dev.lockstep.explore;
 
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
-import java.lang.reflect.RecordComponent;
+import dev.lockstep.scenario.FaultModel;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
@@ -17,18 +16,9 @@ import java.util.List;
  */
 record TimeoutScale(Duration shortest, Duration longest) {
 
-    /** For protocols that wait for nobody. */
-    private static final Duration USUAL = Duration.ofSeconds(1);
-
     static TimeoutScale of(Deployment<?> deployment) {
-        List<Duration> timeouts = new ArrayList<>(deployment.timeouts());
-        if (timeouts.isEmpty()) {
-            collect(deployment.options(), timeouts);
-        }
-        timeouts.removeIf(timeout -> timeout.isNegative() || timeout.isZero());
-        return timeouts.isEmpty()
-                ? new TimeoutScale(USUAL, USUAL)
-                : new TimeoutScale(Collections.min(timeouts), Collections.max(timeouts));
+        List<Duration> timeouts = FaultModel.timeouts(deployment);
+        return new TimeoutScale(Collections.min(timeouts), Collections.max(timeouts));
     }
 
     /**
@@ -43,20 +33,5 @@ record TimeoutScale(Duration shortest, Duration longest) {
         double nanos = from * StrictMath.pow(to / from, draw.unit(purpose));
         // whole tenths of milliseconds are short to read
         return Duration.ofNanos(Math.max(1, Math.round(nanos / 1e5)) * 100_000);
-    }
-
-    private static void collect(Record options, List<Duration> found) {
-        for (RecordComponent component : options.getClass().getRecordComponents()) {
-            try {
-                Object value = component.getAccessor().invoke(options);
-                if (value instanceof Duration duration) {
-                    found.add(duration);
-                } else if (value instanceof Record nested) {
-                    collect(nested, found);
-                }
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException("options of " + options.getClass() + " must be public", e);
-            }
-        }
     }
 }

@@ -30,6 +30,8 @@ record Trouble(
         List<ScheduledAction> actions,
         @Nullable RandomAdministration randomActions) {
 
+    static final Trouble NONE = new Trouble(FaultPlan.NONE, null, List.of(), null);
+
     private static final double HALF = 0.5;
     private static final double SUCCESSIONS = 0.2;
     private static final double CLOCKS_APART = 0.3;
@@ -49,16 +51,22 @@ record Trouble(
     /**
      * Faults of all kinds: at any time, close together, and clocks that are wrong all the time. Or nothing but changes of power.
      *
-     * @param farthest how long a message takes at most
+     * @param honestClients whether no client may be Byzantine
      */
     static Trouble ofFaults(
-            long seed, KeyedDraw draw, Deployment<?> deployment, Duration farthest, Duration from, Duration healAt) {
-        TimeoutScale scale = TimeoutScale.of(deployment);
+            long seed,
+            KeyedDraw draw,
+            Deployment<?> deployment,
+            Duration from,
+            TroubleTimes times,
+            boolean honestClients) {
+        Duration healAt = times.healAt();
         RandomAdministration administration = administration(draw, deployment, from, healAt);
         boolean isClockwork = draw.happens(
                 "clocks apart", deployment.toleratedClockDrift() < 1 ? CLOCKS_APART_IF_TRUSTED : CLOCKS_APART);
-        FaultIntensity random = new TroubleDraw(draw, deployment, scale).between(from, healAt, isClockwork);
-        TroubleTimes times = new TroubleTimes(scale, new TimeoutScale(farthest, farthest), healAt);
+        FaultIntensity random =
+                new TroubleDraw(draw, deployment, times, honestClients).between(from, healAt, isClockwork);
+
         if (!deployment.roles().names().isEmpty() && draw.happens("successions", SUCCESSIONS)) {
             return new SuccessionDraw(seed, deployment, times)
                     .from(from, administration != null)
@@ -86,11 +94,6 @@ record Trouble(
         return new Trouble(new FaultPlan(all), randomFaults, actions, randomActions);
     }
 
-    /** Whether clients may lie, so that what they say is no history. */
-    boolean hasLyingClients() {
-        return randomFaults != null && randomFaults.byzantine().clientFaults() > 0;
-    }
-
     ScenarioBuilder addTo(ScenarioBuilder scenario) {
         return scenario.faults(faults)
                 .randomFaults(randomFaults)
@@ -101,7 +104,11 @@ record Trouble(
     /** Replicas that crash when all others have recovered, and do not come back. Nobody needs a quorum of them. */
     private static List<Fault> goneForGood(KeyedDraw draw, Deployment<?> deployment, Duration healAt) {
         int replicas = deployment.cluster().replicas();
-        if (!deployment.needsNoQuorum() || draw.happens("all come back", HALF)) {
+        // a consensus group of one also has a quorum of 1, and does not survive its only voter
+        if (replicas == 1
+                || !deployment.needsNoQuorum()
+                || deployment.isLinearizable()
+                || draw.happens("all come back", HALF)) {
             return List.of();
         }
         List<Fault> crashes = new ArrayList<>();

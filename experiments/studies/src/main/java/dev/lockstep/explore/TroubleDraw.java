@@ -5,6 +5,7 @@ import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.FaultModel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,20 +18,25 @@ final class TroubleDraw {
 
     private static final double HALF = 0.5;
     private static final double QUIET = 0.25;
-    /**
-     * Slow times that overlap multiply. Beyond ten thousand times, which this is the logarithm of, what a replica does
-     * lasts beyond the time of healing.
-     */
-    private static final double MOST_SLOWNESS = 4;
+    /** Overlapping slowdowns multiply, and a step that has begun is not sped up by the healing: it may take this long. */
+    private static final double LONGEST_STEP_NANOS = 1.2e9;
+
+    private static final double MAX_SLOWDOWN = 10_000;
 
     private final KeyedDraw draw;
     private final Deployment<?> deployment;
     private final TimeoutScale scale;
+    private final double maxSlowdown;
+    private final boolean honestClients;
 
-    TroubleDraw(KeyedDraw draw, Deployment<?> deployment, TimeoutScale scale) {
+    TroubleDraw(KeyedDraw draw, Deployment<?> deployment, TroubleTimes times, boolean honestClients) {
         this.draw = draw;
         this.deployment = deployment;
-        this.scale = scale;
+        this.scale = times.scale();
+        this.honestClients = honestClients;
+        double stepNanos = Math.max(
+                times.syncNanos(), times.messageNanos() * deployment.cluster().replicas());
+        this.maxSlowdown = Math.max(2, Math.min(MAX_SLOWDOWN, Math.floor(LONGEST_STEP_NANOS / stepNanos)));
     }
 
     /**
@@ -41,7 +47,7 @@ final class TroubleDraw {
     FaultIntensity between(Duration from, Duration healAt, boolean driftElsewhere) {
         int replicas = deployment.cluster().replicas();
         int clocks = count("clocks", 3);
-        double slowFactor = draw.oneOf("slow", List.of(5.0, 50.0, 500.0));
+        double slowFactor = Math.min(maxSlowdown, draw.oneOf("slow", List.of(5.0, 50.0, 500.0)));
         return new FaultIntensity(
                 from,
                 healAt,
@@ -51,17 +57,17 @@ final class TroubleDraw {
                 draw.happens("outages", 0.25) ? 1 + (int) draw.below("how many outages", 3) : 0,
                 disks(),
                 count("pauses", 20),
-                Math.min(count("slows", 10), (int) (MOST_SLOWNESS / StrictMath.log10(slowFactor))),
+                Math.min(count("slows", 10), (int) (StrictMath.log10(maxSlowdown) / StrictMath.log10(slowFactor))),
                 slowFactor,
                 clocks,
                 scale.draw(draw, "step", 0.5, 5),
-                driftElsewhere ? 0 : ClockDraw.driftPartsPerMillion(deployment, clocks),
+                driftElsewhere ? 0 : FaultModel.maxDriftPartsPerMillion(deployment, clocks),
                 count("partitions", 40),
                 count("degradations", 20),
                 draw.oneOf("loss", List.of(0.1, 0.3, 1.0)),
                 scale.draw(draw, "delay", 0.1, 3),
                 draw.oneOf("aim", List.of(0.0, 0.5, 1.0)),
-                new LiarDraw(draw, deployment).oneByOne());
+                new LiarDraw(draw, deployment).oneByOne(honestClients));
     }
 
     /** No faults but the healing of those that others draw. */

@@ -9,8 +9,10 @@ import java.time.Duration;
  * @param scale timeouts
  * @param way the way of a message in the place of timeouts
  * @param healAt when trouble is over
+ * @param syncNanos median time of a sync on a healthy disk
+ * @param messageNanos time to receive and send a message on a healthy node
  */
-record TroubleTimes(TimeoutScale scale, TimeoutScale way, Duration healAt) {
+record TroubleTimes(TimeoutScale scale, TimeoutScale way, Duration healAt, double syncNanos, double messageNanos) {
 
     private static final double HALF = 0.5;
 

@@ -46,6 +46,7 @@ final class Descent {
         List<Function<Scenario, Stream<Scenario>>> passes = new ArrayList<>();
         passes.add(this::withoutWhatFollows);
         passes.add(Descent::withUsualChecks);
+        passes.replaceAll(ScenarioSimplifier::withinFaultModel);
         passes.addAll(simplifier.passes());
         boolean isSimpler = true;
         while (isSimpler && !contest.isOver()) {

@@ -2,8 +2,11 @@ package dev.lockstep.shrink;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.scenario.FaultModel;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.workload.OperationKinds;
+import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -45,13 +48,18 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
                 .map(network -> scenario.toBuilder().network(network))));
         passes.add(scenario -> built(workloads
                 .simpler(scenario.workload())
-                .map(workload -> scenario.toBuilder().workload(workload))));
+                .map(workload -> scenario.toBuilder().workload(supported(workload, scenario)))));
         passes.add(scenario -> built(settings.simpler(scenario)));
         passes.add(scenario -> built(shorter(scenario)));
         passes.add(scenario -> built(plans(scenario)
                 .simplerFaults(scenario.faults())
                 .map(plan -> scenario.toBuilder().faults(plan))));
-        return passes;
+        return passes.stream().map(ScenarioSimplifier::withinFaultModel).toList();
+    }
+
+    /** A pass without the candidates that demand more of the protocol than their parent does. */
+    static Function<Scenario, Stream<Scenario>> withinFaultModel(Function<Scenario, Stream<Scenario>> pass) {
+        return parent -> pass.apply(parent).filter(new FaultModel(parent)::admits);
     }
 
     @Override
@@ -79,8 +87,12 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
     private ScenarioBuilder undisturbed(Scenario scenario) {
         return scenario.toBuilder()
                 .network(frame.plain().network())
-                .workload(WorkloadSimplifier.PLAIN)
+                .workload(supported(WorkloadSimplifier.PLAIN, scenario))
                 .shuffleTies(false);
+    }
+
+    private static Workload supported(Workload workload, Scenario scenario) {
+        return OperationKinds.restrict(workload, new FaultModel(scenario).operations());
     }
 
     /** Shorter runs, in whole seconds, that leave what must be left behind the last fault. */

@@ -10,10 +10,13 @@ import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Narrator;
+import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** Anti-entropy as a plug-in: an eventually consistent key-value store. */
 public final class AntiEntropyProtocol implements Protocol<AntiEntropyOptions> {
@@ -34,6 +37,11 @@ public final class AntiEntropyProtocol implements Protocol<AntiEntropyOptions> {
     @Override
     public AntiEntropyOptions defaultOptions() {
         return AntiEntropyOptions.DEFAULTS;
+    }
+
+    @Override
+    public Set<OperationKind> operations() {
+        return EnumSet.allOf(OperationKind.class);
     }
 
     @Override

@@ -12,11 +12,14 @@ import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Narrator;
+import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** Broadcast over partial views as a plug-in: what clients write is broadcast to all replicas. */
 public final class BroadcastProtocol implements Protocol<BroadcastOptions> {
@@ -38,6 +41,11 @@ public final class BroadcastProtocol implements Protocol<BroadcastOptions> {
     @Override
     public BroadcastOptions defaultOptions() {
         return BroadcastOptions.DEFAULTS;
+    }
+
+    @Override
+    public Set<OperationKind> operations() {
+        return EnumSet.complementOf(EnumSet.of(OperationKind.GET));
     }
 
     @Override

@@ -13,10 +13,13 @@ import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Narrator;
+import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** Rumor mongering as a plug-in. Rumors come from {@link RumorOptions.Seeding} and from clients. */
 public final class RumorProtocol implements Protocol<RumorOptions> {
@@ -37,6 +40,11 @@ public final class RumorProtocol implements Protocol<RumorOptions> {
     @Override
     public RumorOptions defaultOptions() {
         return RumorOptions.DEFAULTS;
+    }
+
+    @Override
+    public Set<OperationKind> operations() {
+        return EnumSet.complementOf(EnumSet.of(OperationKind.GET));
     }
 
     @Override

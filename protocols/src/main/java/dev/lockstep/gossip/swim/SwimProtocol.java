@@ -9,10 +9,13 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Narrator;
+import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 
 /** SWIM as a plug-in: replicas are members, clients hand over joins and leaves. */
 public final class SwimProtocol implements Protocol<SwimOptions> {
@@ -33,6 +36,11 @@ public final class SwimProtocol implements Protocol<SwimOptions> {
     @Override
     public SwimOptions defaultOptions() {
         return SwimOptions.DEFAULTS;
+    }
+
+    @Override
+    public Set<OperationKind> operations() {
+        return EnumSet.noneOf(OperationKind.class);
     }
 
     @Override

@@ -1,0 +1,281 @@
+package dev.lockstep.scenario;
+
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.NodeFault;
+import dev.lockstep.host.DiskFate;
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.OperationKind;
+import dev.lockstep.workload.OpenLoop;
+import dev.lockstep.workload.OperationKinds;
+import dev.lockstep.workload.Phases;
+import dev.lockstep.workload.Workload;
+import java.lang.reflect.RecordComponent;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The assumptions under which a protocol's guarantees hold, applied to one scenario. Generators take their limits from here,
+ * and the shrinker rejects a candidate that violates an assumption which its parent meets: correct code may fail such a run.
+ */
+@Internal
+public final class FaultModel {
+
+    /** A timeout must cover two round trips. */
+    private static final int HOPS_PER_TIMEOUT = 4;
+
+    /** For a protocol without a liveness bound of its own. */
+    private static final int TIMEOUTS_TO_RECOVER = 60;
+
+    private static final double MAX_DRIFT = 0.3;
+    private static final double MILLION = 1e6;
+
+    /** What a scenario may violate. Those from {@link #HEALING} on apply only if it checks liveness. */
+    public enum Assumption {
+        /** Clocks drift apart no faster than the options tolerate. */
+        CLOCK_DRIFT,
+        /** No more replicas are Byzantine than the protocol tolerates. */
+        BYZANTINE_REPLICAS,
+        /** A replica that loses its disk counts as Byzantine. */
+        DURABLE_DISKS,
+        /** Every fault ends. */
+        HEALING,
+        /** Network, CPUs and disks meet {@code checks.synchronousHop}. */
+        SYNCHRONY,
+        /** Timeouts are long compared with a hop. */
+        TIMEOUTS,
+        /** The offered load is below the capacity. */
+        CAPACITY
+    }
+
+    private final Scenario scenario;
+    private final Deployment<?> deployment;
+    private final Environment environment;
+
+    /** The fault model of a scenario whose faults are listed; {@code randomFaults} is not examined. */
+    public FaultModel(Scenario scenario) {
+        this.scenario = scenario;
+        this.deployment = scenario.deployment();
+        this.environment = new Environment(scenario);
+    }
+
+    /** The speed of network, CPUs and disks. */
+    public Environment environment() {
+        return environment;
+    }
+
+    /** The assumptions that the scenario violates. */
+    public Set<Assumption> violated() {
+        Set<Assumption> violated = EnumSet.allOf(Assumption.class);
+        violated.removeIf(this::meets);
+        return violated;
+    }
+
+    /** Whether a variant of this scenario demands no more of the protocol, so that its failure is as much a bug. */
+    public boolean admits(Scenario variant) {
+        FaultModel other = new FaultModel(variant);
+        return other.violated().stream().noneMatch(this::meets)
+                && operations().containsAll(OperationKinds.usedBy(variant.workload()))
+                && addsNoCheck(other)
+                && keepsDeadlinesFair(other);
+    }
+
+    /** The operations that variants may use: those that are supported or already in use. */
+    public Set<OperationKind> operations() {
+        Set<OperationKind> kinds = OperationKinds.supported(deployment.protocol(), scenario.workload());
+        kinds.addAll(OperationKinds.usedBy(scenario.workload()));
+        return kinds;
+    }
+
+    /** Whether the protocol's timeouts leave room for the hops of this environment. */
+    public boolean timeoutsFit() {
+        return environment.hop().multipliedBy(HOPS_PER_TIMEOUT).compareTo(Collections.min(timeouts(deployment))) <= 0;
+    }
+
+    /** A generous bound on the latency of operations after faults that healed at this time, for any protocol. */
+    public Duration recoveryBound(Duration healed) {
+        return retryRound().multipliedBy(TIMEOUTS_TO_RECOVER).plus(healed);
+    }
+
+    /**
+     * The largest tolerated drift d of one fault if k of them overlap on one clock, and k on another in the opposite direction:
+     * {@code (1 + k d) / (1 - k d) = 1 + tolerated}, rounded down.
+     */
+    public static double maxDriftPartsPerMillion(Deployment<?> deployment, int faults) {
+        double tolerated = deployment.toleratedClockDrift();
+        return Math.floor(Math.min(MAX_DRIFT, tolerated / (2 + tolerated) / Math.max(1, faults)) * MILLION);
+    }
+
+    /** The declared timeouts, or else all positive durations in the options, or else one second. */
+    public static List<Duration> timeouts(Deployment<?> deployment) {
+        List<Duration> timeouts = new ArrayList<>(deployment.timeouts());
+        if (timeouts.isEmpty()) {
+            timeouts.addAll(durations(deployment.options()).values());
+        }
+        timeouts.removeIf(timeout -> timeout.isNegative() || timeout.isZero());
+        return timeouts.isEmpty() ? List.of(Duration.ofSeconds(1)) : timeouts;
+    }
+
+    /** The durations in an options record, by dotted path. */
+    public static SortedMap<String, Duration> durations(Record options) {
+        SortedMap<String, Duration> found = new TreeMap<>();
+        for (RecordComponent component : options.getClass().getRecordComponents()) {
+            try {
+                Object value = component.getAccessor().invoke(options);
+                if (value instanceof Duration duration) {
+                    found.put(component.getName(), duration);
+                } else if (value instanceof Record nested) {
+                    durations(nested)
+                            .forEach((path, duration) -> found.put(component.getName() + "." + path, duration));
+                }
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException("options of " + options.getClass() + " must be public", e);
+            }
+        }
+        return found;
+    }
+
+    private boolean meets(Assumption assumption) {
+        Duration hop = scenario.checks().synchronousHop();
+        boolean safetyOnly = hop == null && deadline().isEmpty();
+        return switch (assumption) {
+            case CLOCK_DRIFT -> clocksStayTogether();
+            case BYZANTINE_REPLICAS -> byzantineReplicas() <= deployment.survivedByzantine();
+            case DURABLE_DISKS ->
+                wipedReplicas() == 0 || wipedReplicas() + byzantineReplicas() <= deployment.survivedByzantine();
+            case HEALING -> safetyOnly || healed().isPresent();
+            case SYNCHRONY ->
+                hop == null
+                        || environment
+                                .synchronousHop()
+                                .filter(actual -> actual.compareTo(hop) <= 0)
+                                .isPresent();
+            case TIMEOUTS -> safetyOnly || timeoutsFit();
+            case CAPACITY -> safetyOnly || peakRate(scenario.workload()) <= scenario.groups() * environment.capacity();
+        };
+    }
+
+    private boolean addsNoCheck(FaultModel other) {
+        Checks before = scenario.checks();
+        Checks after = other.scenario.checks();
+        Duration watchdog = other.watchdog();
+        return (before.invariants() || !after.invariants())
+                && (watchdog == null || (before.watchdog() != null && watchdog.compareTo(before.watchdog()) >= 0));
+    }
+
+    /** A fixed deadline does not grow with the timeouts, the environment or the faults, so these must not outgrow it. */
+    private boolean keepsDeadlinesFair(FaultModel other) {
+        Optional<Duration> deadline = other.deadline();
+        if (deadline.isEmpty()) {
+            return true;
+        }
+        boolean noSlower = other.retryRound().compareTo(retryRound()) <= 0
+                || other.recoveryBound(Duration.ZERO).compareTo(deadline.get()) <= 0;
+        if (other.watchdog() == null) {
+            return noSlower;
+        }
+        // the watchdog also runs during faults, and permanent ones must leave as many replicas
+        Duration end = scenario.duration();
+        return noSlower
+                && other.healed().orElse(end).compareTo(healed().orElse(end)) <= 0
+                && (other.healed().isPresent() || other.scenario.nodes() >= scenario.nodes());
+    }
+
+    private Duration retryRound() {
+        return Collections.max(timeouts(deployment)).plus(environment.hop());
+    }
+
+    private Optional<Duration> deadline() {
+        return Stream.of(scenario.checks().recovery(), watchdog())
+                .filter(Objects::nonNull)
+                .min(Duration::compareTo);
+    }
+
+    /** Null if the run is too short for it to expire. */
+    private @Nullable Duration watchdog() {
+        Duration limit = scenario.checks().watchdog();
+        return limit != null && limit.compareTo(scenario.duration()) < 0 ? limit : null;
+    }
+
+    private Optional<Duration> healed() {
+        return FaultTimes.healed(
+                scenario.faults(), scenario.cluster(), Integer.MAX_VALUE, false, deployment.needsNoQuorum());
+    }
+
+    private long byzantineReplicas() {
+        return FaultTimes.byzantineReplicas(scenario.faults(), scenario.cluster(), deployment.recoversByReboot());
+    }
+
+    private long wipedReplicas() {
+        return ofReplicas(NodeFault.Crash.class).stream()
+                .filter(crash -> crash.disk() == DiskFate.WIPE)
+                .map(NodeFault::node)
+                .distinct()
+                .count();
+    }
+
+    private boolean clocksStayTogether() {
+        List<NodeFault.Clock> clocks = ofReplicas(NodeFault.Clock.class);
+        FaultEnds ends = new FaultEnds(scenario.faults());
+        Function<Fault, Duration> end = fault -> Objects.requireNonNullElse(ends.of(fault), scenario.duration());
+        return clocks.stream()
+                .flatMap(clock -> Stream.of(clock.at(), end.apply(clock)))
+                .distinct()
+                .allMatch(time -> isTolerated(clocks.stream()
+                        .filter(clock -> clock.at().compareTo(time) <= 0 && time.compareTo(end.apply(clock)) < 0)
+                        .toList()));
+    }
+
+    /** Overlapping drifts add up. One that targets a role may hit the fastest clock or the slowest. */
+    private boolean isTolerated(List<NodeFault.Clock> active) {
+        double[] drifts = new double[scenario.nodes()];
+        double fastest = MILLION;
+        double slowest = MILLION;
+        for (NodeFault.Clock clock : active) {
+            if (clock.node().isRole()) {
+                fastest += Math.max(0, clock.driftPartsPerMillion());
+                slowest += Math.min(0, clock.driftPartsPerMillion());
+            } else {
+                drifts[clock.node().id()] += clock.driftPartsPerMillion();
+            }
+        }
+        fastest += Arrays.stream(drifts).max().orElseThrow();
+        slowest += Arrays.stream(drifts).min().orElseThrow();
+        return fastest <= Math.nextUp(slowest * (1 + deployment.toleratedClockDrift()));
+    }
+
+    private <F extends NodeFault> List<F> ofReplicas(Class<F> type) {
+        return scenario.faults().faults().stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .filter(fault -> fault.node().isRole() || fault.node().id() < scenario.nodes())
+                .toList();
+    }
+
+    /** Zero for closed loops, which slow down with the system, and for traces, which are never generated. */
+    private static double peakRate(Workload workload) {
+        if (workload instanceof Phases phases) {
+            return phases.phases().stream()
+                    .mapToDouble(FaultModel::peakRate)
+                    .max()
+                    .orElse(0);
+        }
+        return workload instanceof OpenLoop open
+                ? open.rate().pieces().stream()
+                        .mapToDouble(piece -> Math.max(piece.from(), piece.to()))
+                        .max()
+                        .orElse(0)
+                : 0;
+    }
+}

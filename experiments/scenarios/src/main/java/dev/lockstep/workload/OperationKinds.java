@@ -1,0 +1,132 @@
+package dev.lockstep.workload;
+
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.OperationKind;
+import dev.lockstep.protocol.Protocol;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** Finds and restricts the kinds of operations in workloads. */
+@Internal
+public final class OperationKinds {
+
+    /** A workload without operations: it stops before the first arrival. */
+    public static final Workload IDLE =
+            new OpenLoop(Arrivals.POISSON, 0.001, Duration.ZERO, Duration.ofNanos(1), OperationMix.defaults());
+
+    private OperationKinds() {}
+
+    /** The kinds that generators may send: the declared ones, or without a declaration those of the user's workload. */
+    public static Set<OperationKind> supported(Protocol<?> protocol, Workload own) {
+        Set<OperationKind> declared = protocol.operations();
+        Set<OperationKind> kinds = EnumSet.noneOf(OperationKind.class);
+        kinds.addAll(declared == null ? usedBy(own) : declared);
+        if (!protocol.servesReads()) {
+            kinds.remove(OperationKind.GET);
+        }
+        return kinds;
+    }
+
+    /** A warning if the workload uses operations that the protocol does not support. */
+    public static Optional<String> warning(Protocol<?> protocol, Workload workload) {
+        Set<OperationKind> supported = supported(protocol, workload);
+        Set<OperationKind> unsupported = usedBy(workload);
+        unsupported.removeAll(supported);
+        if (unsupported.isEmpty()) {
+            return Optional.empty();
+        }
+        return Optional.of("the workload uses " + text(unsupported) + ", which protocol " + protocol.name()
+                + " does not support (supported: " + text(supported) + "); expect these operations to fail");
+    }
+
+    /** The kinds that a workload may invoke. */
+    public static Set<OperationKind> usedBy(Workload workload) {
+        Set<OperationKind> kinds = EnumSet.noneOf(OperationKind.class);
+        if (workload instanceof OpenLoop open && !open.equals(IDLE)) {
+            kinds.addAll(usedBy(open.operations()));
+        } else if (workload instanceof ClosedLoop closed) {
+            kinds.addAll(usedBy(closed.operations()));
+        } else if (workload instanceof Phases phases) {
+            phases.phases().forEach(phase -> kinds.addAll(usedBy(phase)));
+        } else if (workload instanceof Trace trace) {
+            trace.rows().forEach(row -> kinds.addAll(usedBy(row, trace.operations())));
+        }
+        return kinds;
+    }
+
+    /** An open or closed loop without the kinds that are not allowed. Traces and phases are returned unchanged. */
+    public static Workload restrict(Workload workload, Set<OperationKind> allowed) {
+        if (allowed.isEmpty()) {
+            return IDLE;
+        } else if (workload instanceof OpenLoop open) {
+            return new OpenLoop(
+                    open.arrivals(), open.rate(), open.start(), open.stop(), restrict(open.operations(), allowed));
+        } else if (workload instanceof ClosedLoop closed) {
+            OperationMix mix = restrict(closed.operations(), allowed);
+            return new ClosedLoop(
+                    closed.outstanding(), closed.thinkTime(), closed.start(), closed.stop(), mix, closed.joinOver());
+        }
+        return workload;
+    }
+
+    private static OperationMix restrict(OperationMix mix, Set<OperationKind> allowed) {
+        if (allowed.equals(EnumSet.of(OperationKind.GET))) {
+            return new OperationMix(mix.keys(), 1, mix.writes(), mix.valueSize());
+        }
+        boolean anyLeft = allowed.stream().anyMatch(kind -> weight(mix.writes(), kind) > 0);
+        WriteMix weights = anyLeft ? mix.writes() : new WriteMix(1, 1, 1, 1);
+        WriteMix writes = new WriteMix(
+                allowed.contains(OperationKind.PUT) ? weights.put() : 0,
+                allowed.contains(OperationKind.APPEND) ? weights.append() : 0,
+                allowed.contains(OperationKind.COMPARE_AND_SET) ? weights.compareAndSet() : 0,
+                allowed.contains(OperationKind.DELETE) ? weights.delete() : 0,
+                allowed.contains(OperationKind.PUT) ? weights.insert() : 0);
+        return new OperationMix(
+                mix.keys(), allowed.contains(OperationKind.GET) ? mix.readShare() : 0, writes, mix.valueSize());
+    }
+
+    private static Set<OperationKind> usedBy(OperationMix mix) {
+        Set<OperationKind> kinds = EnumSet.allOf(OperationKind.class);
+        kinds.removeIf(kind -> kind == OperationKind.GET
+                ? mix.readShare() == 0
+                : mix.readShare() == 1 || weight(mix.writes(), kind) == 0);
+        return kinds;
+    }
+
+    private static Set<OperationKind> usedBy(TraceRow row, OperationMix mix) {
+        if (row.kind() == null) {
+            // a write of which only the key is given is a put
+            return usedBy(row.key() == null ? mix : restrict(mix, EnumSet.of(OperationKind.GET, OperationKind.PUT)));
+        }
+        return EnumSet.of(
+                switch (row.kind()) {
+                    case GET -> OperationKind.GET;
+                    case PUT -> OperationKind.PUT;
+                    case APPEND -> OperationKind.APPEND;
+                    case CAS -> OperationKind.COMPARE_AND_SET;
+                    case DELETE -> OperationKind.DELETE;
+                });
+    }
+
+    private static double weight(WriteMix writes, OperationKind kind) {
+        return switch (kind) {
+            case GET -> 0;
+            case PUT -> writes.put() + writes.insert();
+            case APPEND -> writes.append();
+            case COMPARE_AND_SET -> writes.compareAndSet();
+            case DELETE -> writes.delete();
+        };
+    }
+
+    private static String text(Set<OperationKind> kinds) {
+        return kinds.isEmpty()
+                ? "none"
+                : kinds.stream()
+                        .map(kind -> kind.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                        .collect(Collectors.joining(", "));
+    }
+}

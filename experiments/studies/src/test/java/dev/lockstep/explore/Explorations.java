@@ -1,0 +1,45 @@
+package dev.lockstep.explore;
+
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.sweep.Seeds;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/** Explores scenario files as the command does. */
+final class Explorations {
+    private Explorations() {}
+
+    static HuntPlan plan(String yaml, StrategyName strategy, int seeds) {
+        ScenarioTree file = ScenarioTree.parse(yaml);
+        Scenario scenario = file.bind();
+        return plan(scenario, Pins.ofFile(file, scenario, List.of()), strategy, seeds);
+    }
+
+    static HuntPlan plan(Scenario scenario, Pins pins, StrategyName strategy, int seeds) {
+        return new HuntPlan(scenario, pins, strategy, Seeds.range(1, seeds), null, 2, 0, 1);
+    }
+
+    static List<Scenario> generate(HuntPlan plan) {
+        return LongStream.rangeClosed(1, plan.seeds().count())
+                .mapToObj(plan.strategy().on(plan.scenario(), plan.pins())::scenario)
+                .toList();
+    }
+
+    static Hunt run(HuntPlan plan) {
+        HuntListener silent = new HuntListener() {
+            @Override
+            public void ran(Hunt soFar) {}
+
+            @Override
+            public void found(Finding finding) {}
+        };
+        return Hunter.of(plan, Trail.NONE, silent).run();
+    }
+
+    static List<String> failedChecks(HuntPlan plan) {
+        return run(plan).findings().stream()
+                .map(finding -> finding.capsule().violation().invariant())
+                .toList();
+    }
+}
