@@ -184,6 +184,7 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("check", one.violation().invariant());
         json.put("detail", one.violation().detail());
+        json.put("facts", one.violation().facts());
         json.put("seed", one.seed());
         json.put("runsUntilFound", one.runs());
         json.put("cpuSecondsUntilFound", one.cpuSeconds());

@@ -31,6 +31,9 @@ public final class FailedCode {
 
     private static final int MOST_PLACES = 5;
 
+    /** Causes can form a cycle. */
+    private static final int MAX_CAUSES = 10;
+
     private FailedCode() {}
 
     /** Whether a violation of this name says that code under test threw, and not that a property does not hold. */
@@ -55,7 +58,7 @@ public final class FailedCode {
      * @param does what the node was doing, such as {@code starting}
      */
     public static InvariantViolation ofNode(int node, String does, Throwable failure) {
-        return new InvariantViolation(NODE, "node " + node + ", " + does + ", threw " + describe(failure), failure);
+        return thrown(NODE, "node " + node + ", " + does + ",", failure).nodes(node);
     }
 
     /**
@@ -73,9 +76,11 @@ public final class FailedCode {
                 .limit(MOST_PLACES)
                 .collect(Collectors.joining(", called by "));
         return new InvariantViolation(
-                NODE,
-                "node " + node + ", " + does + ", does not come to an end"
-                        + (places.isEmpty() ? "" : ": it is in " + places));
+                        NODE,
+                        "node " + node + ", " + does + ", does not come to an end"
+                                + (places.isEmpty() ? "" : ": it is in " + places))
+                .ruleAt("callback-never-returns", places)
+                .nodes(node);
     }
 
     /** Somebody who watches a run threw, and did not mean to say that a property does not hold. */
@@ -83,7 +88,22 @@ public final class FailedCode {
         String who = observer instanceof Invariant invariant
                 ? "the check " + invariant.name()
                 : observer.getClass().getSimpleName();
-        return new InvariantViolation(OBSERVER, who + " threw " + describe(failure), failure);
+        return thrown(OBSERVER, who, failure);
+    }
+
+    /** The failure is identified by the class and the throw site of its root cause, as a wrapper is the same for many. */
+    private static InvariantViolation thrown(String check, String who, Throwable failure) {
+        Throwable root = failure;
+        for (int depth = 0; depth < MAX_CAUSES && root.getCause() != null; depth++) {
+            root = root.getCause();
+        }
+        List<StackTraceElement> frames = root instanceof StackOverflowError
+                ? List.of()
+                : Arrays.stream(root.getStackTrace())
+                        .filter(FailedCode::isUnderTest)
+                        .toList();
+        return new InvariantViolation(check, who + " threw " + describe(failure), failure)
+                .ruleAt(root.getClass().getName(), ThrowSite.of(frames));
     }
 
     /** What was thrown and where, in one line that is the same when the run is repeated. */

@@ -2,13 +2,17 @@ package dev.lockstep.check;
 
 import java.lang.StackWalker.StackFrame;
 import java.util.Iterator;
+import java.util.List;
 import java.util.StringJoiner;
 import java.util.function.Supplier;
 
-/** Finds the statement that creates a violation. It distinguishes the rules of an invariant that does not name them. */
+/** Finds the statement that created a violation or an exception. It distinguishes failures that have no named rule. */
 final class ThrowSite {
 
     private static final int MAX_FRAMES = 3;
+
+    private static final List<String> HELPER_PREFIXES =
+            List.of("assert", "check", "ensure", "fail", "require", "verify");
 
     private ThrowSite() {}
 
@@ -20,6 +24,22 @@ final class ThrowSite {
         return StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
                 .walk(frames -> describe(
                         frames.dropWhile(ThrowSite::isFactory).limit(MAX_FRAMES).iterator()));
+    }
+
+    /**
+     * The site of an exception. A stack trace has no parameter types, so helpers such as {@code checkState} are recognized by name.
+     *
+     * @param frames those of the code under test, innermost first
+     */
+    static String of(List<StackTraceElement> frames) {
+        StringJoiner site = new StringJoiner(" < ");
+        for (StackTraceElement frame : frames.subList(0, Math.min(MAX_FRAMES, frames.size()))) {
+            site.add(frame.getClassName() + "." + frame.getMethodName() + ":" + frame.getLineNumber());
+            if (HELPER_PREFIXES.stream().noneMatch(frame.getMethodName()::startsWith)) {
+                break;
+            }
+        }
+        return site.toString();
     }
 
     private static String describe(Iterator<StackFrame> frames) {

@@ -47,6 +47,11 @@ public record ViolationFacts(
         items = items.stream().distinct().toList();
     }
 
+    /** Whether the check named its rule, so that the identity of the failure is the same in every build. */
+    public boolean hasNamedRule() {
+        return !rule.isEmpty() && site.isEmpty();
+    }
+
     /** The values of fields that a file omits. */
     public static ViolationFacts defaults() {
         return NONE;

@@ -17,7 +17,10 @@ final class AtMostOnePrimary implements Invariant {
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         primaries.observe(timeNanos, node, event);
         if (primaries.count() > 1) {
-            throw violation(primaries + " serve at the same time");
+            throw violation(primaries + " serve at the same time")
+                    .rule("two-primaries")
+                    .nodes(primaries.nodes())
+                    .term(primaries.views());
         }
     }
 }

@@ -21,6 +21,14 @@ final class Primaries implements Observer {
         }
     }
 
+    int[] nodes() {
+        return viewByNode.keySet().stream().mapToInt(Integer::intValue).toArray();
+    }
+
+    long[] views() {
+        return viewByNode.values().stream().mapToLong(Long::longValue).toArray();
+    }
+
     int count() {
         return viewByNode.size();
     }

@@ -61,7 +61,10 @@ public record Replay(RunResult result, List<String> differences) {
         compare("event", before.event(), now.event(), differences);
         compare("timeNanos", before.timeNanos(), now.timeNanos(), differences);
         compare("node", before.node(), now.node(), differences);
-        compare("detail", before.detail(), now.detail(), differences);
+        // messages and throw sites change with the source; older capsules have no rule
+        if (!before.facts().rule().isEmpty() && !now.facts().rule().isEmpty()) {
+            compare("rule", before.facts().rule(), now.facts().rule(), differences);
+        }
     }
 
     private static void compare(String name, Object before, Object now, List<String> differences) {

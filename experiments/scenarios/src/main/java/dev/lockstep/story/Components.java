@@ -1,38 +1,35 @@
 package dev.lockstep.story;
 
 import dev.lockstep.node.LookupOnly;
-import java.lang.reflect.Method;
-import java.lang.reflect.RecordComponent;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 
-/** Reads records by the names of their components, also those of other people, which are not public. */
-@LookupOnly("accessors are found by the class of a record")
+/** Reads the fields of events by name, including those of third-party classes that are not public. */
+@LookupOnly("fields are found by class")
 final class Components {
 
     private static final int DEEPEST = 2;
     private static final int LONGEST_LIST = 8;
 
-    private final Map<Class<?>, List<Method>> accessors = new HashMap<>();
+    private final Map<Class<?>, List<Field>> fields = new HashMap<>();
 
-    /** Hands over each component by name, those of records and short lists within it included. */
-    void read(Record value, BiConsumer<String, Object> reader) {
+    /** Hands over each field by name, those of records and short lists within it included. */
+    void read(Object value, BiConsumer<String, Object> reader) {
         read(value, reader, 0);
     }
 
-    private void read(Record value, BiConsumer<String, Object> reader, int depth) {
-        for (Method accessor : accessors.computeIfAbsent(value.getClass(), Components::accessorsOf)) {
-            Object component;
+    private void read(Object value, BiConsumer<String, Object> reader, int depth) {
+        for (Field field : fields.computeIfAbsent(value.getClass(), Components::fieldsOf)) {
             try {
-                component = accessor.invoke(value);
-            } catch (ReflectiveOperationException unreadable) {
-                // an accessor that throws has nothing to tell
-                continue;
+                tell(field.getName(), field.get(value), reader, depth);
+            } catch (IllegalAccessException e) {
+                throw new IllegalStateException(field + " was made accessible", e);
             }
-            tell(accessor.getName(), component, reader, depth);
         }
     }
 
@@ -46,12 +43,14 @@ final class Components {
         }
     }
 
-    private static List<Method> accessorsOf(Class<?> type) {
-        List<Method> found = new ArrayList<>();
-        for (RecordComponent component : type.getRecordComponents()) {
-            Method accessor = component.getAccessor();
-            accessor.setAccessible(true);
-            found.add(accessor);
+    private static List<Field> fieldsOf(Class<?> type) {
+        List<Field> found = new ArrayList<>();
+        for (Class<?> owner = type; owner != null; owner = owner.getSuperclass()) {
+            for (Field field : owner.getDeclaredFields()) {
+                if (!Modifier.isStatic(field.getModifiers()) && !field.isSynthetic() && field.trySetAccessible()) {
+                    found.add(field);
+                }
+            }
         }
         return found;
     }

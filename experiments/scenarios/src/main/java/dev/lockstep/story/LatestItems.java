@@ -23,6 +23,11 @@ final class LatestItems<T> {
         oldest = oldest + 1 == capacity ? 0 : oldest + 1;
     }
 
+    void clear() {
+        items.clear();
+        oldest = 0;
+    }
+
     /** All that are kept, oldest first. */
     List<T> inOrder() {
         List<T> ordered = new ArrayList<>(items.size());

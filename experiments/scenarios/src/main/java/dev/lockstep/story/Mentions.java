@@ -1,141 +1,138 @@
 package dev.lockstep.story;
 
-import dev.lockstep.data.DurationText;
+import dev.lockstep.check.FailedCode;
+import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.scenario.Violation;
 import java.util.BitSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
- * What the sentence of a violation speaks of: nodes, and terms, entries, operations and keys. An event that speaks of the
- * same has to do with it.
+ * The nodes, terms, indexes, operations and keys that a violation involves. An event is related to the violation if it has a
+ * field of the same kind with the same value.
  */
 final class Mentions {
 
-    private static final Pattern NODES = Pattern.compile(
-            "\\b(?:node|server|replica|client|leader|member|candidate)s? \\[?(\\d{1,9}(?:(?:, | and )\\d{1,9})*)");
-    private static final Pattern NUMBERED = Pattern.compile("\\b([a-z]+)(?: number)?[ =](\\d{1,18})\\b");
-    /** Such as the key {@code k17}, or a digest. */
-    private static final Pattern NAME = Pattern.compile("\\b(?=\\w*\\d)(?=\\w*[a-zA-Z])(?!\\d+[mun]?s\\b)\\w{2,}");
+    private static final String INDEX = "index";
+    private static final String TERM = "term";
+    private static final String OPERATION = "operation";
+    private static final String ITEM = "item";
 
-    private static final Pattern TIME = Pattern.compile("\\b\\d+(?:\\.\\d+)?(?:s|ms)\\b");
-    private static final Pattern PAIR = Pattern.compile("(\\w+)=(\\d{1,18})\\b");
+    /** Keys and other strings match whatever their field is called. */
+    private static final String STRING = "";
 
-    /** Names of one thing. What stands in a text is left, what stands in an event is right, or the other way round. */
-    private static final List<Set<String>> SYNONYMS = List.of(
-            new TreeSet<>(List.of("entry", "entries", "index")),
-            new TreeSet<>(List.of("batch", "sequence")),
-            new TreeSet<>(List.of("rumor", "item", "delivered")),
-            new TreeSet<>(List.of("operation", "get", "put", "append", "set", "delete", "read")));
+    private record Subject(String kind, Object value) {}
 
-    /** From here on a number says enough without what it is a number of. */
-    private static final long TELLING_NUMBER = 100;
-
-    private record Numbered(String word, long number) {}
-
+    private final ViolationFacts facts;
     private final BitSet nodes = new BitSet();
-    private final Set<String> names = new TreeSet<>();
-    private final List<Numbered> numbered;
-    private final long latestNanos;
+    private final Set<Subject> subjects = new LinkedHashSet<>();
     private final Components components = new Components();
 
-    private Mentions(String text) {
-        Matcher found = NODES.matcher(text);
-        while (found.find()) {
-            for (String node : found.group(1).split(", | and ")) {
-                nodes.set(Math.min(Integer.parseInt(node), 1 << 20));
-            }
-        }
-        found = NAME.matcher(text);
-        while (found.find()) {
-            names.add(found.group());
-        }
-        numbered = NUMBERED.matcher(NODES.matcher(text).replaceAll(" "))
-                .results()
-                .map(pair -> new Numbered(pair.group(1), Long.parseLong(pair.group(2))))
-                .filter(pair -> !pair.word().equals("node"))
-                .distinct()
-                .toList();
-        latestNanos = TIME.matcher(text)
-                .results()
-                .mapToLong(time -> DurationText.parseNanos(time.group()))
-                .max()
-                .orElse(Long.MAX_VALUE);
+    private Mentions(ViolationFacts facts) {
+        this.facts = facts;
+        facts.nodes().forEach(nodes::set);
+        facts.indexes().forEach(index -> subjects.add(new Subject(INDEX, index)));
+        facts.terms().forEach(term -> subjects.add(new Subject(TERM, term)));
+        facts.operations().forEach(id -> subjects.add(new Subject(OPERATION, id)));
+        facts.items().forEach(id -> subjects.add(new Subject(ITEM, id)));
+        facts.keys().forEach(key -> subjects.add(new Subject(STRING, key)));
     }
 
-    /** What a text speaks of. */
-    static Mentions in(String text) {
-        return new Mentions(text);
+    /** What a violation states; nothing if there is none. */
+    static Mentions of(@Nullable Violation violation) {
+        return new Mentions(violation == null ? ViolationFacts.NONE : violation.facts());
     }
 
-    /** The latest time that the text names, in nanoseconds, or the greatest number if it names none. */
+    /**
+     * What a violation states. If that is too little to find related events, the node and the fields of the event that the
+     * invariant was observing take its place.
+     *
+     * @param happenings the latest of the run that the violation ended, oldest first
+     */
+    static Mentions of(@Nullable Violation violation, List<Happening> happenings) {
+        Mentions mentions = of(violation);
+        if (violation == null || violation.node() < 0 || happenings.isEmpty()) {
+            return mentions;
+        }
+        if (mentions.nodes.isEmpty() && !violation.facts().hasNamedRule()) {
+            mentions.nodes.set(violation.node());
+        }
+        Happening last = happenings.get(happenings.size() - 1);
+        boolean wasObserved =
+                last.event() == violation.event() && !violation.invariant().equals(FailedCode.NODE);
+        if (wasObserved && mentions.subjects.isEmpty() && mentions.names(last.node())) {
+            mentions.read(last.what(), mentions.subjects::add);
+        }
+        return mentions;
+    }
+
+    /** When the property was broken if it was detected later, in nanoseconds; otherwise the greatest number. */
     long latestNanos() {
-        return latestNanos;
+        Long occurredNanos = facts.occurredNanos();
+        return occurredNanos == null ? Long.MAX_VALUE : occurredNanos;
     }
 
-    /** Whether the text names the node. */
+    /** Whether the node is involved. */
     boolean names(int node) {
         return node >= 0 && nodes.get(node);
     }
 
-    /** The nodes that the text names. */
+    /** The nodes that are involved. */
     BitSet nodes() {
         return (BitSet) nodes.clone();
     }
 
-    /** How many things the event and the text both speak of, beside nodes. */
+    /** Whether the same events are related to both. */
+    boolean selectsLike(Mentions other) {
+        return subjects.equals(other.subjects);
+    }
+
+    /** How many values other than nodes the event has in common with the violation. */
     int sharedWith(ProtocolEvent event) {
-        if (numbered.isEmpty() && names.isEmpty()) {
+        if (subjects.isEmpty()) {
             return 0;
         }
-        Set<Object> shared = new LinkedHashSet<>();
-        if (event instanceof Record fields) {
-            components.read(fields, (name, value) -> compare(name, value, shared));
-        } else if (!numbered.isEmpty()) {
-            Matcher pairs = PAIR.matcher(event.toString());
-            while (pairs.find()) {
-                compare(pairs.group(1), Long.parseLong(pairs.group(2)), shared);
-            }
-        }
+        Set<Subject> shared = new LinkedHashSet<>();
+        read(event, shared::add);
+        shared.retainAll(subjects);
         return shared.size();
     }
 
-    private void compare(String name, Object value, Set<Object> shared) {
-        if (value instanceof Long || value instanceof Integer) {
-            long number = ((Number) value).longValue();
-            for (Numbered mention : numbered) {
-                if (mention.number == number && isSame(mention.word, name, number)) {
-                    shared.add(mention);
-                }
+    private void read(ProtocolEvent event, Consumer<Subject> reader) {
+        components.read(event, (field, value) -> {
+            if (value instanceof Long || value instanceof Integer) {
+                reader.accept(new Subject(kindOf(field), ((Number) value).longValue()));
+            } else if (value instanceof String) {
+                reader.accept(new Subject(STRING, value));
             }
-        } else if (value instanceof String text && names.contains(text)) {
-            shared.add(text);
-        }
+        });
     }
 
-    private static Set<String> synonyms(String name) {
-        return SYNONYMS.stream()
-                .filter(same -> same.contains(name))
-                .findFirst()
-                .orElseGet(() -> new TreeSet<>(List.of(name)));
+    /** What a field holds, by the last word of its name: {@code commitIndex} an index, {@code operationId} an operation. */
+    private static String kindOf(String field) {
+        int end = field.length();
+        if (field.endsWith("Id") || field.endsWith("Number")) {
+            end = wordStart(field, end);
+        }
+        String word = field.substring(wordStart(field, end), end).toLowerCase(Locale.ROOT);
+        return switch (word) {
+            case "sequence", "slot" -> INDEX;
+            case "view", "ballot", "epoch", "incarnation" -> TERM;
+            case "rumor", "message" -> ITEM;
+            default -> word;
+        };
     }
 
-    /** Whether a word and a component such as {@code commitIndex} name the same thing. */
-    private static boolean isSame(String word, String component, long number) {
-        String bare = component.endsWith("Id") ? component.substring(0, component.length() - 2) : component;
-        int last = bare.length() - 1;
-        while (last > 0 && !Character.isUpperCase(bare.charAt(last))) {
-            last--;
+    private static int wordStart(String field, int end) {
+        int start = Math.max(0, end - 1);
+        while (start > 0 && !Character.isUpperCase(field.charAt(start))) {
+            start--;
         }
-        String name = bare.substring(last).toLowerCase(Locale.ROOT);
-        Set<String> ofName = synonyms(name);
-        return ofName.contains(word)
-                || (number >= TELLING_NUMBER
-                        && (ofName.size() == 1 || synonyms(word).size() == 1));
+        return start;
     }
 }

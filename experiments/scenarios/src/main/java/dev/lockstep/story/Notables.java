@@ -43,6 +43,11 @@ final class Notables {
         }
     }
 
+    /** Whether happenings that are related to these mentions may have been dropped. */
+    boolean mayLack(Mentions wanted) {
+        return !mentions.selectsLike(wanted) && kinds.values().stream().anyMatch(kind -> kind.count > KEPT_OF_A_KIND);
+    }
+
     /** How many happenings of this kind there were. */
     long countOf(Happening happening) {
         Kind kind = kinds.get(happening.what().getClass());

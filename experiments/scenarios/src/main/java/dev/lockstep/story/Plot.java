@@ -72,7 +72,7 @@ final class Plot {
     List<Scene> scenes(int limit) {
         List<Scene> candidates = new ArrayList<>();
         // what shows at the end of a run may have happened long before
-        long endNanos = violation == null || violation.node() >= 0 ? Long.MAX_VALUE : mentions.latestNanos();
+        long endNanos = mentions.latestNanos();
         List<Happening> notables = recording.tape().notables().inOrder().stream()
                 .filter(happening -> happening.timeNanos() <= endNanos)
                 .toList();

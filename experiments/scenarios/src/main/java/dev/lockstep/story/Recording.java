@@ -70,9 +70,22 @@ public final class Recording {
             int events,
             ProgressListener progress) {
         requireRoom("events", events);
-        Tape tape = new Tape(
-                Math.max(events, MemoryNeed.usual()),
-                new Notables(Mentions.in(expected == null ? "" : expected.detail())));
+        Recording first = record(leftOut, scenario, seed, Mentions.of(expected), events, progress);
+        Mentions found = first.mentions();
+        if (expected == null
+                || first.violation == null
+                || !first.tape.notables().mayLack(found)) {
+            return first;
+        }
+        // The expected violation had no facts, so only the run has shown which events matter. Memory has room for one
+        // tape.
+        first.tape.clear();
+        return record(leftOut, scenario, seed, found, events, progress);
+    }
+
+    private static Recording record(
+            long leftOut, Scenario scenario, long seed, Mentions mentions, int events, ProgressListener progress) {
+        Tape tape = new Tape(Math.max(events, MemoryNeed.usual()), new Notables(mentions));
         Run run = leftOut == NOTHING
                 ? Runner.prepare(scenario, seed, List.of(tape))
                 : Runner.prepare(scenario, seed, List.of(tape), node -> new Deaf(node, tape, leftOut));
@@ -86,7 +99,7 @@ public final class Recording {
      */
     @Internal
     public static Recording followed(Scenario scenario, long seed, Consumer<Dispatch> follower) {
-        Tape tape = new Tape(MemoryNeed.usual(), new Notables(Mentions.in("")));
+        Tape tape = new Tape(MemoryNeed.usual(), new Notables(Mentions.of(null)));
         Run run = Runner.prepare(scenario, seed, List.of(tape));
         return record(run, tape, new FollowedTape(tape, follower), ProgressListener.NONE);
     }
@@ -147,6 +160,11 @@ public final class Recording {
      */
     public void write(Path file, int events) {
         RunFormat.of(file).write(this, events, file);
+    }
+
+    /** What the violation involves. */
+    Mentions mentions() {
+        return Mentions.of(violation, tape.happenings());
     }
 
     /** How the events of this run are put into words. */

@@ -25,8 +25,7 @@ final class Storyteller {
     private Storyteller(Recording recording) {
         this.recording = recording;
         this.wording = recording.wording();
-        Violation violation = recording.violation();
-        this.mentions = Mentions.in(violation == null ? "" : violation.detail());
+        this.mentions = recording.mentions();
         this.dispatches = recording.tape().dispatches();
         this.silence = new Silence(dispatches, recording.cluster());
     }

@@ -81,6 +81,12 @@ final class Tape implements DispatchListener, Observer {
         losses.add(new Loss(sentNanos, from, to, message.kindName(), reason));
     }
 
+    /** Frees the memory of the recorded events. */
+    void clear() {
+        dispatches.clear();
+        happenings.clear();
+    }
+
     /** Messages that did not arrive lately, oldest first. */
     List<Loss> losses() {
         return losses.inOrder();

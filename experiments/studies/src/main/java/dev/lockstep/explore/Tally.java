@@ -1,7 +1,11 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Violation;
 import dev.lockstep.shrink.FailureShape;
 import dev.lockstep.store.Capsule;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,7 +19,11 @@ final class Tally {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final HuntListener listener;
-    private final Map<FailureShape, Finding> findings = new LinkedHashMap<>();
+    private final List<Finding> findings;
+
+    /** Where in the findings each shape is counted. */
+    private final Map<FailureShape, Integer> positions = new LinkedHashMap<>();
+
     private final Set<Long> states;
     private final double secondsBefore;
     private final long startNanos = System.nanoTime();
@@ -32,8 +40,22 @@ final class Tally {
         events = hunt.events();
         cpuSeconds = hunt.cpuSeconds();
         secondsBefore = hunt.wallSeconds();
-        hunt.findings()
-                .forEach(finding -> findings.put(Alike.shape(finding.capsule().violation()), finding));
+        findings = new ArrayList<>(hunt.findings());
+        for (int i = 0; i < findings.size(); i++) {
+            positions.putIfAbsent(currentShape(findings.get(i).capsule()), i);
+        }
+    }
+
+    /** The shape of a stored failure in this build. Throw sites move and older capsules have none, so these are run again. */
+    private static FailureShape currentShape(Capsule capsule) {
+        Violation stored = capsule.violation();
+        if (stored.facts().hasNamedRule()) {
+            return FailureShape.of(stored);
+        }
+        return FailureShape.of(Runner.prepare(capsule.resolvedScenario(), capsule.seed())
+                .findViolation(ProgressListener.NONE)
+                .filter(found -> found.invariant().equals(stored.invariant()))
+                .orElse(stored));
     }
 
     long runs() {
@@ -53,12 +75,13 @@ final class Tally {
         states.addAll(tried.states());
         Capsule failure = tried.failure();
         if (failure != null) {
-            FailureShape shape = Alike.shape(failure.violation());
-            Finding before = findings.get(shape);
-            Finding now = before == null ? new Finding(failure, runs, cpuSeconds, 1) : before.again();
-            findings.put(shape, now);
-            if (before == null) {
-                listener.found(now);
+            Integer known = positions.putIfAbsent(FailureShape.of(failure.violation()), findings.size());
+            if (known == null) {
+                Finding finding = new Finding(failure, runs, cpuSeconds, 1);
+                findings.add(finding);
+                listener.found(finding);
+            } else {
+                findings.set(known, findings.get(known).again());
             }
         }
     }
@@ -81,13 +104,6 @@ final class Tally {
     Hunt hunt(boolean isInterrupted, @Nullable Scope scope) {
         double wallSeconds = secondsBefore + (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
         return new Hunt(
-                runs,
-                events,
-                states.size(),
-                wallSeconds,
-                cpuSeconds,
-                isInterrupted,
-                List.copyOf(findings.values()),
-                scope);
+                runs, events, states.size(), wallSeconds, cpuSeconds, isInterrupted, List.copyOf(findings), scope);
     }
 }

@@ -1,28 +1,21 @@
 package dev.lockstep.shrink;
 
+import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.scenario.Violation;
-import java.util.regex.Pattern;
 
 /**
- * What two failures share if they are one and the same to a person.
+ * The identity of a failure: exploration reports each shape once, and shrinking preserves it. It does not depend on the message,
+ * or on the nodes, indexes and times involved.
  *
- * @param check name of the check that did not hold
- * @param words how it was told, without numbers, ids and times
+ * @param check name of the check that failed
+ * @param words the {@linkplain ViolationFacts#rule rule} that was broken and the {@linkplain ViolationFacts#site throw site}, as far
+ *     as the violation has them
  */
 public record FailureShape(String check, String words) {
 
-    /** A number with what is written together with it: a time, an id, a fingerprint. */
-    private static final Pattern NUMBER = Pattern.compile("-?\\b[0-9a-fA-F]*\\d[\\w.:%]*(?<![.:])");
-
-    /** Some of a kind are as good as one. */
-    private static final Pattern SERIES = Pattern.compile("#(?:(?:, | and | )#)+");
-
-    private static final String ANY = "#";
-
     /** The shape of a violation. */
     public static FailureShape of(Violation violation) {
-        String words = NUMBER.matcher(violation.detail()).replaceAll(ANY);
-        return new FailureShape(
-                violation.invariant(), SERIES.matcher(words).replaceAll(ANY).strip());
+        ViolationFacts facts = violation.facts();
+        return new FailureShape(violation.invariant(), (facts.rule() + " " + facts.site()).strip());
     }
 }
