@@ -1,6 +1,7 @@
 package dev.lockstep.gossip;
 
 import dev.lockstep.node.ProtocolEvent;
+import java.util.BitSet;
 
 /** Something that nodes come to agree on if nobody disturbs them, as an observer of their events sees it. */
 public interface Agreement {
@@ -23,4 +24,9 @@ public interface Agreement {
 
     /** What is wrong where there is none: the end of a sentence that begins with a time. */
     String problem();
+
+    /** The nodes that stand in the way of agreement now; empty if they cannot be named. */
+    default BitSet dissenters() {
+        return new BitSet();
+    }
 }

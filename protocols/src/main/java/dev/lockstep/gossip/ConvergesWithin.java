@@ -76,8 +76,11 @@ public final class ConvergesWithin implements Invariant {
                 return;
             }
             throw violation("more than " + boundNanos / NANOS_PER_SECOND + " s after "
-                    + undisturbedSinceNanos / NANOS_PER_SECOND + " s, when all faults had healed and nobody disturbed "
-                    + "any more, " + agreement.problem());
+                            + undisturbedSinceNanos / NANOS_PER_SECOND
+                            + " s, when all faults had healed and nobody disturbed "
+                            + "any more, " + agreement.problem())
+                    .rule("not-converged")
+                    .nodes(agreement.dissenters());
         }
     }
 }

@@ -57,6 +57,17 @@ public final class EverybodyHears implements Agreement {
     }
 
     @Override
+    public BitSet dissenters() {
+        BitSet lacking = new BitSet();
+        for (BitSet holding : holders.values()) {
+            if (!holding.isEmpty()) {
+                up.stream().filter(node -> !holding.get(node)).forEach(lacking::set);
+            }
+        }
+        return lacking;
+    }
+
+    @Override
     public String problem() {
         long lacking = holders.values().stream()
                 .filter(holding -> !holding.isEmpty() && !holding.equals(up))

@@ -39,7 +39,10 @@ public final class NoDuplicateDelivery implements Invariant {
             deliveries++;
             BitSet holding = holders.computeIfAbsent(delivery.item(), item -> new BitSet());
             if (holding.get(node)) {
-                throw violation("node " + node + " delivered " + delivery.item() + " twice");
+                throw violation("node " + node + " delivered " + delivery.item() + " twice")
+                        .rule("delivered-twice")
+                        .nodes(node)
+                        .item(delivery.item());
             }
             holding.set(node);
         } else if (event instanceof NodeLifecycle.Crashed) {

@@ -80,6 +80,11 @@ public final class AskedRequests {
         return contradicted;
     }
 
+    /** The highest sequence number that any replica has executed. */
+    public long executedUpTo() {
+        return executedUpTo;
+    }
+
     /**
      * A client was told what its operation gave. Returns whether that is so, as far as known: an operation that is answered
      * by tentative replies may be committed later, and is compared then.

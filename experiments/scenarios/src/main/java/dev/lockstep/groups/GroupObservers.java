@@ -115,9 +115,9 @@ class GroupObservers<T extends Observer> implements Observer {
             int first = ids.inRun(group, 0);
             String detail =
                     "in group " + group + ", whose node 0 is node " + first + " of the run: " + violation.detail();
-            InvariantViolation ofGroup = new InvariantViolation(violation.invariant(), detail, violation.getCause());
-            ofGroup.setStackTrace(violation.getStackTrace());
-            return ofGroup;
+            return violation
+                    .withDetail(detail)
+                    .inGroup(group, node -> node < ids.one().size() ? ids.inRun(group, node) : NO_NODE);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.lockstep.check.Examined;
 import dev.lockstep.check.History;
 import dev.lockstep.check.History.Entry;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Judgement;
 import dev.lockstep.check.Linearizability;
 import dev.lockstep.check.Undecided;
@@ -139,13 +140,29 @@ public final class LinearizableClients implements Invariant {
                 .toList();
         Contradiction<Operation, Outcome> contradiction = judgement.contradiction();
         if (contradiction != null) {
-            throw violation(text(contradiction));
+            throw violationOf(contradiction);
         }
     }
 
     @Override
     public List<Undecided> undecided() {
         return undecided;
+    }
+
+    private InvariantViolation violationOf(Contradiction<Operation, Outcome> contradiction) {
+        List<Entry<Operation, Outcome>> involved = new ArrayList<>(List.of(contradiction.unexplained()));
+        involved.addAll(contradiction.operations());
+        long latestNanos = involved.stream()
+                .mapToLong(entry ->
+                        entry.completedNanos() == Long.MAX_VALUE ? entry.invokedNanos() : entry.completedNanos())
+                .max()
+                .orElseThrow();
+        return violation(text(contradiction))
+                .rule("unexplained-" + contradiction.unexplained().operation().kind())
+                .nodes(involved.stream().mapToInt(Entry::client).toArray())
+                .operation(involved.stream().mapToLong(Entry::id).toArray())
+                .key(String.valueOf(contradiction.part()))
+                .occurredAt(latestNanos);
     }
 
     private static String text(Contradiction<Operation, Outcome> contradiction) {

@@ -76,9 +76,12 @@ public final class Recovery implements Invariant {
         } else if (event instanceof ClientEvent completion
                 && pending.contains(completion.operationId())
                 && !byzantine.get(node)) {
-            throw violation(
-                    "operation " + completion.operationId() + " did not succeed though all faults had healed at "
-                            + DurationText.formatNanos(healedNanos) + ": " + completion);
+            throw violation("operation " + completion.operationId()
+                            + " did not succeed though all faults had healed at "
+                            + DurationText.formatNanos(healedNanos) + ": " + completion)
+                    .rule("operation-failed")
+                    .nodes(node)
+                    .operation(completion.operationId());
         }
     }
 
@@ -110,9 +113,12 @@ public final class Recovery implements Invariant {
 
     private InvariantViolation late(Due operation) {
         return violation("operation " + operation.operationId + " of node " + operation.node + ", invoked at "
-                + DurationText.formatNanos(operation.invokedNanos) + ", had not succeeded "
-                + DurationText.formatNanos(boundNanos) + " later, though all faults had healed at "
-                + DurationText.formatNanos(healedNanos));
+                        + DurationText.formatNanos(operation.invokedNanos) + ", had not succeeded "
+                        + DurationText.formatNanos(boundNanos) + " later, though all faults had healed at "
+                        + DurationText.formatNanos(healedNanos))
+                .rule("operation-overdue")
+                .nodes(operation.node)
+                .operation(operation.operationId);
     }
 
     private record Due(long operationId, int node, long invokedNanos) {}

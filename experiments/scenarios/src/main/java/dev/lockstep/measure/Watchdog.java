@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * The check {@code progress}: while an operation is in flight, an event that counts as progress
@@ -192,8 +193,16 @@ public final class Watchdog implements Invariant {
             throw violation("no progress since " + DurationText.formatNanos(sinceNanos) + ", with "
                             + totalInFlight + " operations under way; the watchdog allows "
                             + DurationText.formatNanos(timeoutNanos))
-                    .rule("stalled");
+                    .rule("stalled")
+                    .nodes(waitingClients());
         }
+    }
+
+    private int[] waitingClients() {
+        return IntStream.range(0, inFlight.length)
+                .filter(client -> inFlight[client] > 0)
+                .map(client -> cluster.replicas() + client)
+                .toArray();
     }
 
     private void change(int client, long difference) {

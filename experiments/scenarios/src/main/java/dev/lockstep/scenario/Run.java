@@ -249,8 +249,9 @@ public final class Run {
         StopReason reason = simulation.run();
         if (reason == StopReason.EVENT_LIMIT) {
             throw atEnd(new InvariantViolation(
-                    "event-limit",
-                    "the run was cut off after eventLimit=" + scenario().eventLimit() + " events"));
+                            "event-limit",
+                            "the run was cut off after eventLimit=" + scenario().eventLimit() + " events")
+                    .rule("limit-reached"));
         }
         return reason;
     }

@@ -78,8 +78,8 @@ final class RunChecks {
             return ledger;
         }
         Undecided first = undecided.get(0);
-        return ledger.failing(
-                atEnd.apply(new InvariantViolation(first.check(), first.text() + "; checks.undecided=FAIL")));
+        return ledger.failing(atEnd.apply(
+                new InvariantViolation(first.check(), first.text() + "; checks.undecided=FAIL").rule("undecided")));
     }
 
     /** The ledger of a run that a violation ended. */

@@ -1,6 +1,5 @@
 package dev.lockstep.story;
 
-import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.scenario.Violation;
@@ -49,23 +48,19 @@ final class Mentions {
     }
 
     /**
-     * What a violation states. If that is too little to find related events, the node and the fields of the event that the
+     * What a violation states. If it states no node and no value, the node and the fields of the event that the
      * invariant was observing take its place.
      *
      * @param happenings the latest of the run that the violation ended, oldest first
      */
     static Mentions of(@Nullable Violation violation, List<Happening> happenings) {
         Mentions mentions = of(violation);
-        if (violation == null || violation.node() < 0 || happenings.isEmpty()) {
+        if (violation == null || violation.node() < 0 || !mentions.nodes.isEmpty() || !mentions.subjects.isEmpty()) {
             return mentions;
         }
-        if (mentions.nodes.isEmpty() && !violation.facts().hasNamedRule()) {
-            mentions.nodes.set(violation.node());
-        }
-        Happening last = happenings.get(happenings.size() - 1);
-        boolean wasObserved =
-                last.event() == violation.event() && !violation.invariant().equals(FailedCode.NODE);
-        if (wasObserved && mentions.subjects.isEmpty() && mentions.names(last.node())) {
+        mentions.nodes.set(violation.node());
+        Happening last = happenings.isEmpty() ? null : happenings.get(happenings.size() - 1);
+        if (last != null && last.event() == violation.event()) {
             mentions.read(last.what(), mentions.subjects::add);
         }
         return mentions;

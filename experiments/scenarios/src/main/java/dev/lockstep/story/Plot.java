@@ -1,6 +1,7 @@
 package dev.lockstep.story;
 
 import dev.lockstep.fault.FaultEvent;
+import dev.lockstep.groups.GroupIds;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Telling.Weight;
 import dev.lockstep.scenario.Violation;
@@ -41,6 +42,7 @@ final class Plot {
     private final Wording wording;
     private final Mentions mentions;
     private final CausalPast past;
+    private final GroupIds groups;
     private final @Nullable Violation violation;
 
     Plot(Recording recording, Wording wording, Mentions mentions, CausalPast past) {
@@ -48,6 +50,7 @@ final class Plot {
         this.wording = wording;
         this.mentions = mentions;
         this.past = past;
+        this.groups = GroupIds.of(recording.scenario().groups(), recording.cluster());
         this.violation = recording.violation();
     }
 
@@ -74,7 +77,7 @@ final class Plot {
         // what shows at the end of a run may have happened long before
         long endNanos = mentions.latestNanos();
         List<Happening> notables = recording.tape().notables().inOrder().stream()
-                .filter(happening -> happening.timeNanos() <= endNanos)
+                .filter(happening -> happening.timeNanos() <= endNanos && isInFailedGroup(happening.node()))
                 .toList();
         double turnsSince = 0;
         for (int i = notables.size() - 1; i >= 0; i--) {
@@ -92,6 +95,12 @@ final class Plot {
             turnsSince += told.weight() == Weight.TURN ? 1 : 0;
         }
         return chosen(candidates, limit);
+    }
+
+    /** Groups are independent, and each has its own terms and indexes. */
+    private boolean isInFailedGroup(int node) {
+        Integer group = violation == null ? null : violation.facts().group();
+        return group == null || node < 0 || groups.groupOf(node) == group;
     }
 
     /** The weightiest, where what was told before of the same kind and node weighs less each time. */

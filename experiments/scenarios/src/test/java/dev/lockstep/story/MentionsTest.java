@@ -57,7 +57,7 @@ class MentionsTest {
 
     @Test
     void aTimeoutIsNotAboutTheEventAtWhichItWasNoticed() {
-        Mentions timeout = observing(bare.rule("no-progress"), new Committed(40, 3));
+        Mentions timeout = observing(bare.rule("no-progress").nodes(7), new Committed(40, 3));
 
         assertThat(timeout.names(2)).isFalse();
         assertThat(timeout.sharedWith(new Committed(40, 3))).isZero();

@@ -55,6 +55,52 @@ class RecordingTest {
     }
 
     @Test
+    void aViolationOfOneGroupHasNodeIdsOfTheRunAndAStoryOfThatGroup() {
+        Scenario scenario = Scenario.fromYaml("""
+            protocol: raft
+            groups: 2
+            nodes: 6
+            clients: 2
+            faults:
+              - crash: {node: 3, at: 2s, restartAfter: 100ms, disk: WIPE}
+              - crash: {node: 4, at: 2s, restartAfter: 100ms, disk: WIPE}
+              - crash: {node: 5, at: 2s, restartAfter: 100ms, disk: WIPE}
+            duration: 4s
+            """);
+        Violation violation = Runner.run(scenario, 1).violations().get(0);
+
+        assertThat(violation.facts().group()).isEqualTo(1);
+        assertThat(violation.facts().nodes()).contains(violation.node()).isSubsetOf(3, 4, 5, 7);
+        assertThat(story(scenario, violation)).extracting(Sentence::node).isSubsetOf(-1, 3, 4, 5, 7);
+    }
+
+    @Test
+    void aStoredViolationWithoutFactsGivesTheSameStory() {
+        Scenario scenario = Scenario.fromYaml("""
+            protocol: raft
+            nodes: 1
+            clients: 2
+            checks: {invariants: false, linearizability: true}
+            faults: [{crash: {node: 0, at: 2s, restartAfter: 100ms, disk: WIPE}}]
+            duration: 10s
+            """);
+        Violation found = Runner.run(scenario, 1).violations().get(0);
+        Violation stored = new Violation(found.invariant(), "reworded", found.event(), found.timeNanos(), found.node());
+
+        assertThat(found.facts().keys()).hasSize(1);
+        assertThat(story(scenario, stored))
+                .isEqualTo(story(scenario, found))
+                .anyMatch(sentence -> sentence.text()
+                        .contains("operation " + found.facts().operations().get(0) + ","));
+    }
+
+    private static List<Sentence> story(Scenario scenario, Violation expected) {
+        return Recording.of(scenario, 1, expected, ALL, ProgressListener.NONE)
+                .story(Story.USUAL_SENTENCES)
+                .sentences();
+    }
+
+    @Test
     void listeningChangesNothing() {
         assertThat(liars.result().fingerprint())
                 .isEqualTo(Runner.run(TwoLiars.scenario(), 1).fingerprint());

@@ -4,6 +4,8 @@ import dev.lockstep.gossip.Agreement;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
+import java.util.BitSet;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -47,6 +49,19 @@ final class EqualReplicas implements Agreement {
     @Override
     public boolean holds() {
         return counts.size() <= 1;
+    }
+
+    @Override
+    public BitSet dissenters() {
+        long commonest = counts.entrySet().stream()
+                .max(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .orElse(0L);
+        BitSet differing = new BitSet();
+        for (int node = 0; node < digests.length; node++) {
+            differing.set(node, isUp[node] && digests[node] != commonest);
+        }
+        return differing;
     }
 
     @Override

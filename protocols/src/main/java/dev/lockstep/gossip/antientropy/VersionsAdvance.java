@@ -55,14 +55,19 @@ final class VersionsAdvance implements Invariant {
             Version before = versions.get(node).put(stored.key(), stored.version());
             if (before != null && before.compareTo(stored.version()) > 0) {
                 throw violation("node " + node + " replaced " + before + " of key " + stored.key() + " by the older "
-                        + stored.version());
+                                + stored.version())
+                        .rule("older-version")
+                        .nodes(node)
+                        .key(stored.key());
             }
             if (!stored.version().equals(before)) {
                 advanced.set(node);
             }
         } else if (event instanceof AntiEntropyEvent.DigestChanged changed) {
             if (advanced.get(node) && changed.digest() == digests[node]) {
-                throw violation("node " + node + " has stored a newer version, and its digest is the same as before");
+                throw violation("node " + node + " has stored a newer version, and its digest is the same as before")
+                        .rule("digest-unchanged")
+                        .nodes(node);
             }
             advanced.clear(node);
             digests[node] = changed.digest();

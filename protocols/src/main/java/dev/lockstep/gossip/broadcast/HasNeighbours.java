@@ -35,6 +35,11 @@ final class HasNeighbours implements Agreement {
     }
 
     @Override
+    public BitSet dissenters() {
+        return (BitSet) alone.clone();
+    }
+
+    @Override
     public String problem() {
         return "nodes " + alone + " have no neighbours that are up";
     }

@@ -116,7 +116,9 @@ final class LinksAreMutual implements Invariant {
             inOrder.removeFirst();
             if (beginNanos != null) {
                 throw violation("node " + link.from + " has had node " + link.to + " for a neighbour for more than "
-                        + boundNanos / NANOS_PER_SECOND + " s, which does not take it for one");
+                                + boundNanos / NANOS_PER_SECOND + " s, which does not take it for one")
+                        .rule("one-sided-link")
+                        .nodes(link.from, link.to);
             }
         }
     }

@@ -41,7 +41,9 @@ final class InterestEnds implements Invariant {
             lastNewsNanos = Math.max(lastNewsNanos, timeNanos);
         } else if (event instanceof RumorEvent.Told && timeNanos - lastNewsNanos > boundNanos) {
             throw violation("node " + node + " still tells rumors " + boundNanos / NANOS_PER_SECOND
-                    + " s after the last new one, at " + lastNewsNanos / NANOS_PER_SECOND + " s");
+                            + " s after the last new one, at " + lastNewsNanos / NANOS_PER_SECOND + " s")
+                    .rule("still-spreading")
+                    .nodes(node);
         }
     }
 

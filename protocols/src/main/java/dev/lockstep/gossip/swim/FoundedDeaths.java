@@ -40,7 +40,10 @@ final class FoundedDeaths implements Invariant {
             deaths++;
             if (changed.incarnation() > failed[changed.member()]) {
                 throw violation("node " + node + " declares member " + changed.member() + " dead in incarnation "
-                        + changed.incarnation() + ", in which no probe of it has failed");
+                                + changed.incarnation() + ", in which no probe of it has failed")
+                        .rule("no-failed-probe")
+                        .nodes(node, changed.member())
+                        .term(changed.incarnation());
             }
         }
     }

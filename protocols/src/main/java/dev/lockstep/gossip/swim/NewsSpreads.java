@@ -128,8 +128,10 @@ final class NewsSpreads implements Invariant {
                 int know = knowing.cardinality();
                 if (2 * know < up.cardinality()) {
                     throw violation("no more than " + know + " of " + up.cardinality() + " members take member "
-                            + member + " for dead, " + boundNanos / NANOS_PER_SECOND
-                            + " s after the first one declared it");
+                                    + member + " for dead, " + boundNanos / NANOS_PER_SECOND
+                                    + " s after the first one declared it")
+                            .rule("death-not-disseminated")
+                            .nodes(member);
                 }
             } else {
                 nextNanos = Math.min(nextNanos, dueNanos[member]);

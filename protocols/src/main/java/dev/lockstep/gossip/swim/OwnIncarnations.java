@@ -37,7 +37,10 @@ final class OwnIncarnations implements Invariant {
             updates++;
             if (changed.incarnation() > taken[changed.member()]) {
                 throw violation("node " + node + " believes in incarnation " + changed.incarnation() + " of member "
-                        + changed.member() + ", which has taken " + taken[changed.member()] + " at most");
+                                + changed.member() + ", which has taken " + taken[changed.member()] + " at most")
+                        .rule("unknown-incarnation")
+                        .nodes(node, changed.member())
+                        .term(changed.incarnation(), taken[changed.member()]);
             }
         }
     }

@@ -140,6 +140,13 @@ final class RightViews implements Agreement {
     }
 
     @Override
+    public BitSet dissenters() {
+        BitSet mistaken = new BitSet();
+        watching.stream().filter(node -> wrongIn(node) > 0).forEach(mistaken::set);
+        return mistaken;
+    }
+
+    @Override
     public String problem() {
         return wrong + (wrong == 1 ? " view of a member" : " views of members") + " by others are wrong";
     }

@@ -37,7 +37,8 @@ final class AnsweredIsExecuted extends PbftInvariant {
                             + contradicted.client() + " was answered with something else than it gave: "
                             + contradicted.operation())
                     .rule("execution-contradicts-reply")
-                    .nodes(node, contradicted.client());
+                    .nodes(node, contradicted.client())
+                    .index(requests.executedUpTo());
         }
     }
 }

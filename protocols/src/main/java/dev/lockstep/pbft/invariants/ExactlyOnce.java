@@ -22,7 +22,8 @@ final class ExactlyOnce extends PbftInvariant {
             throw violation("request " + repeated.timestamp() + " of lane " + repeated.lane() + " of client "
                             + repeated.client() + " was executed twice, or behind a later one: " + repeated.operation())
                     .rule("executed-twice")
-                    .nodes(node, repeated.client());
+                    .nodes(node, repeated.client())
+                    .index(requests.executedUpTo());
         }
     }
 }

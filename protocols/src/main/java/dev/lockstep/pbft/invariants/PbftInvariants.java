@@ -128,7 +128,7 @@ public final class PbftInvariants implements Invariant {
                 }
             }
         } catch (InvariantViolation broken) {
-            throw new InvariantViolation(broken.invariant(), broken.detail() + "; " + guilt());
+            throw broken.withDetail(broken.detail() + "; " + guilt());
         }
     }
 

@@ -23,7 +23,8 @@ final class Validity extends PbftInvariant {
                             + invented.lane() + " of client " + invented.client() + ", which asked for no such thing: "
                             + invented.operation())
                     .rule("request-never-sent")
-                    .nodes(node, invented.client());
+                    .nodes(node, invented.client())
+                    .index(requests.executedUpTo());
         }
     }
 }

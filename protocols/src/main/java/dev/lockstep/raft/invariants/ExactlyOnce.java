@@ -23,7 +23,8 @@ final class ExactlyOnce extends RaftInvariant {
                             + " was executed twice, or when its client did not wait for it any more: "
                             + repeated.operation())
                     .rule("executed-twice")
-                    .nodes(node, repeated.client());
+                    .nodes(node, repeated.client())
+                    .index(operations.lastIndex());
         }
     }
 }

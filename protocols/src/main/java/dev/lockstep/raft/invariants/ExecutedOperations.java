@@ -43,6 +43,11 @@ final class ExecutedOperations {
         return repeated;
     }
 
+    /** The highest index that any server has applied. */
+    long lastIndex() {
+        return lastIndex;
+    }
+
     /** Whether the operation took place, and this is what it gave. */
     boolean tookPlace(int client, long session, long sequence, Outcome outcome) {
         SessionOutcomes outcomes = byClient.get(client);
