@@ -20,10 +20,7 @@ import picocli.CommandLine.Parameters;
         mixinStandardHelpOptions = true,
         versionProvider = Lockstep.Version.class,
         sortOptions = false,
-        footer = {
-            "",
-            "Exit codes: 0 linearizable, or too costly to decide, which is said; 1 not linearizable; 2 bad input."
-        })
+        footer = {"", "Exit codes: 0 linearizable, or undecided; 1 not linearizable; 2 bad input."})
 final class CheckCommand implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -47,7 +44,7 @@ final class CheckCommand implements Callable<Integer> {
             description = "How many steps the search may take for each key before it gives up; 5000000 if not given.")
     private int limit = 5_000_000;
 
-    @Option(names = "--strict", description = "What is too costly to decide makes the exit code 1, too.")
+    @Option(names = "--strict", description = "Exit with code 1 if the result is undecided.")
     private boolean strict;
 
     @Mixin
@@ -80,7 +77,7 @@ final class CheckCommand implements Callable<Integer> {
         } else if (check.undecided().isEmpty()) {
             out.println("linearizable");
         } else {
-            out.println("UNDECIDED: nothing was found against the history, and nothing proven; --limit may be raised");
+            out.println("UNDECIDED: nothing was found against the history, and nothing proven");
         }
     }
 }

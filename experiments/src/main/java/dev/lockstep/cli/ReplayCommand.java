@@ -2,6 +2,7 @@ package dev.lockstep.cli;
 
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.scenario.CheckText;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.shrink.LastingReplay;
 import dev.lockstep.store.Capsule;
@@ -119,7 +120,7 @@ final class ReplayCommand implements Callable<Integer> {
             case PLAN -> "NOT reproduced: a check failed, but another run led to it: the same faults still break it";
             case HELD ->
                 "NOT reproduced: "
-                        + (lasting.replay().result().isDecided() ? "all checks held" : "no check failed")
+                        + CheckText.verdict(lasting.replay().result().checks())
                         + ", the failure did not come back";
             default -> "NOT reproduced: a check failed, but another run led to it";
         };

@@ -71,9 +71,12 @@ public record HistoryCheck(
         Judgement<O, R> judgement = history.judge(configurationLimit);
         Contradiction<O, R> contradiction = judgement.contradiction();
         List<String> undecided = new ArrayList<>();
+        if (!history.hasResponse()) {
+            undecided.add("no operation succeeded, so there is no response to check");
+        }
         for (Judgement.Open open : judgement.open()) {
             undecided.add(open.part() + ", with " + open.operations() + " operations: the search gave up after "
-                    + open.configurations() + " steps");
+                    + open.configurations() + " steps; --limit may be raised");
         }
         return new HistoryCheck(
                 model.name(), history.size(), contradiction == null ? null : history.text(contradiction), undecided);

@@ -29,6 +29,8 @@ final class RecordedHistory<O, R> {
 
     private final List<Integer> ends = new ArrayList<>();
 
+    private boolean hasResponse;
+
     private RecordedHistory(HistoryModel<O, R> model, boolean isKeyed) {
         this.model = model;
         this.isKeyed = isKeyed;
@@ -76,6 +78,11 @@ final class RecordedHistory<O, R> {
         return isKeyed;
     }
 
+    /** Whether any operation returned a result. */
+    boolean hasResponse() {
+        return hasResponse;
+    }
+
     private void add(int time, RecordedEvent event) {
         if (event.type() == RecordedEvent.Type.INVOKE) {
             begin(time, event);
@@ -92,10 +99,12 @@ final class RecordedHistory<O, R> {
         ends.set(begun.id, event.line());
         if (event.type() == RecordedEvent.Type.OK) {
             history.ok(begun.id, time, result(begun, event, true));
+            hasResponse = true;
         } else if (event.type() == RecordedEvent.Type.INFO) {
             history.unknown(begun.id);
         } else if (tellsOfCondition(begun, event)) {
             history.ok(begun.id, time, result(begun, event, false));
+            hasResponse = true;
         } else {
             history.fail(begun.id, time);
         }

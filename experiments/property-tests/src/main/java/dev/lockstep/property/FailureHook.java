@@ -19,11 +19,11 @@ import net.jqwik.api.lifecycle.TryExecutor;
 import net.jqwik.api.lifecycle.TryLifecycleContext;
 
 /**
- * Looks after properties that fail with a {@link ViolationError}, or with anything else after a run of {@link Simulations}; all
- * others it leaves alone. While a property shrinks, what breaks another check does not count, so that the shrunk run shows what was
+ * Looks after properties that fail with a {@link ViolationError}, or with anything else after a run of {@link Simulations}.
+ * While a property shrinks, what breaks another check does not count, so that the shrunk run shows what was
  * found; when it has failed, a capsule is written, and printed behind the report of jqwik is how to replay it.
  *
- * <p>jqwik finds it by {@link java.util.ServiceLoader}.
+ * <p>After a property that passes, it prints what its runs checked. jqwik finds it by {@link java.util.ServiceLoader}.
  */
 public final class FailureHook implements AroundPropertyHook, AroundTryHook {
 
@@ -43,7 +43,9 @@ public final class FailureHook implements AroundPropertyHook, AroundTryHook {
 
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
-        PropertyExecutionResult result = property.execute();
+        String owner = context.containerClass().getSimpleName() + "."
+                + context.targetMethod().getName();
+        PropertyExecutionResult result = PropertyChecks.around(owner, property);
         result.throwable().ifPresent(shrunk -> {
             List<TriedRun> runs = runs(shrunk);
             if (runs.isEmpty()) {
@@ -54,8 +56,7 @@ public final class FailureHook implements AroundPropertyHook, AroundTryHook {
                     .map(FailureHook::runs)
                     .filter(first -> !first.isEmpty())
                     .orElse(runs);
-            String owner = context.containerClass().getSimpleName() + "."
-                    + context.targetMethod().getName();
+
             FailureNote note = FailureNote.of(owner, original, runs, shrunk);
             // a store of this life span is closed when the property is over, behind the report of jqwik
             Store.create(FailureNote.class, Lifespan.RUN, () -> note).get();

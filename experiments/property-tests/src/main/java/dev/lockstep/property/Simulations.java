@@ -13,7 +13,7 @@ public final class Simulations {
     /**
      * Runs a scenario in virtual time, and returns what came of it, for properties that ask for more than the checks.
      * If an assertion of the property fails behind it, the run can be replayed, too.
-     * A check that came to no answer does not fail it, unless the scenario says so: {@link RunResult#isDecided} tells.
+     * An undecided check is printed, and fails it only if the scenario says so: see {@link RunResult#checks}.
      *
      * @param seed decides every random draw of the run
      * @throws ViolationError if a check of the scenario did not hold
@@ -21,6 +21,7 @@ public final class Simulations {
     public static RunResult check(Scenario scenario, long seed) {
         TriedRuns.add(scenario, seed);
         RunResult result = Runner.run(scenario, seed);
+        PropertyChecks.add(result);
         if (!result.held()) {
             throw new ViolationError(scenario, seed, result.violations().get(0));
         }

@@ -4,6 +4,9 @@ import com.google.common.hash.Hashing;
 import com.google.common.html.HtmlEscapers;
 import com.google.common.io.Resources;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.CheckText;
+import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.trace.Dispatch;
 import java.io.IOException;
@@ -64,8 +67,9 @@ final class Picture {
     private static String verdict(Recording recording) {
         Violation violation = recording.violation();
         if (violation == null) {
-            return "<p class=\"good\">" + (recording.result().isDecided() ? "all checks held" : "no check failed")
-                    + "</p>";
+            RunResult result = recording.result();
+            return (result.status() == CheckStatus.PASSED ? "<p class=\"good\">" : "<p>")
+                    + HtmlEscapers.htmlEscaper().escape(CheckText.verdict(result.checks())) + "</p>";
         }
         return "<p class=\"bad\">" + escaped(violation.text()) + "</p>";
     }

@@ -1,0 +1,45 @@
+package dev.lockstep.property;
+
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.CheckText;
+import dev.lockstep.scenario.RunResult;
+import net.jqwik.api.lifecycle.PropertyExecutionResult;
+import net.jqwik.api.lifecycle.PropertyExecutor;
+
+/** Sums up the checks of a property's runs. jqwik has only pass and fail, so what was undecided or not run is printed. */
+final class PropertyChecks {
+
+    private static final ThreadLocal<CheckSummary> CURRENT = new ThreadLocal<>();
+
+    private PropertyChecks() {}
+
+    /** Executes a property and, unless it fails, prints what its runs checked. */
+    static PropertyExecutionResult around(String name, PropertyExecutor property) {
+        CURRENT.set(CheckSummary.EMPTY);
+        try {
+            PropertyExecutionResult result = property.execute();
+            if (result.throwable().isEmpty() && CURRENT.get().runs().total() > 0) {
+                print(name, CURRENT.get());
+            }
+            return result;
+        } finally {
+            CURRENT.remove();
+        }
+    }
+
+    /** Counts a run. Outside a property, prints its checks at once if it neither passed nor failed. */
+    static void add(RunResult result) {
+        CheckSummary summary = CURRENT.get();
+        if (summary != null) {
+            CURRENT.set(summary.plus(result.checks()));
+        } else if (result.held() && result.status() != CheckStatus.PASSED) {
+            print(result.scenario() + ", seed " + result.seed(), CheckSummary.of(result.checks()));
+        }
+    }
+
+    private static void print(String name, CheckSummary summary) {
+        System.out.println(name + ": " + CheckText.verdict(summary, "runs"));
+        CheckText.lines(summary).forEach(System.out::println);
+    }
+}
