@@ -2,7 +2,9 @@ package dev.lockstep.cli;
 
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.recording.Recorder;
+import dev.lockstep.report.FaultNotes;
 import dev.lockstep.report.SweepLines;
+import dev.lockstep.scenario.IneffectiveFaults;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.SweepExecution;
@@ -26,6 +28,7 @@ final class SweepSession {
     private final Thresholds thresholds;
     private final boolean json;
     private final @Nullable Path folder;
+    private final IneffectiveFaults ineffectiveFaults = new IneffectiveFaults();
     private ReportOption report = new ReportOption();
     private ShrinkOption shrink = new ShrinkOption();
     private boolean isResumed;
@@ -147,6 +150,8 @@ final class SweepSession {
             recorder.completed(run);
         }
         output.completed(run);
+        ineffectiveFaults.add(
+                execution.plan().axes().isEmpty() ? "" : run.cell().text(), run.result());
         Capsule capsule = run.capsule();
         if (capsule != null) {
             Path file = capsule.write(
@@ -164,8 +169,10 @@ final class SweepSession {
 
     private void report(SweepResult result, double wallSeconds) {
         if (json) {
-            terminal.out().println(LockstepMapper.json().write(output.toJson(result, wallSeconds)));
+            Object object = FaultNotes.inJson(output.toJson(result, wallSeconds), ineffectiveFaults);
+            terminal.out().println(LockstepMapper.json().write(object));
         } else {
+            FaultNotes.of(ineffectiveFaults).forEach(terminal.out()::println);
             output.print(terminal.out(), result, wallSeconds);
             if (!result.isComplete()) {
                 terminal.out()
@@ -183,7 +190,9 @@ final class SweepSession {
         }
         output.write(result, stream);
         report.write(
-                command -> SweepLines.withChecks(output.page(result, thresholds, wallSeconds, command), result),
+                command -> SweepLines.withChecks(
+                        FaultNotes.on(output.page(result, thresholds, wallSeconds, command), ineffectiveFaults),
+                        result),
                 stream);
     }
 }

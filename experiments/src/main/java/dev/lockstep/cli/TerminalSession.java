@@ -5,6 +5,7 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Section;
+import dev.lockstep.report.FaultNotes;
 import dev.lockstep.report.RunPage;
 import dev.lockstep.report.RunReport;
 import dev.lockstep.report.ScenarioBlock;
@@ -14,6 +15,7 @@ import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.CheckText;
 import dev.lockstep.scenario.ExperimentSession;
+import dev.lockstep.scenario.IneffectiveFaults;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
@@ -42,6 +44,7 @@ final class TerminalSession implements ExperimentSession {
     private final RunKeeper keeper;
     private final Thresholds thresholds;
     private final SessionPage followed;
+    private final IneffectiveFaults ineffectiveFaults = new IneffectiveFaults();
     private CheckSummary checks = CheckSummary.EMPTY;
     private @Nullable RunResult shown;
     private @Nullable TrialsReport shownTrials;
@@ -113,6 +116,7 @@ final class TerminalSession implements ExperimentSession {
         }
         keeper.keepMain(run, result);
         checks = checks.plus(result.checks());
+        ineffectiveFaults.add("", result);
         thresholds.add(result, "with seed " + seed);
         return result;
     }
@@ -132,6 +136,7 @@ final class TerminalSession implements ExperimentSession {
                 } else {
                     TrialPool.Ended ended = pool.take();
                     results.add(ended.result());
+                    ineffectiveFaults.add("", ended.result());
                     checks = checks.plus(ended.result().checks());
                     keeper.keepTrial(ended.run(), ended.result());
                     thresholds.add(ended.result(), "with seed " + ended.result().seed());
@@ -169,13 +174,14 @@ final class TerminalSession implements ExperimentSession {
         if (json) {
             printJson(report);
         } else {
+            FaultNotes.of(ineffectiveFaults).forEach(terminal.out()::println);
             report.print(terminal.out());
         }
     }
 
     @Override
     public void printJson(Object value) {
-        terminal.out().println(LockstepMapper.json().write(value));
+        terminal.out().println(LockstepMapper.json().write(FaultNotes.inJson(value, ineffectiveFaults)));
     }
 
     /**
@@ -188,7 +194,8 @@ final class TerminalSession implements ExperimentSession {
             return followed.with(RunPage.of(scenario, shown, thresholds, command));
         }
         if (shownTrials != null) {
-            return followed.with(TrialsPage.of(scenario, shownTrials, thresholds, command));
+            return followed.with(
+                    FaultNotes.on(TrialsPage.of(scenario, shownTrials, thresholds, command), ineffectiveFaults));
         }
         Section again = Section.of("Run it again", new Preformatted("sh", command), ScenarioBlock.of(scenario));
         String subtitle = (scenario.description() + "\nseed " + seed).strip();
@@ -206,6 +213,9 @@ final class TerminalSession implements ExperimentSession {
         terminal.out().flush();
         PrintStream stream = json ? terminal.err() : terminal.out();
         long reported = shownTrials != null ? shownTrials.trials() : shown != null ? 1 : 0;
+        if (checks.runs().total() > reported && shownTrials == null && !json) {
+            FaultNotes.of(ineffectiveFaults).forEach(followed.out()::println);
+        }
         if (checks.runs().total() > reported && !(json && checks.status() == CheckStatus.PASSED)) {
             // the experiment printed its own tables
             PrintStream checksOut = json ? stream : followed.out();

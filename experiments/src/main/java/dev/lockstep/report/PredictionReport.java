@@ -59,6 +59,7 @@ public final class PredictionReport {
 
     private static List<String> cautions(Comparison comparison) {
         List<String> lines = new ArrayList<>(new RealFigures(comparison).cautions());
+        lines.addAll(FaultNotes.of(comparison));
         comparison.real().violations().forEach(violation -> lines.add(violation.textOnRealThreads()));
         comparison.virtual().result().violations().forEach(violation -> lines.add(violation.text()));
         lines.add("on real threads: " + CheckText.verdict(comparison.real().checks()));

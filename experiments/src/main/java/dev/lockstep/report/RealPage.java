@@ -32,7 +32,7 @@ public final class RealPage {
     public static Page of(Scenario scenario, Comparison comparison, Thresholds thresholds, String command) {
         RealResult real = comparison.real();
         List<Section> sections = new ArrayList<>();
-        sections.add(result(comparison, real.asRunResult(), thresholds));
+        sections.add(result(comparison, thresholds));
         sections.addAll(charts(comparison));
         sections.add(again(scenario, command));
         return new Page(
@@ -65,13 +65,14 @@ public final class RealPage {
                 ScenarioBlock.of(scenario));
     }
 
-    private static Section result(Comparison comparison, RunResult measured, Thresholds thresholds) {
+    private static Section result(Comparison comparison, Thresholds thresholds) {
         RealResult real = comparison.real();
         RealFigures figures = new RealFigures(comparison);
         List<Block> blocks = new ArrayList<>();
         blocks.add(Verdicts.of(comparison.checks()));
         comparison.virtual().result().violations().forEach(violation -> blocks.add(new Prose(violation.text())));
         real.violations().forEach(violation -> blocks.add(new Prose(violation.textOnRealThreads())));
+        FaultNotes.of(comparison).forEach(note -> blocks.add(new Prose(note)));
         ThresholdTable.of(thresholds).ifPresent(blocks::add);
         blocks.add(new Prose(String.join("\n", figures.differences())));
         blocks.add(figures.rows().toTable());

@@ -177,6 +177,7 @@ public final class RealReport {
 
     private void printChecks() {
         line("");
+        FaultNotes.of(comparison).forEach(this::line);
         CheckText.lines(CheckSummary.of(real.checks())).forEach(this::line);
         real.violations().forEach(violation -> line(violation.textOnRealThreads()));
         comparison.virtual().result().violations().forEach(violation -> line(violation.text()));

@@ -14,6 +14,7 @@ import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
 import dev.lockstep.page.Series;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.NodeUse;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
@@ -93,6 +94,7 @@ public final class RunPage {
         if (result.held()) {
             result.undecided().forEach(check -> blocks.add(new Prose(UndecidedText.of(check))));
         }
+        FaultNotes.of(result.faults()).forEach(note -> blocks.add(new Prose(note)));
         ThresholdTable.of(thresholds).ifPresent(blocks::add);
         TextTable facts = new TextTable()
                 .text("fact")
@@ -163,7 +165,7 @@ public final class RunPage {
         if (!result.faultImpacts().isEmpty()) {
             blocks.add(RunTables.faultImpacts(result).toTable());
         }
-        int faults = result.faults().size();
+        int faults = FaultWindow.effective(result.faults()).size();
         if (faults > Timeline.MOST_FAULTS) {
             blocks.add(new Prose(
                     "The charts mark the first " + Timeline.MOST_FAULTS + " of " + Figures.whole(faults) + " faults."));

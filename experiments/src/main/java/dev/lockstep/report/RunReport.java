@@ -33,6 +33,7 @@ public final class RunReport {
         }
         report.table(RunTables.traffic(result));
         report.line("");
+        FaultNotes.of(result.faults()).forEach(report::line);
         CheckText.lines(CheckSummary.of(result.checks())).forEach(report::line);
         RunSentences.cost(result).forEach(report::line);
         report.line("fingerprint  " + result.fingerprint());

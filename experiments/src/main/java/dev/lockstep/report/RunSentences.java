@@ -7,6 +7,7 @@ import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.measure.SteadyLatency;
 import dev.lockstep.scenario.CheckVerdict;
+import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.sweep.Estimate;
 import java.util.ArrayList;
@@ -88,7 +89,7 @@ final class RunSentences {
 
     private static void addSteadyLatency(RunResult result, List<String> lines) {
         SteadyLatency steady = result.steadyLatency();
-        if (steady == null || !result.faults().isEmpty()) {
+        if (steady == null || !FaultWindow.effective(result.faults()).isEmpty()) {
             return;
         }
         lines.add(String.format(

@@ -53,8 +53,10 @@ public final class ThroughputChart {
     }
 
     private static List<FaultWindow> shown(RunResult result) {
-        return result.faults()
-                .subList(0, Math.min(Timeline.MOST_FAULTS, result.faults().size()));
+        return result.faults().stream()
+                .filter(FaultWindow::hadEffect)
+                .limit(Timeline.MOST_FAULTS)
+                .toList();
     }
 
     private static XYChart emptyChart(RunResult result, double top) {

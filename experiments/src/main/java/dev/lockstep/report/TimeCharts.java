@@ -8,6 +8,7 @@ import dev.lockstep.page.ChartAxis;
 import dev.lockstep.page.Form;
 import dev.lockstep.page.Point;
 import dev.lockstep.page.Series;
+import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RunResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,7 @@ final class TimeCharts {
         this.secondsPerUnit = unit.equals("h") ? 3_600 : unit.equals("min") ? 60 : 1;
         this.time = ChartAxis.linear(clock, unit);
         this.bands = result.faults().stream()
+                .filter(FaultWindow::hadEffect)
                 .limit(Timeline.MOST_FAULTS)
                 .map(fault -> new Band(
                         fault.fault(), fault.fromSeconds() / secondsPerUnit, fault.untilSeconds() / secondsPerUnit))

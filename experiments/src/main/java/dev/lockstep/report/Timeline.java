@@ -28,7 +28,8 @@ final class Timeline {
     }
 
     /** The lines of the timeline. */
-    List<String> lines(List<FaultWindow> faults) {
+    List<String> lines(List<FaultWindow> planned) {
+        List<FaultWindow> faults = FaultWindow.effective(planned);
         List<Double> rates = rates();
         double highest = rates.stream().mapToDouble(Double::doubleValue).max().orElse(0);
         List<String> lines = new ArrayList<>();

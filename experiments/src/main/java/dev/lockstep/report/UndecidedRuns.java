@@ -5,6 +5,7 @@ import dev.lockstep.page.Page;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.CheckText;
+import dev.lockstep.scenario.IneffectiveFaults;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.sweep.UndecidedRun;
@@ -15,8 +16,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Sums up the checks of a search, and remembers the first undecided runs. The result does not depend on the order in which
- * runs finish.
+ * Sums up the checks and the ineffective faults of a search, and remembers the first undecided runs. The result does not
+ * depend on the order in which runs finish.
  */
 public final class UndecidedRuns implements SweepSink {
 
@@ -28,6 +29,7 @@ public final class UndecidedRuns implements SweepSink {
 
     private final SweepSink next;
     private final List<UndecidedRun> first = new ArrayList<>();
+    private final IneffectiveFaults ineffectiveFaults = new IneffectiveFaults();
     private CheckSummary checks = CheckSummary.EMPTY;
 
     /** Passes each run on. */
@@ -38,6 +40,7 @@ public final class UndecidedRuns implements SweepSink {
     @Override
     public synchronized void completed(SweepRun run) {
         next.completed(run);
+        ineffectiveFaults.add("", run.result());
         checks = checks.plus(run.result().checks());
         if (run.result().held() && !run.result().isDecided()) {
 
@@ -52,6 +55,7 @@ public final class UndecidedRuns implements SweepSink {
 
     /** Prints the outcome of each check, the undecided runs, and the verdict unless a check failed. */
     public void print(PrintStream out) {
+        FaultNotes.of(ineffectiveFaults).forEach(out::println);
         CheckText.lines(checks).forEach(out::println);
         lines().forEach(out::println);
         if (checks.status() != CheckStatus.FAILED) {
@@ -62,11 +66,15 @@ public final class UndecidedRuns implements SweepSink {
     /** Adds the fields {@code checks}, {@code undecided} and {@code undecidedRuns}, as sweeps have them. */
     public void putInto(Map<String, ? super Object> json) {
         SweepLines.putChecks(json, checks, first);
+        List<IneffectiveFaults.Count> counts = ineffectiveFaults.counts();
+        if (!counts.isEmpty()) {
+            json.put(FaultNotes.JSON_FIELD, counts);
+        }
     }
 
     /** The page with the table of checks and the undecided runs. */
     public Page on(Page page) {
-        return SweepLines.withChecks(page, checks, lines());
+        return SweepLines.withChecks(FaultNotes.on(page, ineffectiveFaults), checks, lines());
     }
 
     private List<String> lines() {

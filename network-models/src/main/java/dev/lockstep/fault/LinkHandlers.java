@@ -220,6 +220,18 @@ final class LinkHandlers {
             return 1;
         }
 
+        /** A side that loses all its nodes must not turn into the empty list, which stands for all other replicas. */
+        @Override
+        public Optional<Fault> restrict(LinkFault.OneWay fault, Predicate<NodeTarget> remains) {
+            List<NodeTarget> from = fault.from().stream().filter(remains).toList();
+            List<NodeTarget> to = fault.to().stream().filter(remains).toList();
+            boolean hasBothSides = from.isEmpty() == fault.from().isEmpty()
+                    && to.isEmpty() == fault.to().isEmpty();
+            return hasBothSides
+                    ? Optional.of(new LinkFault.OneWay(fault.at(), fault.lasts(), from, to))
+                    : Optional.empty();
+        }
+
         private static String side(List<NodeTarget> targets) {
             return targets.isEmpty() ? "anybody" : subjectList(targets);
         }

@@ -1,9 +1,9 @@
 package dev.lockstep.measure;
 
 import dev.lockstep.fault.Fault;
-import dev.lockstep.fault.LinkFault;
-import dev.lockstep.fault.NodeFault;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.network.LinkSet;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 import java.util.ArrayList;
@@ -21,6 +21,7 @@ public final class Reach {
 
     private final int replicas;
     private final int size;
+    private final Cluster group;
     private final IntUnaryOperator localId;
     private final List<Effect> inEffect = new ArrayList<>();
 
@@ -37,6 +38,7 @@ public final class Reach {
     Reach(Cluster group, IntUnaryOperator localId) {
         this.replicas = group.replicas();
         this.size = group.size();
+        this.group = group;
         this.localId = localId;
     }
 
@@ -100,73 +102,25 @@ public final class Reach {
         return nodes.get(0, replicas).cardinality();
     }
 
-    /** Null if it takes nobody away, or nobody knows whom: who plays a role is told when the fault begins. */
+    /** Null if the fault disconnects no node of this group, or if its roles are not resolved yet. */
     private @Nullable Loss loss(Fault fault) {
-        boolean[] isAimed = {true};
-        fault.aimed(target -> {
-            isAimed[0] &= !target.isRole();
-            return target;
-        });
-        if (!isAimed[0]) {
+        if (fault.targets().stream().anyMatch(NodeTarget::isRole)) {
             return null;
-        } else if (takesAway(fault)) {
-            int down = localId.applyAsInt(((NodeFault) fault).node().id());
-            return down < 0 ? null : (node, heard) -> heard.clear(down);
-        } else if (fault instanceof LinkFault.Isolate isolate) {
-            BitSet alone = ids(List.of(isolate.node()));
-            return (node, heard) -> lose(alone.get(node) ? heard : alone, node, heard);
-        } else if (fault instanceof LinkFault.Partition partition) {
-            return apart(partition.groups().stream().map(this::ids).toList());
-        } else if (fault instanceof LinkFault.OneWay oneWay) {
-            BitSet from = ids(oneWay.from());
-            BitSet to = ids(oneWay.to());
-            // an empty list stands for all others
-            return (node, heard) -> {
-                if (oneWay.to().isEmpty() || to.get(node)) {
-                    lose(oneWay.from().isEmpty() ? heard : from, node, heard);
-                }
-            };
         }
-        return null;
+        return FaultType.handler(fault)
+                .restrict(fault, target -> localId.applyAsInt(target.id()) >= 0)
+                .map(part -> localLoss(part.aimed(target -> NodeTarget.node(localId.applyAsInt(target.id())))))
+                .orElse(null);
     }
 
-    /** A replica that cannot write is as useless to a quorum as one that is down. */
-    private static boolean takesAway(Fault fault) {
-        return fault instanceof NodeFault.Crash
-                || fault instanceof NodeFault.Pause
-                || fault instanceof NodeFault.Stall
-                || fault instanceof NodeFault.DiskErrors
-                || fault instanceof NodeFault.DiskFull;
-    }
-
-    /** Who is in a group hears no others that are in one, unless they share a group. */
-    private static Loss apart(List<BitSet> groups) {
-        BitSet named = new BitSet();
-        groups.forEach(named::or);
-        return (node, heard) -> {
-            if (named.get(node)) {
-                BitSet others = (BitSet) named.clone();
-                groups.stream().filter(group -> group.get(node)).forEach(others::andNot);
-                heard.andNot(others);
-            }
-        };
-    }
-
-    /** Takes those away that are lost to a node, which always hears itself. */
-    private static void lose(BitSet lost, int node, BitSet heard) {
-        boolean isUp = heard.get(node);
-        heard.andNot(lost);
-        heard.set(node, isUp);
-    }
-
-    private BitSet ids(List<NodeTarget> targets) {
-        BitSet ids = new BitSet();
-        targets.stream()
-                .mapToInt(NodeTarget::id)
-                .map(localId)
-                .filter(id -> id >= 0)
-                .forEach(ids::set);
-        return ids;
+    private @Nullable Loss localLoss(Fault fault) {
+        if (FaultType.of(fault).nodeState() != FaultType.NodeState.UP) {
+            BitSet down = new BitSet();
+            FaultType.subjects(fault).forEach(target -> down.set(target.id()));
+            return (node, heard) -> heard.andNot(down);
+        }
+        LinkSet cut = FaultType.handler(fault).cut(fault, group);
+        return cut == null ? null : cut::removeSenders;
     }
 
     /** Takes those away whom a node does not hear. */

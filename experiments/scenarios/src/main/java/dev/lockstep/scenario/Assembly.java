@@ -1,11 +1,10 @@
 package dev.lockstep.scenario;
 
 import dev.lockstep.fault.Adversary;
-import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultInjector;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.Hindrances;
-import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.Succession;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.host.DiskModel;
@@ -34,6 +33,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -233,7 +233,7 @@ final class Assembly {
         boolean areSharing = isOneThread && !scenario.checks().linearizability();
         NodeFactory replicaFactory = areSharing ? deployment.replicasOfOneRun() : deployment.replica();
         DiskModel disk = scenario.disk().model();
-        BitSet culprits = culprits();
+        BitSet culprits = plannedFaults.nodesNeeding(FaultType.Wrapper.BYZANTINE, cluster);
         for (int replica = 0; replica < cluster.replicas(); replica++) {
             replicas.add(
                     hindrances.over(replica, asPlanned(culprits.get(replica), replicaFactory)), scenario.costs(), disk);
@@ -241,20 +241,6 @@ final class Assembly {
         for (int client = cluster.replicas(); client < cluster.size(); client++) {
             clients.accept(hindrances.over(client, asPlanned(culprits.get(client), deployment.client())));
         }
-    }
-
-    /** The nodes that some fault may make Byzantine: all if one is aimed at a role. */
-    private BitSet culprits() {
-        BitSet culprits = new BitSet();
-        for (Fault fault : plannedFaults.faults()) {
-            if (fault instanceof NodeFault.Byzantine byzantine) {
-                boolean isRole = byzantine.node().isRole();
-                culprits.set(
-                        isRole ? 0 : byzantine.node().id(),
-                        isRole ? cluster.size() : byzantine.node().id() + 1);
-            }
-        }
-        return culprits;
     }
 
     /** A node that may become Byzantine passes its messages on to who would do so; others pay nothing for it. */
@@ -281,5 +267,10 @@ final class Assembly {
      */
     FaultPlan resolvedFaults() {
         return injector == null ? plannedFaults : injector.resolvedPlan();
+    }
+
+    /** What became of each fault in a run that ended at this time. */
+    FaultOutcomes faultOutcomes(long endNanos) {
+        return FaultOutcomes.of(scenario, plannedFaults, Objects.requireNonNull(injector), endNanos);
     }
 }

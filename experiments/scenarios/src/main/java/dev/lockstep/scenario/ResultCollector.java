@@ -27,11 +27,13 @@ final class ResultCollector {
     private final Assembly assembly;
     private final Traffic traffic;
     private final long endNanos;
+    private final FaultOutcomes faultOutcomes;
 
     ResultCollector(Assembly assembly, Traffic traffic, long endNanos) {
         this.assembly = assembly;
         this.traffic = traffic;
         this.endNanos = endNanos;
+        this.faultOutcomes = assembly.faultOutcomes(endNanos);
     }
 
     /** The result of a run in virtual time. */
@@ -57,7 +59,7 @@ final class ResultCollector {
         result.violations = Violation.listOf(ledger.violation());
         result.undecided = ledger.undecided();
         result.verdicts = ledger.verdicts();
-        result.faults = FaultTimes.windows(assembly.resolvedFaults(), endNanos);
+        result.faults = faultOutcomes.windows();
         result.faultImpacts = faultImpacts();
         result.administration = assembly.actionOutcomes();
         result.operations = clients.counts();
@@ -91,6 +93,7 @@ final class ResultCollector {
     private static List<String> faultsDuring(SlowOperation slow, List<FaultWindow> faults) {
         double untilSeconds = slow.atSeconds() + slow.latencyMillis() / MILLIS_PER_SECOND;
         return faults.stream()
+                .filter(FaultWindow::hadEffect)
                 .filter(fault -> fault.fromSeconds() <= untilSeconds && fault.untilSeconds() >= slow.atSeconds())
                 .map(FaultWindow::fault)
                 .toList();
@@ -118,7 +121,7 @@ final class ResultCollector {
                 Violation.listOf(ledger.violation()),
                 ledger.undecided(),
                 ledger.verdicts(),
-                FaultTimes.windows(assembly.resolvedFaults(), endNanos),
+                faultOutcomes.windows(),
                 assembly.actionOutcomes(),
                 clients.counts(),
                 clients.latency(),
@@ -179,7 +182,7 @@ final class ResultCollector {
         long startNanos = workload.start().toNanos();
         long stopNanos = Math.min(
                 endNanos, workload.stop() == null ? endNanos : workload.stop().toNanos());
-        return FaultImpacts.of(assembly.resolvedFaults(), successes, startNanos, stopNanos);
+        return FaultImpacts.of(faultOutcomes.effective(), successes, startNanos, stopNanos);
     }
 
     private SortedMap<String, TrafficByKind> messages() {

@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param undecided checks that were asked for and came to no answer; empty if there are none, and in a run that was broken
  * @param verdicts what came of each check that was asked for, by its name; of a run that was broken, only by what
  * @param faults when each fault of the plan was in effect, in the order of the plan
- * @param faultImpacts what clients felt of each fault, in the same order; empty if there are no clients
+ * @param faultImpacts the impact on clients of each fault that had an effect, in the same order; empty if there are no clients
  * @param administration what became of administrative actions, in the order of the scenario
  * @param operations what became of operations
  * @param errors operations that failed or were abandoned, by the reason that their client gave

@@ -139,8 +139,7 @@ record PictureHead(
             Fault fault = faults.get(i);
             long from = Math.round(windows.get(i).fromSeconds() * 1e9);
             long to = Math.round(windows.get(i).untilSeconds() * 1e9);
-            if (from == to && from == Math.round(recording.result().virtualSeconds() * 1e9)) {
-                // the run ended before
+            if (!windows.get(i).hadEffect()) {
                 continue;
             }
             bands.add(new Band(

@@ -1,0 +1,77 @@
+package dev.lockstep.scenario;
+
+import com.google.common.collect.Multiset;
+import com.google.common.collect.TreeMultiset;
+import dev.lockstep.data.NameOrder;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Counts in how many runs each fault had no effect. Runs in which a check failed are left out, as they are from metrics: they
+ * were cut short. The counts do not depend on the order of the runs. Not thread-safe.
+ */
+public final class IneffectiveFaults {
+
+    /**
+     * One fault and reason in one cell, or all generated faults of one cell.
+     *
+     * @param fault as the scenario lists it; null for generated faults, which differ from seed to seed
+     * @param reason why it had no effect; null for generated faults
+     * @param cell the label under which the runs were added
+     * @param runs number of runs in which it had no effect
+     * @param ofRuns number of runs of the cell
+     * @param occurrences number of faults without effect in those runs
+     */
+    public record Count(
+            @Nullable String fault, @Nullable String reason, String cell, long runs, long ofRuns, long occurrences) {}
+
+    private record Key(@Nullable String fault, @Nullable String reason, String cell) {}
+
+    private static final Comparator<String> NAMES = Comparator.nullsLast(NameOrder.INSTANCE);
+    private static final Comparator<Key> ORDER = Comparator.comparing(Key::fault, NAMES)
+            .thenComparing(Key::reason, NAMES)
+            .thenComparing(Key::cell, NAMES);
+
+    private final Multiset<String> runsByCell = TreeMultiset.create();
+    private final Multiset<Key> runs = TreeMultiset.create(ORDER);
+    private final Multiset<Key> occurrences = TreeMultiset.create(ORDER);
+
+    /** No runs yet. */
+    public IneffectiveFaults() {}
+
+    /**
+     * Adds a run.
+     *
+     * @param cell names the cell, arm or case of the run; empty if there is only one
+     */
+    public void add(String cell, RunResult result) {
+        if (!result.held()) {
+            return;
+        }
+        List<Key> keys = new ArrayList<>();
+        for (FaultWindow fault : result.faults()) {
+            FaultWindow.NoEffect why = fault.noEffect();
+            if (why != null) {
+                keys.add(why.generated() ? new Key(null, null, cell) : new Key(why.planned(), why.reason(), cell));
+            }
+        }
+        runsByCell.add(cell);
+        occurrences.addAll(keys);
+        keys.stream().distinct().forEach(runs::add);
+    }
+
+    /** The counts, sorted by fault, reason and cell; empty if every fault had an effect. */
+    public List<Count> counts() {
+        return runs.elementSet().stream()
+                .map(key -> new Count(
+                        key.fault(),
+                        key.reason(),
+                        key.cell(),
+                        runs.count(key),
+                        runsByCell.count(key.cell()),
+                        occurrences.count(key)))
+                .toList();
+    }
+}

@@ -1,0 +1,132 @@
+package dev.lockstep.report;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.node.Internal;
+import dev.lockstep.page.Block;
+import dev.lockstep.page.Page;
+import dev.lockstep.page.Prose;
+import dev.lockstep.page.Section;
+import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.IneffectiveFaults;
+import dev.lockstep.scenario.IneffectiveFaults.Count;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reports faults that had no effect, in the same words for every command. Generated faults are only counted. */
+@Internal
+public final class FaultNotes {
+
+    /** The field that JSON reports of many runs have. */
+    static final String JSON_FIELD = "faultsWithoutEffect";
+
+    private static final int MAX_FAULTS = 5;
+    private static final int MAX_CELLS = 3;
+
+    private FaultNotes() {}
+
+    /** The notes on one run. */
+    public static List<String> of(List<FaultWindow> faults) {
+        List<String> listed = new ArrayList<>();
+        long generated = 0;
+        for (FaultWindow fault : faults) {
+            FaultWindow.NoEffect why = fault.noEffect();
+            if (why != null && why.generated()) {
+                generated++;
+            } else if (why != null) {
+                listed.add(note(why.planned(), "", why.reason()));
+            }
+        }
+        return lines(listed, generated, "");
+    }
+
+    /** The notes on a run on real threads, and those on its simulation where they differ. */
+    static List<String> of(Comparison comparison) {
+        List<String> real = of(comparison.real().faults());
+        List<String> virtual = of(comparison.virtual().result().faults());
+        return Stream.concat(
+                        real.stream().map(note -> virtual.contains(note) ? note : note + " (real threads)"),
+                        virtual.stream().filter(note -> !real.contains(note)).map(note -> note + " (virtual time)"))
+                .toList();
+    }
+
+    /** The notes on many runs. */
+    public static List<String> of(IneffectiveFaults faults) {
+        record Cause(String fault, String reason) {}
+        Map<Cause, List<Count>> byCause = new LinkedHashMap<>();
+        List<Count> generated = new ArrayList<>();
+        for (Count count : faults.counts()) {
+            if (count.fault() == null || count.reason() == null) {
+                generated.add(count);
+            } else {
+                byCause.computeIfAbsent(new Cause(count.fault(), count.reason()), unseen -> new ArrayList<>())
+                        .add(count);
+            }
+        }
+        List<String> listed = new ArrayList<>();
+        byCause.forEach((cause, cells) -> listed.add(note(cause.fault(), inRuns(cells), cause.reason())));
+        return lines(
+                listed,
+                generated.stream().mapToLong(Count::occurrences).sum(),
+                ", in " + counted(runs(generated), "run"));
+    }
+
+    /** The page with the notes at the end of its first section. */
+    public static Page on(Page page, IneffectiveFaults faults) {
+        List<Section> sections = new ArrayList<>(page.sections());
+        List<Block> blocks = new ArrayList<>(sections.get(0).blocks());
+        of(faults).forEach(note -> blocks.add(new Prose(note)));
+        sections.set(0, new Section(sections.get(0).heading(), blocks));
+        return new Page(page.title(), page.subtitle(), sections);
+    }
+
+    /** A JSON report with the counts added, if there are any and the report is an object. */
+    public static Object inJson(Object report, IneffectiveFaults faults) {
+        List<Count> counts = faults.counts();
+        if (!counts.isEmpty() && LockstepMapper.json().toTree(report) instanceof ObjectNode object) {
+            return object.set(JSON_FIELD, LockstepMapper.json().toTree(counts));
+        }
+        return report;
+    }
+
+    private static String note(String fault, String runs, String reason) {
+        return "note: fault \"" + fault + "\" had no effect" + runs + ": " + reason;
+    }
+
+    private static List<String> lines(List<String> listed, long generated, String generatedRuns) {
+        List<String> lines = new ArrayList<>(listed.subList(0, Math.min(MAX_FAULTS, listed.size())));
+        if (listed.size() > MAX_FAULTS) {
+            lines.add(
+                    "note: " + counted(listed.size() - MAX_FAULTS, "more fault") + " had no effect; --json lists all");
+        }
+        if (generated > 0) {
+            lines.add("note: " + counted(generated, "randomly generated fault") + " had no effect" + generatedRuns);
+        }
+        return lines;
+    }
+
+    private static String inRuns(List<Count> cells) {
+        String named = cells.stream()
+                .limit(MAX_CELLS)
+                .map(count -> Figures.whole(count.runs()) + " of " + counted(count.ofRuns(), "run")
+                        + (count.cell().isEmpty() ? "" : " of " + count.cell()))
+                .collect(Collectors.joining(", ", " in ", ""));
+        List<Count> rest = cells.subList(Math.min(MAX_CELLS, cells.size()), cells.size());
+        return rest.isEmpty()
+                ? named
+                : named + " and " + counted(runs(rest), "run") + " of " + counted(rest.size(), "more cell");
+    }
+
+    private static long runs(List<Count> cells) {
+        return cells.stream().mapToLong(Count::runs).sum();
+    }
+
+    private static String counted(long count, String noun) {
+        return Figures.whole(count) + " " + noun + (count == 1 ? "" : "s");
+    }
+}

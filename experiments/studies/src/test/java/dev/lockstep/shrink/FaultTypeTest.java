@@ -1,0 +1,180 @@
+package dev.lockstep.shrink;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.byzantine.Behaviours;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultEvent;
+import dev.lockstep.fault.FaultGenerator;
+import dev.lockstep.fault.FaultIntensity;
+import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.host.Observer;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.story.EventWords;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Every kind of fault is injected, printed and shrunk. A new kind does not compile here until it has an example. */
+class FaultTypeTest {
+
+    private static final Scenario RAFT = Scenario.fromYaml("""
+            protocol: raft
+            nodes: 5
+            clients: 2
+            options: {initialState: {term: 1, leader: 0}}
+            workload: {openLoop: {rate: 100, start: 0s}}
+            duration: 1s
+            """);
+
+    /** Gives restarts and heals something to end. */
+    private static final FaultPlan BACKGROUND = FaultPlan.fromYaml("- crash: {node: 4, at: 100ms}");
+
+    private static Fault example(FaultType type) {
+        String yaml = switch (type) {
+            case CRASH -> "crash: {node: leader, at: 317ms, restartAfter: 213ms, disk: TORN_TAIL}";
+            case RESTART -> "restart: {node: 4, at: 317ms}";
+            case REBOOT -> "reboot: {node: 1, at: 317ms, takes: 213ms}";
+            case PAUSE -> "pause: {node: 0, at: 317ms, lasts: 213ms}";
+            case MEMORY_PRESSURE -> "memoryPressure: {node: 0, at: 317ms, lasts: 213ms, collection: 37ms}";
+            case SLOW -> "slow: {node: 0, at: 317ms, lasts: 213ms, diskFactor: 17}";
+            case OVERLOAD -> "overload: {count: 4, at: 317ms, lasts: 213ms}";
+            case CLOCK -> "clock: {node: 0, at: 317ms, lasts: 213ms, driftPartsPerMillion: 900000}";
+            case DISK_ERRORS -> "diskErrors: {node: 1, at: 317ms, lasts: 213ms}";
+            case DISK_FULL -> "diskFull: {node: 1, at: 317ms, lasts: 213ms}";
+            case STALL -> "stall: {node: 0, at: 317ms, lasts: 213ms, sendsBlock: true}";
+            case BYZANTINE -> "byzantine: {node: 0, at: 317ms, lasts: 213ms, behaviour: silent, victims: [1]}";
+            case PARTITION -> "partition: {at: 317ms, lasts: 213ms, groups: [[0], [1, 2]]}";
+            case ISOLATE -> "isolate: {node: leader, at: 317ms, lasts: 213ms}";
+            case ONE_WAY -> "oneWay: {at: 317ms, lasts: 213ms, from: [0]}";
+            case DEGRADE -> "degrade: {at: 317ms, lasts: 213ms, delay: 7ms, loss: 0.13}";
+            case HEAL -> "heal: {at: 317ms}";
+        };
+        Fault fault = FaultPlan.fromYaml("- " + yaml).faults().get(0);
+        assertThat(FaultType.of(fault)).isEqualTo(type);
+        return fault;
+    }
+
+    @Test
+    void theTableHasOneRowForEachRecordOfTheSealedHierarchy() {
+        assertThat(Stream.of(FaultType.values()).<Class<?>>map(FaultType::faultClass))
+                .containsExactlyInAnyOrderElementsOf(records(Fault.class).toList());
+    }
+
+    /** Fingerprints would not show it: merely scheduling a fault changes them. */
+    @ParameterizedTest
+    @EnumSource(FaultType.class)
+    void itChangesTrafficOrLatency(FaultType type) {
+        RunResult without = Runner.run(RAFT.toBuilder().faults(BACKGROUND).build(), 1);
+        RunResult with = Runner.run(
+                RAFT.toBuilder().faults(BACKGROUND.with(example(type))).build(), 1);
+
+        assertThat(with.violations()).isEmpty();
+        assertThat(with.faults()).hasSize(2).allMatch(FaultWindow::hadEffect);
+        assertThat(List.of(with.messages(), with.latency()))
+                .isNotEqualTo(List.of(without.messages(), without.latency()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(FaultType.class)
+    void itEndsWhenTheHealingTimeSays(FaultType type) {
+        List<Long> ends = new ArrayList<>();
+        Observer observer = (timeNanos, node, event) -> {
+            if (event instanceof FaultEvent.Ended) {
+                ends.add(timeNanos);
+            }
+        };
+        Run run = Runner.prepare(
+                RAFT.toBuilder().faults(FaultPlan.of(example(type))).build(), 1, List.of(observer));
+        FaultWindow window = run.execute(ProgressListener.NONE).faults().get(0);
+
+        assertThat(ends).containsExactly(Math.round(window.untilSeconds() * 1e9));
+        if (example(type).isHealed()) {
+            assertThat(run.healedAt().orElseThrow().toNanos()).isGreaterThanOrEqualTo(ends.get(0));
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource(FaultType.class)
+    void itIsPrintedAndReadBack(FaultType type) {
+        Fault fault = example(type);
+        EventWords words = EventWords.of(RAFT);
+        String began = words.sentence(0, -1, new FaultEvent.Began(0, fault));
+
+        assertThat(fault.text()).contains(" at 317ms").doesNotContain("PT0", "null");
+        assertThat(began).contains(FaultType.handler(fault).began(fault)).doesNotContain("317ms", "PT0", "null");
+        assertThat(FaultType.handler(fault).ended(fault)).isNotBlank().isNotEqualTo(began);
+        assertThat(FaultPlan.fromYaml(FaultPlan.of(fault).toYaml()).faults()).containsExactly(fault);
+    }
+
+    @Test
+    void noTwoKindsReadTheSame() {
+        List<Fault> all =
+                Stream.of(FaultType.values()).map(FaultTypeTest::example).toList();
+
+        assertThat(all).extracting(Fault::text).doesNotHaveDuplicates();
+        assertThat(all)
+                .extracting(fault -> FaultType.handler(fault).began(fault))
+                .doesNotHaveDuplicates();
+    }
+
+    @ParameterizedTest
+    @EnumSource(FaultType.class)
+    void itShrinksToAValidFaultWithRoundTimesAndNoRole(FaultType type) {
+        Fault shrunk = shrink(example(type));
+
+        assertThat(shrunk.at()).isLessThan(example(type).at());
+        assertThat(FaultSimplifier.complexity(shrunk).roughness())
+                .isLessThan(FaultSimplifier.complexity(example(type)).roughness());
+        assertThat(shrunk.targets()).noneMatch(NodeTarget::isRole);
+        assertThat(Fit.into(FaultPlan.of(example(type)), RAFT.cluster(), new Cluster(4, 1)))
+                .anyMatch(plan -> plan.size() == 1)
+                .allSatisfy(plan -> plan.validate(new Cluster(4, 1), List.of("leader"), new Behaviours(List.of())));
+    }
+
+    @Test
+    void randomPlansHaveExactlyTheKindsThatTheTableSays() {
+        FaultIntensity intensity = LockstepMapper.yaml().readOver(FaultIntensity.defaults(), "byzantine: {faults: 1}");
+        FaultGenerator generator =
+                new FaultGenerator(intensity, RAFT.cluster(), List.of(), new Behaviours(List.of()), 1);
+        Stream<FaultType> generated = LongStream.range(0, 30)
+                .mapToObj(generator::generate)
+                .flatMap(plan -> plan.faults().stream())
+                .map(FaultType::of);
+
+        assertThat(generated.distinct())
+                .containsExactlyInAnyOrderElementsOf(Stream.of(FaultType.values())
+                        .filter(type -> type.exploration() != FaultType.Exploration.NEVER)
+                        .toList());
+    }
+
+    private static Fault shrink(Fault fault) {
+        long[] before = FaultSimplifier.complexity(fault).numbers();
+        return FaultSimplifier.simpler(fault, RAFT.nodes())
+                .filter(simpler ->
+                        Arrays.compare(FaultSimplifier.complexity(simpler).numbers(), before) < 0)
+                .findFirst()
+                .map(FaultTypeTest::shrink)
+                .orElse(fault);
+    }
+
+    private static Stream<Class<?>> records(Class<?> type) {
+        return type.isSealed()
+                ? Stream.of(type.getPermittedSubclasses()).flatMap(FaultTypeTest::records)
+                : Stream.of(type);
+    }
+}
