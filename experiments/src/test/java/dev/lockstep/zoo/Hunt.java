@@ -3,6 +3,7 @@ package dev.lockstep.zoo;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.StopWatch;
@@ -10,6 +11,7 @@ import dev.lockstep.scenario.Violation;
 import dev.lockstep.shrink.ShrinkLimits;
 import dev.lockstep.shrink.ShrinkListener;
 import dev.lockstep.shrink.Shrinker;
+import dev.lockstep.shrink.Shrunk;
 import dev.lockstep.store.Capsule;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -43,8 +45,14 @@ final class Hunt {
      * @param cpuSeconds time of the CPU for them
      * @param violation that gave the mutant away, or null if nothing did
      * @param steps faults and administrative actions that are left in the simplest run that fails alike; -1 if nobody looked
+     * @param falseAlarm what that run violates on unmutated code; null if it passes, or if nothing was shrunk
      */
-    record Outcome(int seeds, double cpuSeconds, @Nullable Violation violation, int steps) {}
+    record Outcome(
+            int seeds,
+            double cpuSeconds,
+            @Nullable Violation violation,
+            int steps,
+            @Nullable Violation falseAlarm) {}
 
     Hunt(Strategy strategy, List<JsonNode> habitats, Budget budget) {
         this.strategy = strategy;
@@ -54,6 +62,7 @@ final class Hunt {
 
     /** Hunts for a protocol of which these classes were changed. */
     Outcome hunt(Map<String, byte[]> mutated) throws Exception {
+
         return new MutantLoader(mutated).call(this::search);
     }
 
@@ -76,7 +85,7 @@ final class Hunt {
         return strategy.begin(scenarios);
     }
 
-    private Outcome search() {
+    private Outcome search() throws Exception {
         Strategy.Search search = begin();
         double cpuSeconds = 0;
         int number = 0;
@@ -87,19 +96,31 @@ final class Hunt {
             Optional<Violation> broken = run.findViolation(ProgressListener.NONE);
             cpuSeconds += watch.cpuSeconds();
             if (broken.isPresent()) {
-                return new Outcome(number, cpuSeconds, broken.get(), steps(run, broken.get()));
+                return shrunk(number, cpuSeconds, run, broken.get());
             }
         }
-        return new Outcome(number, cpuSeconds, null, -1);
+        return new Outcome(number, cpuSeconds, null, -1, null);
     }
 
-    private int steps(Run run, Violation broken) {
+    private Outcome shrunk(int seeds, double cpuSeconds, Run run, Violation broken) throws Exception {
         if (budget.shrinkingRuns == 0) {
-            return -1;
+            return new Outcome(seeds, cpuSeconds, broken, -1, null);
         }
         Scenario resolved = Capsule.of(run, broken).resolvedScenario();
-        return new Shrinker(new ShrinkLimits(budget.shrinkingRuns, LONGEST_SHRINKING, 1))
-                .shrink(resolved, run.seed(), broken, ShrinkListener.NONE)
-                .steps();
+        Shrunk shrunk = new Shrinker(new ShrinkLimits(budget.shrinkingRuns, LONGEST_SHRINKING, 1))
+                .shrink(resolved, run.seed(), broken, ShrinkListener.NONE);
+        return new Outcome(
+                seeds,
+                cpuSeconds,
+                broken,
+                shrunk.steps(),
+                withoutMutation(shrunk.capsule()).orElse(null));
+    }
+
+    /** Runs a capsule on the correct protocol. It passes through text because its options are classes of the mutant's loader. */
+    private static Optional<Violation> withoutMutation(Capsule capsule) throws Exception {
+        String yaml = capsule.resolvedScenario().toYaml();
+        return MutantLoader.callUnmutated(
+                () -> Runner.prepare(Scenario.fromYaml(yaml), capsule.seed()).findViolation(ProgressListener.NONE));
     }
 }

@@ -31,9 +31,18 @@ final class MutantLoader extends ClassLoader {
 
     /** Does something on this thread to which the mutant is the protocol. */
     <T> T call(Callable<T> action) throws Exception {
+        return callWith(this, action);
+    }
+
+    /** Calls an action that sees the correct protocols, also from within {@link #call}. */
+    static <T> T callUnmutated(Callable<T> action) throws Exception {
+        return callWith(MutantLoader.class.getClassLoader(), action);
+    }
+
+    private static <T> T callWith(ClassLoader loader, Callable<T> action) throws Exception {
         Thread thread = Thread.currentThread();
         ClassLoader usual = thread.getContextClassLoader();
-        thread.setContextClassLoader(this);
+        thread.setContextClassLoader(loader);
         try {
             return action.call();
         } finally {

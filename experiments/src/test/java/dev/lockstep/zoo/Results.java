@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What came of all hunts: how soon each way of searching found each mutant. */
@@ -79,6 +80,20 @@ final class Results {
                     median(shrunk, shrunk.size(), Hunt.Outcome::steps, "%.0f"));
         }
         return table;
+    }
+
+    /** How many failures were shrunk. */
+    synchronized long shrunk() {
+        return all().filter(outcome -> outcome.steps() >= 0).count();
+    }
+
+    /** How many shrunk capsules also fail on unmutated code. */
+    synchronized long falseAlarms() {
+        return all().filter(outcome -> outcome.falseAlarm() != null).count();
+    }
+
+    private Stream<Hunt.Outcome> all() {
+        return outcomes.values().stream().flatMap(byMutant -> byMutant.values().stream());
     }
 
     /** The same for a file. */

@@ -18,7 +18,7 @@ class ResultsTest {
         results.add("raft/b", null);
         results.add("raft/c", "nobody can tell");
         results.found("raft/a", "seeds", found(12, 2));
-        results.found("raft/b", "seeds", new Hunt.Outcome(900, 60, null, -1));
+        results.found("raft/b", "seeds", new Hunt.Outcome(900, 60, null, -1, null));
         results.found("raft/a", "swarm", found(5, 1));
         results.found("raft/b", "swarm", found(7, 3));
         Path file = folder.resolve("zoo.md");
@@ -34,6 +34,6 @@ class ResultsTest {
     }
 
     private static Hunt.Outcome found(int seeds, int steps) {
-        return new Hunt.Outcome(seeds, 1.5, new Violation("log-matching", "", 1, 1, 0), steps);
+        return new Hunt.Outcome(seeds, 1.5, new Violation("log-matching", "", 1, 1, 0), steps, null);
     }
 }

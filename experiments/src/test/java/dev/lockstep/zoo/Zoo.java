@@ -142,11 +142,15 @@ public final class Zoo implements Callable<Integer> {
         out.println(results.byMutant());
         out.println();
         out.println(results.byStrategy());
+        if (shrinkingRuns > 0) {
+            out.println((results.shrunk() - results.falseAlarms()) + " of " + results.shrunk()
+                    + " shrunk capsules pass on unmutated code");
+        }
         out.flush();
         if (file != null) {
             PageFile.write(results.toPage(), file);
         }
-        return 0;
+        return results.falseAlarms() == 0 ? 0 : 1;
     }
 
     private static List<JsonNode> trees(Species species) {
@@ -165,6 +169,10 @@ public final class Zoo implements Callable<Integer> {
                     outcome.seeds(),
                     outcome.cpuSeconds(),
                     violation == null ? "not found" : violation.invariant() + ": " + violation.detail()));
+            if (outcome.falseAlarm() != null) {
+                out.println("  FALSE ALARM on unmutated code: "
+                        + outcome.falseAlarm().text());
+            }
             out.flush();
         }
     }
