@@ -12,6 +12,7 @@ final class InboxMeter {
     private long[] waitedNanos = new long[0];
     private int[] waiting = new int[0];
     private int[] longest = new int[0];
+    private int[] entries = new int[0];
 
     /** An entry comes to wait at a node. */
     void entered(int node, long nowNanos) {
@@ -20,9 +21,11 @@ final class InboxMeter {
             waitedNanos = Arrays.copyOf(waitedNanos, capacity);
             waiting = Arrays.copyOf(waiting, capacity);
             longest = Arrays.copyOf(longest, capacity);
+            entries = Arrays.copyOf(entries, capacity);
         }
         waitedNanos[node] -= nowNanos;
         waiting[node]++;
+        entries[node]++;
         longest[node] = Math.max(longest[node], waiting[node]);
     }
 
@@ -48,5 +51,10 @@ final class InboxMeter {
     /** The most entries that waited at a time. */
     int longest(int node) {
         return node < longest.length ? longest[node] : 0;
+    }
+
+    /** How many entries have waited and left; wraps around. */
+    int departures(int node) {
+        return node < entries.length ? entries[node] - waiting[node] : 0;
     }
 }

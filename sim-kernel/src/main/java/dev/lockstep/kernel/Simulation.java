@@ -222,6 +222,13 @@ public final class Simulation implements Host {
         return nodes.inboxes.waitedNanos(node, nowNanos);
     }
 
+    /** How many messages and timers have waited in a node's inbox and left it. Wraps around: only differences are meaningful. */
+    @Internal
+    public int inboxDepartures(int node) {
+        nodes.require(node);
+        return nodes.inboxes.departures(node);
+    }
+
     /** The most messages and expired timers that waited in a node's inbox at a time. */
     public int longestInbox(int node) {
         nodes.require(node);

@@ -54,6 +54,7 @@ public final class Run {
                 true,
                 (factory, costs, disk) -> simulation.addNode(with(factory, around), costs, disk),
                 factory -> simulation.addNode(with(factory, around)));
+        checks.monitor().ifPresent(monitor -> monitor.watch(simulation));
         assembly.installOn(simulation);
         if (assembly.cores() != null) {
             simulation.shareCores(assembly.cores());
@@ -272,6 +273,7 @@ public final class Run {
         }
         assembly.observers(builder::observer, builder::observerUnderTest);
         observers.forEach(builder::observer);
+        checks.monitor().ifPresent(builder::observer);
         checks.active().forEach(builder::invariant);
         return builder.build();
     }

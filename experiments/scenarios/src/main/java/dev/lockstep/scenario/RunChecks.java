@@ -12,7 +12,9 @@ import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,7 @@ final class RunChecks {
     private final List<Invariant> active = new ArrayList<>();
     private final List<String> safety = new ArrayList<>();
     private final List<Undecided> undecidable = new ArrayList<>();
+    private @Nullable SynchronyMonitor monitor;
 
     /**
      * Creates the checks.
@@ -53,6 +56,11 @@ final class RunChecks {
     /** The invariants that the host must run. */
     List<Invariant> active() {
         return List.copyOf(active);
+    }
+
+    /** What detects overload for the checks that assume synchrony, if there are any. */
+    Optional<SynchronyMonitor> monitor() {
+        return Optional.ofNullable(monitor);
     }
 
     /** Records a finding about the run that leaves a question open. */
@@ -132,19 +140,29 @@ final class RunChecks {
     private void addLiveness() {
         Duration recovery = settings.recovery();
         Duration hop = settings.synchronousHop();
-        List<Duration> bounds = new ArrayList<>();
+        List<Invariant> bounds = new ArrayList<>();
         List<Invariant> convergence = List.of();
         if (recovery != null || hop != null) {
             Optional<Duration> healed = assembly.healed();
             Duration since = healed.orElse(assembly.scenario().duration());
             String obstacle = healed.isPresent() ? null : assembly.whyNotHealed();
-            Optional.ofNullable(recovery).ifPresent(bounds::add);
+            Function<Duration, Invariant> within = bound -> groups.perGroup(group -> new Recovery(since, bound));
+            Optional.ofNullable(recovery).map(within).ifPresent(bounds::add);
             if (hop != null) {
                 Synchrony synchrony = new Synchrony(since, hop);
-                Optional.ofNullable(deployment.livenessBound(synchrony)).ifPresent(bounds::add);
-                convergence = deployment.convergence(synchrony);
+                Duration longest = Objects.requireNonNullElse(
+                        deployment.patience(synchrony), assembly.scenario().duration());
+                monitor = new SynchronyMonitor(
+                        synchrony, longest, assembly.cluster().replicas(), assembly.network());
+                Optional.ofNullable(deployment.livenessBound(synchrony))
+                        .map(within)
+                        .map(monitor::guard)
+                        .ifPresent(bounds::add);
+                convergence = deployment.convergence(synchrony).stream()
+                        .map(monitor::guard)
+                        .toList();
             }
-            bounds.forEach(bound -> add(groups.perGroup(group -> new Recovery(since, bound)), obstacle));
+            bounds.forEach(check -> add(check, obstacle));
             convergence.forEach(check -> add(check, obstacle));
         }
         if (bounds.isEmpty()) {
