@@ -6,6 +6,7 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.StrategyName;
 import dev.lockstep.report.HuntReport;
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.sweep.Seeds;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -113,7 +114,7 @@ final class ExploreCommand implements Callable<Integer> {
         PrintStream messages = json.messages(terminal);
         messages.println("explore   scenario " + plan.scenario().name() + "   strategy "
                 + strategy.name().toLowerCase(Locale.ROOT));
-        messages.flush();
+        Notes.print(List.of(plan.scenario()), messages);
         try (ProgressDisplay progress = plan.budget() == null
                 ? ProgressDisplay.ofSweep(terminal, !json.isGiven())
                 : ProgressDisplay.ofRealRun(terminal, !json.isGiven())) {
@@ -124,7 +125,7 @@ final class ExploreCommand implements Callable<Integer> {
                 if (interruption.hasHappened()) {
                     return ExitCode.INTERRUPTED;
                 }
-                return report.prey().isEmpty() ? ExitCode.HELD : ExitCode.FAILED;
+                return report.hunt().checks().status() == CheckStatus.FAILED ? ExitCode.FAILED : ExitCode.HELD;
             }
         }
     }

@@ -2,6 +2,9 @@ package dev.lockstep.report;
 
 import dev.lockstep.explore.Hunt;
 import dev.lockstep.explore.Scope;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.CheckText;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.story.Story;
@@ -104,6 +107,8 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
             out.println(table);
             prey.forEach(one -> print(one, out, replay));
         }
+        CheckText.lines(hunt.checks()).forEach(out::println);
+        out.println("note: latency and throughput are not checked; use thresholds or a baseline for them");
         out.println(summary());
     }
 
@@ -149,9 +154,13 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
     }
 
     private String outcome() {
-        return prey.isEmpty()
-                ? "no check failed"
-                : "CHECKS FAILED in " + prey.size() + (prey.size() == 1 ? " way" : " ways");
+        if (!prey.isEmpty()) {
+            return "CHECKS FAILED in " + prey.size() + (prey.size() == 1 ? " way" : " ways");
+        }
+        CheckSummary checks = hunt.checks();
+        boolean allPassed =
+                checks.status() == CheckStatus.PASSED && checks.runs().notRun() == 0;
+        return allPassed ? "no check failed" : CheckText.verdict(checks, "runs");
     }
 
     private String ofRuns() {
@@ -176,6 +185,8 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
         json.put("wallSeconds", hunt.wallSeconds());
         json.put("cpuSeconds", hunt.cpuSeconds());
         json.put("interrupted", hunt.isInterrupted());
+        json.put("status", hunt.checks().status());
+        json.put("checks", hunt.checks());
         json.put("failures", prey.stream().map(one -> toJson(one, replay)).toList());
         return json;
     }

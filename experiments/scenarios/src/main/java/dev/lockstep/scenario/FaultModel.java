@@ -98,9 +98,9 @@ public final class FaultModel {
         return kinds;
     }
 
-    /** Whether the protocol's timeouts leave room for the hops of this environment. */
-    public boolean timeoutsFit() {
-        return environment.hop().multipliedBy(HOPS_PER_TIMEOUT).compareTo(Collections.min(timeouts(deployment))) <= 0;
+    /** Whether the protocol's timeouts are at least this many hops long. */
+    public boolean timeoutsCover(int hops) {
+        return environment.hop().multipliedBy(hops).compareTo(Collections.min(timeouts(deployment))) <= 0;
     }
 
     /** A generous bound on the latency of operations after faults that healed at this time, for any protocol. */
@@ -161,7 +161,7 @@ public final class FaultModel {
                                 .synchronousHop()
                                 .filter(actual -> actual.compareTo(hop) <= 0)
                                 .isPresent();
-            case TIMEOUTS -> safetyOnly || timeoutsFit();
+            case TIMEOUTS -> safetyOnly || timeoutsCover(HOPS_PER_TIMEOUT);
             case CAPACITY -> safetyOnly || peakRate(scenario.workload()) <= scenario.groups() * environment.capacity();
         };
     }

@@ -58,7 +58,7 @@ public final class OperationKinds {
         return kinds;
     }
 
-    /** An open or closed loop without the kinds that are not allowed. Traces and phases are returned unchanged. */
+    /** The workload without the kinds that are not allowed. A trace is returned unchanged. */
     public static Workload restrict(Workload workload, Set<OperationKind> allowed) {
         if (allowed.isEmpty()) {
             return IDLE;
@@ -69,6 +69,10 @@ public final class OperationKinds {
             OperationMix mix = restrict(closed.operations(), allowed);
             return new ClosedLoop(
                     closed.outstanding(), closed.thinkTime(), closed.start(), closed.stop(), mix, closed.joinOver());
+        } else if (workload instanceof Phases phases) {
+            return new Phases(phases.phases().stream()
+                    .map(phase -> restrict(phase, allowed))
+                    .toList());
         }
         return workload;
     }

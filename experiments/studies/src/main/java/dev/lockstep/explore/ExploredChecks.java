@@ -50,7 +50,7 @@ final class ExploredChecks {
         return watchdog != null;
     }
 
-    /** Whether the user sets a fixed deadline, which does not allow for the backlog of a generated open loop. */
+    /** Whether the user sets a fixed deadline, which does not allow for a large backlog. */
     boolean hasDeadline() {
         return watchdog != null || requested.recovery() != null;
     }

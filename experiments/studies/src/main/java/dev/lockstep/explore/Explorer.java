@@ -1,13 +1,12 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.StopWatch;
-import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
 import java.util.List;
-import java.util.Optional;
 
 /** Hunts with a strategy that gives a scenario for each seed. */
 final class Explorer implements Hunter {
@@ -37,17 +36,17 @@ final class Explorer implements Hunter {
     @Override
     public Hunt run() {
         int next = Math.toIntExact(tally.runs());
-        try (RunPool<Tried> pool = new RunPool<>(plan.workers())) {
+        try (RunPool<Finished> pool = new RunPool<>(plan.workers())) {
             while (!isOver() && (next < plan.seeds().count() || pool.size() > 0)) {
                 if (next < plan.seeds().count() && pool.size() < LAG) {
                     long seed = plan.seeds().at(next++);
                     Scenario scenario = strategy.scenario(seed);
                     pool.add(() -> carryOut(scenario, seed));
                 } else {
-                    Tried tried = pool.take();
+                    Finished finished = pool.take();
                     if (!isOver()) {
-                        strategy.learn(tried);
-                        tally.add(tried);
+                        strategy.learn(finished.tried);
+                        tally.add(finished.tried, finished.checks);
                         listener.ran(soFar());
                     }
                 }
@@ -70,16 +69,18 @@ final class Explorer implements Hunter {
                 || (plan.budget() != null && tally.hasPassed(plan.budget().toNanos()));
     }
 
-    private Tried carryOut(Scenario scenario, long seed) {
+    private record Finished(Tried tried, List<CheckResult> checks) {}
+
+    private Finished carryOut(Scenario scenario, long seed) {
         Coverage coverage = new Coverage(scenario.cluster());
         Run run = Runner.prepare(scenario, seed, List.of(coverage));
         StopWatch watch = StopWatch.start();
-        Optional<Violation> broken = run.findViolation((nowNanos, endNanos, ran) -> {
+        Run.Checked checked = run.check((nowNanos, endNanos, ran) -> {
             if (isOver()) {
                 run.simulation().stop();
             }
         });
-        return new Tried(
+        Tried tried = new Tried(
                 scenario,
                 run.resolvedFaults(),
                 run.administration(),
@@ -87,6 +88,7 @@ final class Explorer implements Hunter {
                 run.simulation().events(),
                 watch.cpuSeconds(),
                 coverage.states(),
-                broken.map(violation -> Capsule.of(run, violation)).orElse(null));
+                checked.violation().map(violation -> Capsule.of(run, violation)).orElse(null));
+        return new Finished(tried, checked.checks());
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.scenario.CheckSummary;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param isInterrupted whether somebody ended it
  * @param findings one for each kind of failure, in the order in which they were found
  * @param scope how much of a small scope was searched; null where there is none
+ * @param checks the outcome of each check over all runs
  */
 public record Hunt(
         long runs,
@@ -23,7 +25,30 @@ public record Hunt(
         double cpuSeconds,
         boolean isInterrupted,
         List<Finding> findings,
-        @Nullable Scope scope) {
+        @Nullable Scope scope,
+        CheckSummary checks) {
+
+    /** An exploration whose check outcomes were not recorded: its runs without a failure count as undecided. */
+    public Hunt(
+            long runs,
+            long events,
+            long states,
+            double wallSeconds,
+            double cpuSeconds,
+            boolean isInterrupted,
+            List<Finding> findings,
+            @Nullable Scope scope) {
+        this(
+                runs,
+                events,
+                states,
+                wallSeconds,
+                cpuSeconds,
+                isInterrupted,
+                findings,
+                scope,
+                unrecorded(runs, findings.stream().mapToLong(Finding::times).sum()));
+    }
 
     /** What was found where there is no small scope. */
     public Hunt(
@@ -40,5 +65,17 @@ public record Hunt(
     /** Copies the list. */
     public Hunt {
         findings = List.copyOf(findings);
+    }
+
+    /** The summary of runs of which only the failures are known. */
+    static CheckSummary unrecorded(long runs, long failed) {
+        if (runs == 0) {
+            return CheckSummary.EMPTY;
+        }
+        CheckSummary.Counts counts = new CheckSummary.Counts(0, failed, runs - failed, 0);
+        return new CheckSummary(
+                counts,
+                List.of(new CheckSummary.Total(
+                        "earlier runs", counts, null, "", "the outcomes of their checks were not stored")));
     }
 }

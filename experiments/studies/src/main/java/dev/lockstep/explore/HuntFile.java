@@ -3,6 +3,7 @@ package dev.lockstep.explore;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.ContentHash;
+import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.Capsule;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
  * @param cpuSeconds CPU time of all runs
  * @param states abstract states of the protocol that were seen
  * @param findings in the order in which they were found
+ * @param checks the outcome of each check over all runs; null in files of versions that did not store it
  */
 public record HuntFile(
         String format,
@@ -44,9 +46,38 @@ public record HuntFile(
         double wallSeconds,
         double cpuSeconds,
         List<Long> states,
-        List<Found> findings) {
+        List<Found> findings,
+        @Nullable CheckSummary checks) {
 
     private static final FileFormat FORMAT = new FileFormat("lockstep-hunt", 1);
+
+    /** A file without check outcomes. */
+    public HuntFile(
+            String format,
+            int formatVersion,
+            String lockstepVersion,
+            String hunted,
+            String seeds,
+            long runs,
+            long events,
+            double wallSeconds,
+            double cpuSeconds,
+            List<Long> states,
+            List<Found> findings) {
+        this(
+                format,
+                formatVersion,
+                lockstepVersion,
+                hunted,
+                seeds,
+                runs,
+                events,
+                wallSeconds,
+                cpuSeconds,
+                states,
+                findings,
+                null);
+    }
 
     /**
      * A kind of failure.
@@ -84,7 +115,8 @@ public record HuntFile(
                 hunt.wallSeconds(),
                 hunt.cpuSeconds(),
                 List.copyOf(new TreeSet<>(trail.states())),
-                findings);
+                findings,
+                hunt.checks());
     }
 
     /**
@@ -109,7 +141,7 @@ public record HuntFile(
         AtomicFiles.write(file, LockstepMapper.json().write(this) + "\n");
     }
 
-    /** Where the hunt goes on. Failures whose capsules somebody has taken away are forgotten. */
+    /** Where the hunt goes on. A failure whose capsule was deleted is no longer listed, but its runs still count as failed. */
     public Trail trail(Path folder) {
         List<Finding> known = new ArrayList<>();
         for (Found found : findings) {
@@ -118,8 +150,13 @@ public record HuntFile(
                 known.add(new Finding(Capsule.read(capsule), found.runs, found.cpuSeconds, found.times));
             }
         }
+        CheckSummary outcomes = checks != null
+                ? checks
+                : Hunt.unrecorded(
+                        runs, findings.stream().mapToLong(Found::times).sum());
         return new Trail(
-                new Hunt(runs, events, states.size(), wallSeconds, cpuSeconds, false, known), new HashSet<>(states));
+                new Hunt(runs, events, states.size(), wallSeconds, cpuSeconds, false, known, null, outcomes),
+                new HashSet<>(states));
     }
 
     /** Whether the seeds that are done are the first ones of these. */

@@ -54,10 +54,11 @@ final class LoadDraw {
      * A load between two times.
      *
      * @param mayBeOpen whether clients may go on to ask while they wait for answers
+     * @param isLight whether an outage must leave little backlog
      */
-    Workload between(Duration start, Duration stop, boolean mayBeOpen) {
+    Workload between(Duration start, Duration stop, boolean mayBeOpen, boolean isLight) {
         int clients = cluster.clients();
-        double fraction = draw.oneOf("rate", List.of(0.1, 1.0, 1.0));
+        double fraction = isLight ? 0.1 : draw.oneOf("rate", List.of(0.1, 1.0, 1.0));
         double rate = rounded(fraction * maxRate(stop));
         if (mayBeOpen && draw.happens("open", OPEN)) {
             return new OpenLoop(
@@ -67,6 +68,11 @@ final class LoadDraw {
                 Math.min(draw.oneOf("outstanding", List.of(1, 2, 8)), Math.max(1, MOST_WAITING / Math.max(1, clients)));
         Duration think = Duration.ofMillis((long) (1_000 * outstanding * clients / rate));
         return new ClosedLoop(outstanding, think, start, stop, operations());
+    }
+
+    /** One operation per client at this time. */
+    Workload probe(Duration at) {
+        return new ClosedLoop(1, Duration.ofMillis(2), at, at.plusMillis(1), operations());
     }
 
     private double maxRate(Duration stop) {

@@ -6,7 +6,6 @@ import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.StopWatch;
-import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -14,7 +13,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -180,7 +178,7 @@ final class OrderSearch implements Hunter {
         Scenario scenario = order.in(plan.scenario());
         Run run = Runner.prepare(scenario, order.seed());
         StopWatch watch = StopWatch.start();
-        Optional<Violation> broken = run.findViolation((nowNanos, endNanos, events) -> {
+        Run.Checked checked = run.check((nowNanos, endNanos, events) -> {
             if (isOver()) {
                 run.simulation().stop();
             }
@@ -193,9 +191,9 @@ final class OrderSearch implements Hunter {
                 run.simulation().events(),
                 watch.cpuSeconds(),
                 Set.of(),
-                broken.map(violation -> Capsule.of(run, violation)).orElse(null));
+                checked.violation().map(violation -> Capsule.of(run, violation)).orElse(null));
         return () -> {
-            tally.add(tried);
+            tally.add(tried, checked.checks());
             listener.ran(soFar());
         };
     }

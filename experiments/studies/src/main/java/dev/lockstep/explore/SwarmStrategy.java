@@ -16,6 +16,7 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
 import dev.lockstep.workload.OperationKinds;
+import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.List;
@@ -42,6 +43,9 @@ final class SwarmStrategy implements Strategy {
 
     /** With a watchdog of the user, one seed in this many has no faults, so that its limit applies unchanged. */
     private static final int FAULT_FREE_EVERY = 10;
+
+    /** Two round trips, with the allowance for queues. */
+    private static final int HOPS_PER_TIMEOUT = 7;
 
     /** Far above what a run of some hundred operations takes. */
     private static final long EVENT_LIMIT = 20_000_000;
@@ -90,32 +94,43 @@ final class SwarmStrategy implements Strategy {
         TimeoutScale delay = new TimeoutScale(environment.delay(), environment.delay());
         TroubleTimes times =
                 new TroubleTimes(scale, delay, healAt, environment.syncNanos(), environment.messageNanos());
-        Duration tail = scale.longest().multipliedBy(TAIL_TIMEOUTS);
+
         Scenario faulty = trouble(seed, draw, cluster, from, times)
                 .addTo(cluster.toBuilder())
-                .duration(healAt.plus(tail).plusSeconds(1))
+                .duration(healAt.plusSeconds(1))
                 .build();
 
+        return pins.applyTo(withLoadAndChecks(seed, draw, faulty, model, times), base);
+    }
+
+    private Scenario withLoadAndChecks(
+            long seed, KeyedDraw draw, Scenario faulty, FaultModel model, TroubleTimes times) {
+        Duration healAt = times.healAt();
+        Duration tail = times.scale().longest().multipliedBy(TAIL_TIMEOUTS);
         // delayed and retransmitted messages outlast the faults
         Duration healed = Runner.prepare(faulty, seed).healedAt().orElse(healAt);
         Duration settled = Comparators.max(healed, healAt);
-        ExploredChecks.Plan plan = checks.plan(cluster.deployment(), model, healed, hop(environment, scale));
+        ExploredChecks.Plan plan =
+                checks.plan(faulty.deployment(), model, healed, hop(model.environment(), times.scale()));
         boolean isSilent = !checks.mustBeDecided() && draw.happens("silent", 0.3);
         Duration loadStop = isSilent ? healAt : settled.plus(tail);
-        Workload load = new LoadDraw(draw, cluster, environment, times)
-                .between(scale.shortest(), loadStop, !isScheduled && !checks.hasDeadline());
-        ScenarioBuilder drawn = faulty.toBuilder()
+        Duration end = Comparators.max(loadStop, settled).plus(plan.horizon()).plus(tail);
+        LoadDraw loads = new LoadDraw(draw, faulty, model.environment(), times);
+        Workload load = loads.between(times.scale().shortest(), loadStop, !isScheduled, checks.hasDeadline());
+        if (isSilent && faulty.deployment().isLinearizable() && !pins.has("workload")) {
+            // replicas have had to catch up without new requests; a last one shows whether they still serve clients
+            load = new Phases(List.of(load, loads.probe(end)));
+            end = end.plus(tail);
+        }
+        return faulty.toBuilder()
                 .workload(OperationKinds.restrict(load, operations))
                 // recurring pauses never heal, which leaves liveness undecided
                 .pauses(checks.mustBeDecided() || draw.happens("no pauses", HALF) ? null : base.pauses())
                 .checks(plan.checks())
                 .shuffleTies(draw.happens("ties", HALF))
-                .eventLimit(EVENT_LIMIT * Math.max(1, cluster.nodes() / NODES_PER_EVENT_LIMIT))
-                .duration(Comparators.max(loadStop, settled)
-                        .plus(plan.horizon())
-                        .plus(tail)
-                        .plusSeconds(1));
-        return pins.applyTo(drawn.build(), base);
+                .eventLimit(EVENT_LIMIT * Math.max(1, faulty.nodes() / NODES_PER_EVENT_LIMIT))
+                .duration(end.plusSeconds(1))
+                .build();
     }
 
     private Trouble trouble(long seed, KeyedDraw draw, Scenario cluster, Duration from, TroubleTimes times) {
@@ -137,7 +152,7 @@ final class SwarmStrategy implements Strategy {
         Cluster size = size(draw);
         Record options = base.deployment().with(base.options(), size).randomOptions(draw);
         Scenario generated = cluster(draw, size, pins.options(options, idle, size));
-        if (!pins.hasTimeoutOf(base.options()) && new FaultModel(generated).timeoutsFit()) {
+        if (!pins.hasTimeoutOf(base.options()) && new FaultModel(generated).timeoutsCover(HOPS_PER_TIMEOUT)) {
             return generated;
         }
         return cluster(draw, size, pins.withTimeoutsOf(base.options()).options(options, idle, size));

@@ -1,5 +1,7 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Violation;
@@ -30,6 +32,7 @@ final class Tally {
     private long runs;
     private long events;
     private double cpuSeconds;
+    private CheckSummary checks;
 
     /** Goes on from where a hunt was. */
     Tally(Trail before, HuntListener listener) {
@@ -37,6 +40,7 @@ final class Tally {
         this.states = new HashSet<>(before.states());
         Hunt hunt = before.hunt();
         runs = hunt.runs();
+        checks = hunt.checks();
         events = hunt.events();
         cpuSeconds = hunt.cpuSeconds();
         secondsBefore = hunt.wallSeconds();
@@ -68,7 +72,8 @@ final class Tally {
     }
 
     /** Takes in a run, and tells the listener of a failure that looks like none before. */
-    void add(Tried tried) {
+    void add(Tried tried, List<CheckResult> outcomes) {
+        checks = checks.plus(outcomes);
         runs++;
         events += tried.events();
         cpuSeconds += tried.cpuSeconds();
@@ -104,6 +109,14 @@ final class Tally {
     Hunt hunt(boolean isInterrupted, @Nullable Scope scope) {
         double wallSeconds = secondsBefore + (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
         return new Hunt(
-                runs, events, states.size(), wallSeconds, cpuSeconds, isInterrupted, List.copyOf(findings), scope);
+                runs,
+                events,
+                states.size(),
+                wallSeconds,
+                cpuSeconds,
+                isInterrupted,
+                List.copyOf(findings),
+                scope,
+                checks);
     }
 }

@@ -8,6 +8,7 @@ import dev.lockstep.workload.KeyChoice;
 import dev.lockstep.workload.Keys;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationMix;
+import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.ValueSize;
 import dev.lockstep.workload.Workload;
 import dev.lockstep.workload.WriteMix;
@@ -35,13 +36,23 @@ public final class WorkloadSimplifier implements Simplifier<Workload> {
     public List<Function<Workload, Stream<Workload>>> passes() {
         return List.of(
                 workload -> Stream.of(PLAIN),
+                workload -> workload instanceof Phases phases ? phases.phases().stream() : Stream.empty(),
                 workload -> Plain.plainer((Record) workload, plainOf(workload)).map(Workload.class::cast));
     }
 
     @Override
     public long[] distance(Workload workload) {
+        return complexity(workload).numbers();
+    }
+
+    private static Complexity complexity(Workload workload) {
         Complexity kind = new Complexity(workload instanceof ClosedLoop ? 0 : 1, 0, 0);
-        return Plain.complexity((Record) workload, plainOf(workload)).plus(kind).numbers();
+        return kind.plus(
+                workload instanceof Phases phases
+                        ? Complexity.sum(phases.phases().stream()
+                                .map(WorkloadSimplifier::complexity)
+                                .toList())
+                        : Plain.complexity((Record) workload, plainOf(workload)));
     }
 
     private static Record plainOf(Workload workload) {
