@@ -2,20 +2,14 @@ package dev.lockstep.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.cli.Lockstep;
-import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -45,7 +39,9 @@ class ManualTest {
     @BeforeAll
     static void runAllCommands() throws IOException, InterruptedException {
         for (Page page : Page.all()) {
-            ManualCommand.of(page).forEach(command -> NUMBERS.putIfAbsent(command, NUMBERS.size()));
+            ManualCommand.of(page).stream()
+                    .filter(command -> !Smaller.isParsedOnly(command.text()))
+                    .forEach(command -> NUMBERS.putIfAbsent(command, NUMBERS.size()));
             for (Page.Block block : page.blocks()) {
                 writeFile(block.lines());
             }
@@ -78,8 +74,7 @@ class ManualTest {
     }
 
     static Stream<ManualCommand> commandsWithSamples() {
-        return NUMBERS.keySet().stream()
-                .filter(command -> !command.sample().isEmpty() && !Smaller.isParsedOnly(command.text()));
+        return NUMBERS.keySet().stream().filter(command -> !command.sample().isEmpty());
     }
 
     static List<Page> pages() {
@@ -107,34 +102,6 @@ class ManualTest {
 
     @ParameterizedTest
     @MethodSource("pages")
-    void aCommandWithinTheTextHasOptionsThatThereAre(Page page) {
-        Set<String> names = new TreeSet<>(List.of(
-                "run",
-                "sweep",
-                "merge",
-                "compare",
-                "bench",
-                "baseline",
-                "check",
-                "saturate",
-                "diagnose",
-                "tune",
-                "real",
-                "calibrate",
-                "predict",
-                "history",
-                "shrink",
-                "replay",
-                "explain",
-                "debug",
-                "doctor"));
-        page.code().stream()
-                .filter(code -> names.contains(code.split(" ", 2)[0]) && code.contains(" "))
-                .forEach(code -> assertThat(parsed(code)).as(code).isEmpty());
-    }
-
-    @ParameterizedTest
-    @MethodSource("pages")
     void aLinkLeadsToAFileAndToAHeadingInIt(Page page) {
         for (String link : page.links()) {
             if (!link.matches("https?://.*")) {
@@ -155,18 +122,6 @@ class ManualTest {
         List<Page> pages = Page.all();
         List<String> others = pages.stream().skip(1).map(Page::name).toList();
         assertThat(pages.get(0).links()).containsAll(others);
-    }
-
-    /** What is wrong with a command line, or nothing. It is not run. */
-    private static String parsed(String code) {
-        ByteArrayOutputStream err = new ByteArrayOutputStream();
-        // help is asked for in front of the last option, which may be there without its value
-        String[] words = ManualCommand.words(code.replaceAll(" --(help|out|stored)$", "") + " --help")
-                .toArray(new String[0]);
-        PrintStream stream = new PrintStream(err, true, StandardCharsets.UTF_8);
-        int exitCode = Lockstep.execute(
-                words, new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8), stream);
-        return exitCode == 0 ? "" : err.toString(StandardCharsets.UTF_8);
     }
 
     /** Writes a scenario under its name, and a history or a sweep under the one in its first line, a comment. */

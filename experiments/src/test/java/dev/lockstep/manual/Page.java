@@ -103,8 +103,8 @@ record Page(Path file, List<String> lines) {
     }
 
     private List<String> found(Pattern pattern) {
-        return prose().stream()
-                .flatMap(line -> pattern.matcher(line).results())
+        return pattern.matcher(String.join(" ", prose()))
+                .results()
                 .map((MatchResult found) -> found.group(1))
                 .toList();
     }

@@ -75,10 +75,6 @@ final class Smaller {
 
     /** The command line that is run in place of the one that the manual has. */
     static String command(String text) {
-        if (isParsedOnly(text)) {
-            // --with is seen to before the other words are parsed
-            return text.replaceAll(" --with \\S+", "") + " --help";
-        }
         String smaller = text;
         for (Change change : CHANGES) {
             if (text.matches(change.begin + ".*")) {

@@ -1,0 +1,62 @@
+package dev.lockstep.cli;
+
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import picocli.CommandLine;
+import picocli.CommandLine.MissingParameterException;
+import picocli.CommandLine.ParseResult;
+
+/** Parses command lines with the real parser, without executing them. */
+public final class CommandSyntax {
+
+    private final CommandLine root;
+
+    public CommandSyntax() {
+        PrintStream discarded = new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8);
+        root = Lockstep.commandLine(new Terminal(discarded, discarded));
+        commands(root).forEach(command -> command.getCommandSpec().parser().collectErrors(true));
+    }
+
+    public boolean isCommand(String name) {
+        return root.getSubcommands().containsKey(name);
+    }
+
+    /** Whether any command has this option. */
+    public boolean isOption(String name) {
+        return commands(root)
+                .anyMatch(command -> command.getCommandSpec().optionsMap().containsKey(name)
+                        || command.getCommandSpec().negatedOptionsMap().containsKey(name));
+    }
+
+    /** What is wrong with a complete command line. */
+    public List<String> errors(List<String> words) {
+        return errors(words, error -> true);
+    }
+
+    /** The same for a mention in prose, which may leave out required arguments and the values of options. */
+    public List<String> errorsOfFragment(List<String> words) {
+        return errors(words, error -> !(error instanceof MissingParameterException));
+    }
+
+    private List<String> errors(List<String> words, Predicate<Exception> counts) {
+        List<String> errors = new ArrayList<>();
+        for (ParseResult result = root.parseArgs(words.toArray(String[]::new));
+                result != null;
+                result = result.subcommand()) {
+            result.errors().stream().filter(counts).forEach(error -> errors.add(error.getMessage()));
+            // with --help, picocli raises no error for these
+            result.unmatched().forEach(word -> errors.add("unknown: " + word));
+        }
+        return errors;
+    }
+
+    private static Stream<CommandLine> commands(CommandLine command) {
+        return Stream.concat(
+                Stream.of(command), command.getSubcommands().values().stream().flatMap(CommandSyntax::commands));
+    }
+}
