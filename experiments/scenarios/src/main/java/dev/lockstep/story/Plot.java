@@ -83,7 +83,7 @@ final class Plot {
         for (int i = notables.size() - 1; i >= 0; i--) {
             Happening happening = notables.get(i);
             Wording.Told told = wording.tell(happening);
-            if (told.weight() == Weight.DETAIL) {
+            if (told.weight() == Weight.DETAIL || hadNoEffect(happening)) {
                 continue;
             }
             double weight = weight(happening, told) - Math.min(FORGOTTEN, FORGETTING * turnsSince);
@@ -127,6 +127,11 @@ final class Plot {
         }
         chosen.sort(Comparator.comparingLong(scene -> scene.happening().number()));
         return chosen;
+    }
+
+    private boolean hadNoEffect(Happening happening) {
+        return happening.what() instanceof FaultEvent fault
+                && !recording.result().faults().get(fault.index()).hadEffect();
     }
 
     private double weight(Happening happening, Wording.Told told) {

@@ -6,6 +6,7 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.story.Recording;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -147,6 +148,16 @@ class IneffectiveFaultsTest {
         RunResult result = run(RAFT + "faults: [{heal: {at: 300ms}}, {isolate: {node: 1, at: 300ms}}]");
 
         assertThat(result.faults()).extracting(FaultWindow::untilSeconds).containsExactly(0.3, 1.0);
+    }
+
+    @Test
+    void aCausalTraceOmitsIt() {
+        Scenario scenario = Scenario.fromYaml(
+                RAFT + "faults: [{partition: {at: 300ms, groups: [[0, 1]]}}, {crash: {node: 0, at: 400ms}}]");
+
+        assertThat(Recording.followed(scenario, 1, dispatch -> {}).story(16).text())
+                .contains("crashes")
+                .doesNotContain("network");
     }
 
     @Test

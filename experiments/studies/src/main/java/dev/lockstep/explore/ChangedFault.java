@@ -6,8 +6,7 @@ import dev.lockstep.data.DurationText;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
-import dev.lockstep.fault.LinkFault;
-import dev.lockstep.fault.NodeFault;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
@@ -47,9 +46,8 @@ final class ChangedFault {
         return scenario.toBuilder().faults(new FaultPlan(faults)).build();
     }
 
-    /** Clocks, slow times and liars add up to more than a protocol forgives if there are more of them at a time. */
     private static boolean isFree(Fault fault) {
-        return fault instanceof LinkFault || fault instanceof NodeFault.Crash || fault instanceof NodeFault.Pause;
+        return FaultType.of(fault).exploration() == FaultType.Exploration.MUTATED;
     }
 
     private Fault moved(Fault fault, Duration end) {
