@@ -5,11 +5,13 @@ import dev.lockstep.cost.Costs;
 import dev.lockstep.page.Page;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.CellColumns;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 
@@ -84,5 +86,20 @@ final class BaselineSaveOutput implements SweepOutput {
     @Override
     public Object toJson(SweepResult result, double wallSeconds) {
         return bench.toJson(result, wallSeconds);
+    }
+
+    @Override
+    public CellColumns columns() {
+        return bench.columns();
+    }
+
+    @Override
+    public void kept(Path folder) {
+        bench.kept(folder);
+    }
+
+    @Override
+    public void write(SweepResult result, PrintStream stream) {
+        bench.write(result, stream);
     }
 }

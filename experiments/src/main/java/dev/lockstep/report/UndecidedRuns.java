@@ -38,6 +38,11 @@ public final class UndecidedRuns implements SweepSink {
     }
 
     @Override
+    public void ended(SweepRun run) {
+        next.ended(run);
+    }
+
+    @Override
     public synchronized void completed(SweepRun run) {
         next.completed(run);
         ineffectiveFaults.add("", run.result());

@@ -18,7 +18,7 @@ class ArchitectureTest {
 
     private static final String PLANTED = "dev.lockstep.architecture.planted";
 
-    private static final JavaClasses OUR_CLASSES = new ClassFileImporter()
+    static final JavaClasses OUR_CLASSES = new ClassFileImporter()
             .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
             .importPackages("dev.lockstep");
     private static final JavaClasses PLANTED_CLASSES = new ClassFileImporter().importPackages(PLANTED);

@@ -94,17 +94,18 @@ final class RefusingStorage implements Storage {
 
     @Override
     public boolean isFull() {
-        return counted(isFull);
+        return counted(isFull || host().isFull());
     }
 
     @Override
     public void expectErrors() {
         areErrorsExpected = true;
+        host().expectErrors();
     }
 
     /** Whether this callback may end at a write. */
     boolean mayRefuse() {
-        return !areErrorsExpected && (isFull || host().isFailing());
+        return !areErrorsExpected && (isFull || host().isFull() || host().isFailing());
     }
 
     /** A callback begins. The disk stays as it is until its end, so that who has asked for room has it. */

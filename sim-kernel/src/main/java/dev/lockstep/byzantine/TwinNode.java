@@ -119,7 +119,8 @@ final class TwinNode implements Node {
     private final class CopyContext extends ForwardingContext {
 
         private final int copy;
-        private final TwinStorage storage = new TwinStorage(completion -> send(id(), completion));
+        private final TwinStorage storage =
+                new TwinStorage(completion -> send(id(), completion), () -> host().storage());
 
         CopyContext(int copy) {
             this.copy = copy;
@@ -165,6 +166,11 @@ final class TwinNode implements Node {
         @Override
         public int sizeBytes() {
             return message.sizeBytes();
+        }
+
+        @Override
+        public String kindName() {
+            return message.kindName();
         }
 
         @Override

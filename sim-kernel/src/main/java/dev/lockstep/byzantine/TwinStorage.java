@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +24,18 @@ final class TwinStorage implements Storage {
 
     private final List<Object> records = new ArrayList<>();
     private final Consumer<Message> completions;
+    private final Supplier<Storage> disk;
     private @Nullable Storage origin;
     private long first;
 
-    /** A storage that hands the completion of a sync over at once. */
-    TwinStorage(Consumer<Message> completions) {
+    /**
+     * A storage that hands the completion of a sync over at once.
+     *
+     * @param disk the machine's storage in the current callback; both copies see its faults
+     */
+    TwinStorage(Consumer<Message> completions, Supplier<Storage> disk) {
         this.completions = completions;
+        this.disk = disk;
     }
 
     /** Takes over a log, and its cells as far as they are read before {@link #cutOff}. */
@@ -111,6 +118,21 @@ final class TwinStorage implements Storage {
 
     @Override
     public void force() {}
+
+    @Override
+    public boolean isFailing() {
+        return disk.get().isFailing();
+    }
+
+    @Override
+    public boolean isFull() {
+        return disk.get().isFull();
+    }
+
+    @Override
+    public void expectErrors() {
+        disk.get().expectErrors();
+    }
 
     private void requireWithin(long position, long last) {
         if (position < first || position > last) {

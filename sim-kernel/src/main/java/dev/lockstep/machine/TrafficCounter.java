@@ -6,6 +6,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /** Counts transmissions by the kind of the message. There are few classes, so a scan finds them. */
 public final class TrafficCounter {
@@ -38,10 +40,16 @@ public final class TrafficCounter {
 
     /** What was counted so far. */
     public Traffic snapshot() {
-        List<Traffic.Kind> byKind = new ArrayList<>();
+        // a wrapper is counted under the name of the message that it wraps
+        Map<String, Traffic.Kind> byName = new TreeMap<>();
         for (int i = 0; i < kinds.length; i++) {
-            byKind.add(new Traffic.Kind(names[i], messages[i], bytes[i]));
+            byName.merge(
+                    names[i],
+                    new Traffic.Kind(names[i], messages[i], bytes[i]),
+                    (one, other) -> new Traffic.Kind(
+                            one.name(), one.messages() + other.messages(), one.bytes() + other.bytes()));
         }
+        List<Traffic.Kind> byKind = new ArrayList<>(byName.values());
         byKind.sort(Comparator.comparingLong(Traffic.Kind::messages).reversed().thenComparing(Traffic.Kind::name));
         List<Traffic.Drops> byReason = new ArrayList<>();
         for (DropReason reason : DropReason.values()) {

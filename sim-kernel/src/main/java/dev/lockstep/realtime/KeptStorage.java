@@ -118,4 +118,14 @@ final class KeptStorage implements Storage {
     public boolean isFailing() {
         return memory.isFailing();
     }
+
+    @Override
+    public boolean isFull() {
+        return memory.isFull();
+    }
+
+    @Override
+    public void expectErrors() {
+        memory.expectErrors();
+    }
 }

@@ -27,4 +27,14 @@ final class FollowedTape implements DispatchListener {
     public void lost(long sentNanos, int from, int to, Message message, DropReason reason, long cause) {
         tape.lost(sentNanos, from, to, message, reason, cause);
     }
+
+    @Override
+    public void arrived(long timeNanos, int from, int to, Message message) {
+        tape.arrived(timeNanos, from, to, message);
+    }
+
+    @Override
+    public void sent(long sentNanos, long arrivesNanos, int from, int to, Message message, long cause) {
+        tape.sent(sentNanos, arrivesNanos, from, to, message, cause);
+    }
 }

@@ -142,15 +142,16 @@ public final class RaftInvariants implements Invariant {
 
     @Override
     public List<Undecided> undecided() {
-        return diskLoss == null
-                ? List.of()
-                : List.of(
-                        new Undecided(
-                                name(),
-                                "the rest of the run",
-                                0,
-                                diskLoss
-                                        + "; committed entries were still compared, but elections and quorums were not checked"));
+        List<Undecided> all = new ArrayList<>();
+        for (RaftInvariant invariant : invariants) {
+            all.addAll(invariant.undecided());
+        }
+        if (diskLoss != null) {
+            String reason =
+                    diskLoss + "; committed entries were still compared, but elections and quorums were not checked";
+            all.add(new Undecided(name(), "the rest of the run", 0, reason));
+        }
+        return all;
     }
 
     private void loseDisk(int server) {

@@ -1,0 +1,169 @@
+package dev.lockstep.architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import dev.lockstep.host.Observer;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.Roles;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Every {@link Wrapper} on the class path forwards every method of its interface. A forgotten default method compiles, and
+ * silently replaces the behaviour of what is wrapped. Wrappers are called with a proxy as their delegate; where the delegate is
+ * a class, their bytecode must contain the call.
+ */
+class ForwardingTest {
+
+    /** Default methods that only call others of their interface. Forwarding them would bypass the wrapper. */
+    private static final Set<String> CONVENIENCES =
+            Set.of("NodeContext.setTimer", "NodeContext.drawBetween", "Invariant.violation", "Simplifier.simpler");
+
+    /** These forward only in a state that the probe does not set up, so their bytecode is checked instead. */
+    private static final Set<String> STATEFUL =
+            Set.of("TwinNode.timeout", "TwinNode$CopyContext.emit", "TwinNode$CopyContext.storage");
+
+    /** Deliberate exceptions. Each pattern must match the whole of a problem's description. */
+    private static final List<Exemption> EXEMPTIONS = List.of(
+            new Exemption(
+                    "(BenchAdvice|RecordCheck|RecoveredIsStable|RoleTimeline|Tape)\\..*|Succession.observe .*",
+                    "queries an object that is notified separately"),
+            new Exemption(
+                    "(ReplicatedState|ScenarioSimplifier|ShardedSweep|Value)\\..*|(SignedNewView|.*ViewChange).kindName .*",
+                    "is composed of parts, and does not stand in for one"),
+            new Exemption(
+                    "Medley.(name|description|isForClients) .*|RaftInvariants.(name|interests|examined) .*",
+                    "describes the whole, not one of its parts"),
+            new Exemption(
+                    "(\\w+Output|BottleneckAnalysis|SweepAnalysis).ended .*",
+                    "its analyses take runs in order, from completed()"),
+            new Exemption(
+                    "GroupedProtocol.(actions|randomAction|validateAction) .*",
+                    "scenarios reject administration with groups"),
+            new Exemption(
+                    "GroupedProtocol.behaviours .*",
+                    "they assume the node ids of one cluster; scenarios reject them with groups"),
+            new Exemption(".*OfOrder.1.unanswered changes argument 0", "translates the id of the client"),
+            new Exemption(
+                    "(Damaged|.*ToSecond).contentHash changes the result|Damaged.kindName .*",
+                    "must be distinguishable from the original"),
+            new Exemption(
+                    "TwinStorage.(put|remove|append|read|truncate|discardBefore|\\w+Position|sync|force) .*",
+                    "the second twin has its own copy of the data"),
+            new Exemption("ByzantineNode.Tap.send .*", "sends through the chain of behaviours"),
+            new Exemption("HinderedNode.Tap.storage .*", "returns a RefusingStorage, which is checked by itself"),
+            new Exemption("GuidedStrategy.learn .*", "its source generates unguided scenarios"),
+            new Exemption("SecondWord.stores .*", "alters messages only"),
+            new Exemption("ShownValues.narrowedTo .*", "is already narrowed"),
+            new Exemption(
+                    "FlightRecorderGarbage.(awaitAll|close) .*", "the beans are synchronous and hold no resource"));
+
+    private record Exemption(String pattern, String reason) {}
+
+    private static final List<Wrapper> WRAPPERS = ArchitectureTest.OUR_CLASSES.stream()
+            .flatMap(type -> Wrapper.of(type).stream())
+            .toList();
+    private static final List<String> PROBLEMS = problems(WRAPPERS);
+
+    @Test
+    void everyWrapperForwardsEveryMethod() {
+
+        assertThat(PROBLEMS)
+                .filteredOn(problem -> EXEMPTIONS.stream().noneMatch(exemption -> problem.matches(exemption.pattern())))
+                .isEmpty();
+    }
+
+    @Test
+    void everyExemptionIsStillNeeded() {
+        assertThat(EXEMPTIONS)
+                .filteredOn(exemption -> PROBLEMS.stream().noneMatch(problem -> problem.matches(exemption.pattern())))
+                .isEmpty();
+    }
+
+    @Test
+    void wrappersAreFoundHoweverTheyHoldTheirDelegate() {
+        assertThat(WRAPPERS)
+                .extracting(Wrapper::name)
+                .contains(
+                        "GroupedProtocol",
+                        "GroupObservers$OfInvariant",
+                        "HinderedNode$Tap",
+                        "RefusingStorage",
+                        "KeptStorage");
+    }
+
+    @Test
+    void plantedMistakesAreFound() {
+        List<Wrapper> planted = new ClassFileImporter()
+                .importClasses(Careless.class, AroundAClass.class).stream()
+                        .flatMap(type -> Wrapper.of(type).stream())
+                        .toList();
+
+        assertThat(problems(planted))
+                .containsExactly(
+                        "ForwardingTest$AroundAClass.interests does not reach the delegate",
+                        "ForwardingTest$Careless.interests does not reach the delegate",
+                        "ForwardingTest$Careless.names does not reach the delegate",
+                        "ForwardingTest$Careless.nodeIn changes the result",
+                        "ForwardingTest$Careless.observe changes argument 1");
+    }
+
+    private static List<String> problems(List<Wrapper> wrappers) {
+        List<String> problems = new ArrayList<>();
+        for (Wrapper wrapper : wrappers) {
+            for (Method method : wrapper.methods()) {
+                problem(wrapper, method)
+                        .ifPresent(problem -> problems.add(wrapper.name() + "." + method.getName() + " " + problem));
+            }
+        }
+        return problems.stream().sorted().toList();
+    }
+
+    private static Optional<String> problem(Wrapper wrapper, Method method) {
+        if (isConvenience(method)) {
+            return Optional.empty();
+        } else if (wrapper.acceptsProxy() && !STATEFUL.contains(wrapper.name() + "." + method.getName())) {
+            return ForwardingProbe.problem(wrapper, method);
+        }
+        return wrapper.callsDelegate(method) ? Optional.empty() : Optional.of("does not reach the delegate");
+    }
+
+    private static boolean isConvenience(Method method) {
+        return method.isDefault()
+                && CONVENIENCES.contains(method.getDeclaringClass().getSimpleName() + "." + method.getName());
+    }
+
+    private record Careless(Roles roles) implements Roles {
+        @Override
+        public List<String> names() {
+            return List.of("leader");
+        }
+
+        @Override
+        public int nodeIn(String role) {
+            return roles.nodeIn(role) + 1;
+        }
+
+        @Override
+        public void observe(long timeNanos, int node, ProtocolEvent event) {
+            roles.observe(timeNanos, 0, event);
+        }
+    }
+
+    private record AroundAClass(Careless inner) implements Observer {
+        @Override
+        public List<Class<? extends ProtocolEvent>> interests() {
+            return List.of();
+        }
+
+        @Override
+        public void observe(long timeNanos, int node, ProtocolEvent event) {
+            inner.observe(timeNanos, node, event);
+        }
+    }
+}
