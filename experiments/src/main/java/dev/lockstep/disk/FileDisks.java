@@ -22,7 +22,7 @@ public final class FileDisks implements Disks {
     private final Path folder;
     private final FolderOwner owner;
     private final FileChannel lock;
-    private final boolean isFresh;
+    private final int earlierRuns;
     private final AtomicInteger threads = new AtomicInteger();
     private final ExecutorService writers =
             Executors.newCachedThreadPool(task -> new Thread(task, "lockstep-disk-" + threads.incrementAndGet()));
@@ -32,7 +32,7 @@ public final class FileDisks implements Disks {
         this.lock = lock;
         this.folder = folder;
         this.owner = owner;
-        this.isFresh = owner.isFirst();
+        this.earlierRuns = owner.runs();
     }
 
     /**
@@ -75,7 +75,12 @@ public final class FileDisks implements Disks {
 
     @Override
     public boolean areFresh() {
-        return isFresh;
+        return earlierRuns == 0;
+    }
+
+    @Override
+    public int earlierRuns() {
+        return earlierRuns;
     }
 
     @Override

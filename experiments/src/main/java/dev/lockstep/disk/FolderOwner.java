@@ -15,6 +15,9 @@ final class FolderOwner {
 
     private static final String FILE = "owner.txt";
 
+    /** Each run advances the clocks of nodes, which must not overflow. */
+    private static final int MAX_RUNS = 10_000;
+
     private final Path file;
     private final List<String> lines;
     private final String seed;
@@ -36,15 +39,19 @@ final class FolderOwner {
         if (!lines.get(0).equals(owner)) {
             throw new IllegalArgumentException(folder + " holds the disks of " + lines.get(0) + ", not of " + owner);
         }
+        if (runs() >= MAX_RUNS) {
+            throw new IllegalArgumentException(
+                    folder + " has reached the limit of " + MAX_RUNS + " runs: use another directory");
+        }
         if (lines.contains(this.seed)) {
             throw new IllegalArgumentException(folder + " was written by a run of seed " + seed
                     + ": give another one, or clients would be taken for those of that run");
         }
     }
 
-    /** Whether no run has begun to write. */
-    synchronized boolean isFirst() {
-        return lines.size() == 1;
+    /** How many runs have begun to write. */
+    synchronized int runs() {
+        return lines.size() - 1;
     }
 
     /** The run begins to write. Nothing happens when this is called again. */

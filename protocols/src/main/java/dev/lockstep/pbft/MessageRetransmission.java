@@ -6,6 +6,7 @@ import dev.lockstep.pbft.OrderingMessage.PrePrepare;
 import dev.lockstep.pbft.Slot.Stage;
 import dev.lockstep.pbft.TransferMessage.Status;
 import dev.lockstep.pbft.ViewMessage.Held;
+import java.util.BitSet;
 
 /**
  * Sends again what others lack (thesis §5.2). Nothing is acknowledged: a replica that makes no step tells how far it is, and
@@ -24,6 +25,9 @@ final class MessageRetransmission {
     private final ViewChanges viewChanges;
     private final CommitWitnesses witnesses;
     private final long intervalNanos;
+    /** The replicas that have been sent the whole log in a resumed run. */
+    private final BitSet resynchronized = new BitSet();
+
     private int told;
     private boolean wasBusy;
     private long executedBefore = -1;
@@ -94,10 +98,20 @@ final class MessageRetransmission {
         }
     }
 
+    /**
+     * Commits are not on disk, so a resumed cluster must commit everything after its last checkpoint again before it serves a client.
+     * Nothing is in flight then, and the first status of each replica is answered with the whole log.
+     */
     private void sendSlots(NodeContext context, int to, long settled) {
         long before = context.monotonicNanos() - intervalNanos;
         long first = Math.max(settled, replica.log.low()) + 1;
-        for (long sequence = first; sequence < first + MOST_SLOTS; sequence++) {
+        long end = first + MOST_SLOTS;
+        if (context.isResumedRun() && !resynchronized.get(to)) {
+            resynchronized.set(to);
+            before = Long.MAX_VALUE;
+            end = replica.log.high() + 1;
+        }
+        for (long sequence = first; sequence < end; sequence++) {
             Slot slot = replica.log.known(sequence);
             if (slot != null && slot.isAtLeast(Stage.PRE_PREPARED) && slot.acceptedNanos <= before) {
                 sendSlot(context, to, slot);

@@ -25,6 +25,9 @@ final class PbftClient implements Node {
 
     private static final String TIMESTAMP = "timestamp";
 
+    /** One write reserves this many timestamps after the stored one. The clock passes them in a millisecond. */
+    private static final long RESERVED = 1_000_000;
+
     private final int id;
     private final Quorums quorums;
     private final PbftOptions options;
@@ -41,6 +44,7 @@ final class PbftClient implements Node {
     private final ArrayDeque<Sent> sent = new ArrayDeque<>();
 
     private long lastTimestamp;
+    private long reservedUpTo;
     private boolean timerSet;
 
     PbftClient(PbftOptions options, Cluster cluster, NodeContext context) {
@@ -56,15 +60,28 @@ final class PbftClient implements Node {
     }
 
     /**
-     * Timestamps go on behind those of earlier starts, as long as either the clock or the disk has not gone back (OSDI'99
-     * §4.1 takes the clock).
+     * Timestamps must exceed those of earlier starts: replicas ignore a lower one, and answer an equal one with the cached reply of
+     * another operation. OSDI'99 §4.1 uses the time of day. As that can go back, the reservation on disk is a lower bound, or the
+     * monotonic clock if the disk is empty.
      */
     @Override
     public void start(NodeContext context) {
-        Long before = context.storage().get(TIMESTAMP, Long.class);
-        lastTimestamp = Math.max(context.clockNanos(), before == null ? 0 : before + 1);
+        Long stored = context.storage().get(TIMESTAMP, Long.class);
+        lastTimestamp = Math.max(context.clockNanos(), stored == null ? context.monotonicNanos() : stored + RESERVED);
+        reserveTimestamps(context);
+    }
+
+    private long nextTimestamp(NodeContext context) {
+        if (lastTimestamp == reservedUpTo) {
+            reserveTimestamps(context);
+        }
+        return ++lastTimestamp;
+    }
+
+    private void reserveTimestamps(NodeContext context) {
         context.storage().put(TIMESTAMP, lastTimestamp, Long.BYTES);
         context.storage().force();
+        reservedUpTo = lastTimestamp + RESERVED;
     }
 
     @Override
@@ -105,7 +122,7 @@ final class PbftClient implements Node {
     private void begin(NodeContext context, OutstandingRequest lane, Invoke invoke, long invokedNanos) {
         boolean readOnly =
                 options.optimizations().readOnly() && invoke.operation().isReadOnly();
-        lane.begin(invoke, invokedNanos, ++lastTimestamp, readOnly);
+        lane.begin(invoke, invokedNanos, nextTimestamp(context), readOnly);
         ask(context, lane, false);
     }
 
@@ -200,7 +217,7 @@ final class PbftClient implements Node {
 
     /** A read could not be answered at once: lets it be ordered, as a new request. */
     private void order(NodeContext context, OutstandingRequest lane) {
-        lane.beginOrdered(++lastTimestamp);
+        lane.beginOrdered(nextTimestamp(context));
         ask(context, lane, false);
     }
 

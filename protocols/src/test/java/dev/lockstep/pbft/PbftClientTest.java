@@ -157,14 +157,16 @@ class PbftClientTest {
         before.advance(Duration.ofSeconds(5));
         PbftClient client = new PbftClient(PbftOptions.DEFAULTS, new Cluster(4, 1), before);
         client.start(before);
-        client.receive(before, -1, new Invoke(0, PUT));
+        for (int id = 0; id < 3; id++) {
+            client.receive(before, -1, new Invoke(id, PUT));
+        }
         RecordingContext after = new RecordingContext(4, disk);
         PbftClient again = new PbftClient(PbftOptions.DEFAULTS, new Cluster(4, 1), after);
         again.start(after);
-        again.receive(after, -1, new Invoke(1, PUT));
+        again.receive(after, -1, new Invoke(3, PUT));
 
-        long first = ((Request) before.sentTo(0).get(0)).timestamp();
-        assertThat(((Request) after.sentTo(0).get(0)).timestamp()).isGreaterThanOrEqualTo(first);
+        long last = ((Request) before.sentTo(0).get(2)).timestamp();
+        assertThat(((Request) after.sentTo(0).get(0)).timestamp()).isGreaterThan(last);
     }
 
     @Test

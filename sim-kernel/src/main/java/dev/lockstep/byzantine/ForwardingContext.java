@@ -45,6 +45,11 @@ public abstract class ForwardingContext implements NodeContext {
     }
 
     @Override
+    public boolean isResumedRun() {
+        return host().isResumedRun();
+    }
+
+    @Override
     public void send(int to, Message message) {
         host().send(to, message);
     }

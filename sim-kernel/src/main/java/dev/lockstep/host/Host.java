@@ -15,6 +15,11 @@ public interface Host {
     /** Number of nodes. */
     int nodeCount();
 
+    /** How many earlier runs have left their state on the disks of this host; 0 unless disks outlive a run. */
+    default int earlierRuns() {
+        return 0;
+    }
+
     /** True time since the run began, in nanoseconds. */
     long nowNanos();
 

@@ -26,9 +26,15 @@ public interface NodeContext {
 
     /**
      * Time of day on this node's clock, in nanoseconds since the run began. It carries the node's offset, drift and
-     * steps, and can go back.
+     * steps, and can go back. A run on real threads that resumes from the disks of earlier runs begins at a later time than they did.
      */
     long clockNanos();
+
+    /** Whether all replicas began this run from the disks of an earlier one. */
+    @Internal
+    default boolean isResumedRun() {
+        return false;
+    }
 
     /**
      * Sends a message. A message to the node itself does not pass the network: the node receives it after the current

@@ -70,6 +70,7 @@ final class ActorContext implements NodeContext, StorageHost {
         this.probe = probe;
         this.toSelf = toSelf;
         this.reminder = reminder;
+        clock.step(run.clockOriginNanos());
         timers = new NodeTimers(node);
         Disks.Disk real = disk.real();
         if (real == null) {
@@ -228,6 +229,11 @@ final class ActorContext implements NodeContext, StorageHost {
     @Override
     public long clockNanos() {
         return clock.clockNanos(startNanos);
+    }
+
+    @Override
+    public boolean isResumedRun() {
+        return run.earlierRuns() > 0;
     }
 
     @Override

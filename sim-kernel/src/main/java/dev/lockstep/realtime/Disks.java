@@ -23,6 +23,11 @@ public interface Disks extends AutoCloseable {
     /** Whether no earlier run has written to them. */
     boolean areFresh();
 
+    /** How many earlier runs have written to them. The clocks and operation ids of a run begin after those of all earlier ones. */
+    default int earlierRuns() {
+        return areFresh() ? 0 : 1;
+    }
+
     /**
      * Opens the disk of a replica.
      *

@@ -199,6 +199,11 @@ public final class RealTimeHost implements Host, AutoCloseable {
     }
 
     @Override
+    public int earlierRuns() {
+        return run.earlierRuns();
+    }
+
+    @Override
     public int nodeCount() {
         return run.nodes();
     }

@@ -3,6 +3,7 @@ package dev.lockstep.realtime;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.host.NodeFailures;
+import java.time.Duration;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +12,11 @@ final class Shared {
 
     private static final long LAG_NANOS = 2_000_000;
 
+    /** How far apart the clocks of successive runs on the same disks begin: longer than a run, clock faults included. */
+    private static final long RUN_SPACING_NANOS = Duration.ofDays(7).toNanos();
+
     private final long seed;
+    private final int earlierRuns;
     private final @Nullable NodeFailures nodeFailures;
     private final HostClock clock = new HostClock();
     private final Ending ending = new Ending();
@@ -25,6 +30,7 @@ final class Shared {
 
     Shared(RealTimeHostBuilder builder) {
         seed = builder.seed;
+        earlierRuns = builder.disks == null ? 0 : builder.disks.earlierRuns();
         nodeFailures = builder.nodeFailures;
         inboxLimit = builder.inboxLimit;
         whenFull = builder.whenFull;
@@ -47,6 +53,15 @@ final class Shared {
 
     long seed() {
         return seed;
+    }
+
+    int earlierRuns() {
+        return earlierRuns;
+    }
+
+    /** The time of day at which the clocks of nodes begin, later than the timestamps that earlier runs have stored. */
+    long clockOriginNanos() {
+        return Math.multiplyExact(RUN_SPACING_NANOS, earlierRuns);
     }
 
     HostClock clock() {

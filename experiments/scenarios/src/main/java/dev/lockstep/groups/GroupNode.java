@@ -80,6 +80,11 @@ final class GroupNode implements Node {
         }
 
         @Override
+        public boolean isResumedRun() {
+            return context.isResumedRun();
+        }
+
+        @Override
         public void send(int to, Message message) {
             context.send(ids.inRun(group, to), message);
         }

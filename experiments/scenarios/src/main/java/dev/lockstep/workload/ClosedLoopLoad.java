@@ -96,7 +96,7 @@ final class ClosedLoopLoad implements ClientLoad {
         @Override
         public void run(Host host) {
             thinking--;
-            firstId = Math.min(firstId, invoker.invoked());
+            firstId = Math.min(firstId, invoker.nextId());
             if (invoker.invoke(host, client, source)) {
                 underWay++;
             }

@@ -8,8 +8,11 @@ import dev.lockstep.protocol.Invoke;
 /** Numbers operations, tells observers of them and gives them to their clients. Clients are counted from 0 here. */
 final class Invoker {
 
+    private static final long IDS_PER_RUN = 100_000_000_000L;
+
     private final Cluster cluster;
     private final long[] nextIndex;
+    private long firstId;
     private long nextId;
 
     Invoker(Cluster cluster) {
@@ -35,6 +38,17 @@ final class Invoker {
     }
 
     long invoked() {
+        return nextId - firstId;
+    }
+
+    /** The id of the next operation. */
+    long nextId() {
         return nextId;
+    }
+
+    /** Skips the ids of earlier runs, which replicas may have stored to recognize retries. Called before the first operation. */
+    void skipRuns(int earlierRuns) {
+        firstId = earlierRuns * IDS_PER_RUN;
+        nextId = firstId;
     }
 }

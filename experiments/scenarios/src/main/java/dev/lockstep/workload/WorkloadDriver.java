@@ -69,6 +69,7 @@ public final class WorkloadDriver implements Observer {
     /** Schedules the first arrivals. Called once, when all nodes were added and before the run begins. */
     public void start(Host host) {
         this.host = host;
+        invoker.skipRuns(host.earlierRuns());
         for (ClientLoad load : loads) {
             for (int client = 0; client < cluster.clients(); client++) {
                 load.start(host, client);
