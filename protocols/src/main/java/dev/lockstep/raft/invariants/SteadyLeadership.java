@@ -11,6 +11,7 @@ import dev.lockstep.raft.RaftEvent;
 import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.raft.RoleName;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * A cluster that nothing disturbs finds a leader soon, and keeps it (§5.2, §5.6): elections come to an end. A server that has
@@ -66,7 +67,9 @@ public final class SteadyLeadership implements Invariant {
 
     private void requireLeader() {
         if (system.leader() == NOBODY) {
-            throw violation("no server leads" + quiet());
+            throw violation("no server leads" + quiet())
+                    .rule("no-leader")
+                    .nodes(IntStream.range(0, servers).toArray());
         }
     }
 
@@ -77,7 +80,10 @@ public final class SteadyLeadership implements Invariant {
         }
         if (changed.to() != RoleName.FOLLOWER && Majorities.hasVote(members, node)) {
             throw violation("server " + node + " became " + changed.to() + " in term " + changed.term()
-                    + " though server " + system.leader() + " leads" + quiet());
+                            + " though server " + system.leader() + " leads" + quiet())
+                    .rule("needless-election")
+                    .nodes(node, system.leader())
+                    .term(changed.term());
         }
     }
 
