@@ -11,7 +11,8 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A fault of the links between nodes. */
-public sealed interface LinkFault extends Fault {
+public sealed interface LinkFault extends Fault
+        permits LinkFault.Partition, LinkFault.Isolate, LinkFault.OneWay, LinkFault.Degrade {
 
     /** How long it lasts, or null: until it is healed. */
     @Nullable

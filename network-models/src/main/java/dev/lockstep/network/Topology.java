@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Where nodes are, and how long messages travel between them. */
-public sealed interface Topology {
+public sealed interface Topology permits Topology.Mesh, Topology.Regions {
 
     /**
      * Where the replicas are, and which places are near to which, for protocols that choose by distance.
