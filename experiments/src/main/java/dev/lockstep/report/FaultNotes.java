@@ -101,8 +101,8 @@ public final class FaultNotes {
     private static List<String> lines(List<String> listed, long generated, String generatedRuns) {
         List<String> lines = new ArrayList<>(listed.subList(0, Math.min(MAX_FAULTS, listed.size())));
         if (listed.size() > MAX_FAULTS) {
-            lines.add(
-                    "note: " + counted(listed.size() - MAX_FAULTS, "more fault") + " had no effect; --json lists all");
+            lines.add("note: " + counted(listed.size() - MAX_FAULTS, "more note")
+                    + " on faults that had no effect; --json lists all");
         }
         if (generated > 0) {
             lines.add("note: " + counted(generated, "randomly generated fault") + " had no effect" + generatedRuns);

@@ -32,7 +32,9 @@ final class NodeEffects {
     Injection crash(ActiveFault window, int node, DiskFate fate) {
         boolean isFirst = host.isUp(node) || downtime(node).orElseThrow().equals(window);
         host.crash(node, fate);
-        forgetPauses(node);
+        if (isFirst) {
+            forgetPauses(node);
+        }
         return new Injection(
                 () -> downtime(node).ifPresentOrElse(this::expose, () -> restart(node)),
                 () -> isFirst || wasExposed(window),

@@ -1,14 +1,14 @@
 package dev.lockstep.measure;
 
+import com.google.common.collect.LinkedHashMultiset;
+import com.google.common.collect.Multiset;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.network.LinkSet;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
-import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.List;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +23,9 @@ public final class Reach {
     private final int size;
     private final Cluster group;
     private final IntUnaryOperator localId;
-    private final List<Effect> inEffect = new ArrayList<>();
+
+    /** Overlapping faults with the same loss are evaluated once. */
+    private final Multiset<Loss> inEffect = LinkedHashMultiset.create();
 
     /** All replicas are up, and hear each other. */
     public Reach(Cluster cluster) {
@@ -46,18 +48,13 @@ public final class Reach {
     public void begin(Fault fault) {
         Loss loss = loss(fault);
         if (loss != null) {
-            inEffect.add(new Effect(fault, loss));
+            inEffect.add(loss);
         }
     }
 
     /** A fault that has begun is over. */
     public void end(Fault fault) {
-        for (int i = 0; i < inEffect.size(); i++) {
-            if (inEffect.get(i).fault.equals(fault)) {
-                inEffect.remove(i);
-                return;
-            }
-        }
+        inEffect.remove(loss(fault));
     }
 
     /** The most replicas that are up and that one of them hears, that one included. */
@@ -92,8 +89,8 @@ public final class Reach {
     private BitSet heardBy(int node) {
         BitSet heard = new BitSet(size);
         heard.set(0, size);
-        for (Effect effect : inEffect) {
-            effect.loss.of(node, heard);
+        for (Loss loss : inEffect.elementSet()) {
+            loss.of(node, heard);
         }
         return heard.get(node) ? heard : new BitSet();
     }
@@ -117,10 +114,10 @@ public final class Reach {
         if (FaultType.of(fault).nodeState() != FaultType.NodeState.UP) {
             BitSet down = new BitSet();
             FaultType.subjects(fault).forEach(target -> down.set(target.id()));
-            return (node, heard) -> heard.andNot(down);
+            return new Down(down);
         }
         LinkSet cut = FaultType.handler(fault).cut(fault, group);
-        return cut == null ? null : cut::removeSenders;
+        return cut == null ? null : new Cut(cut);
     }
 
     /** Takes those away whom a node does not hear. */
@@ -128,5 +125,17 @@ public final class Reach {
         void of(int node, BitSet heard);
     }
 
-    private record Effect(Fault fault, Loss loss) {}
+    private record Down(BitSet nodes) implements Loss {
+        @Override
+        public void of(int node, BitSet heard) {
+            heard.andNot(nodes);
+        }
+    }
+
+    private record Cut(LinkSet links) implements Loss {
+        @Override
+        public void of(int node, BitSet heard) {
+            links.removeSenders(node, heard);
+        }
+    }
 }

@@ -21,6 +21,7 @@ class ReachTest {
                 "[{partition: {at: 1s, lasts: 1s, groups: [[0, 1], [2, 3, 4]]}}]     | 3",
                 "[{partition: {at: 1s, lasts: 1s, groups: [[0, 1, 2], [2, 3, 4]]}}]  | 5",
                 "[{partition: {at: 1s, lasts: 1s, groups: [[0], [1]]}}]              | 5",
+                "[{reboot: {node: 0, at: 1s, takes: 1s}}]                       | 4",
                 "[{oneWay: {at: 1s, lasts: 1s, from: [0, 1]}}]                       | 5",
                 "[{oneWay: {at: 1s, lasts: 1s, from: [0, 1], to: [2, 3, 4]}}]        | 5",
                 "[{oneWay: {at: 1s, lasts: 1s, to: [0, 1, 2, 3]}}]                   | 5",
