@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.scenario.CheckSummary;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
@@ -60,6 +61,19 @@ class ExploreCommandTest {
         assertThat(exitCode).as(text(err)).isZero();
         assertThat(text(out))
                 .containsPattern("\nexhausted: \\d+ orders of the first 5 messages and timers, \\d+ states");
+    }
+
+    @Test
+    void checkOutcomesAddUpWhenAnExplorationIsResumed() {
+        run("explore", "anti-entropy", "--seeds", "1..1", "--out", folder.toString());
+        assertThat(text(out)).containsPattern("linearizability +not run");
+        out.reset();
+
+        run("explore", "anti-entropy", "--seeds", "1..2", "--out", folder.toString(), "--json");
+        CheckSummary summary = LockstepMapper.json()
+                .bind(LockstepMapper.json().readTree(text(out)).path("checks"), CheckSummary.class);
+        assertThat(summary.runs().passed()).isEqualTo(2);
+        assertThat(summary.checks()).extracting(check -> check.runs().total()).containsOnly(2L);
     }
 
     /** Hunts in a small cluster whose followers answer reads. */

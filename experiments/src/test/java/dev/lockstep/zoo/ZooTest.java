@@ -46,6 +46,7 @@ class ZooTest {
         "seeds, raft, removed-leader-goes-on, leader-has-vote",
         "seeds, raft, next-index-stays, members-catch-up",
         "seeds, raft, executes-again, exactly-once",
+        "swarm, raft, leads-without-a-quorum, leader-has-followers",
         "swarm, pbft, timeout-does-not-double, patience-doubles",
         "swarm, pbft, reads-at-any-time, reads-are-up-to-date",
         "swarm, pbft, speaks-before-its-disk, reads-are-up-to-date",

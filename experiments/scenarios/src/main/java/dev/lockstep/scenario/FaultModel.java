@@ -100,7 +100,7 @@ public final class FaultModel {
 
     /** Whether the protocol's timeouts are at least this many hops long. */
     public boolean timeoutsCover(int hops) {
-        return environment.hop().multipliedBy(hops).compareTo(Collections.min(timeouts(deployment))) <= 0;
+        return environment.hop().multipliedBy(hops).compareTo(shortestTimeout()) <= 0;
     }
 
     /** A generous bound on the latency of operations after faults that healed at this time, for any protocol. */
@@ -180,7 +180,8 @@ public final class FaultModel {
         if (deadline.isEmpty()) {
             return true;
         }
-        boolean noSlower = other.retryRound().compareTo(retryRound()) <= 0
+        boolean noSlower = (other.retryRound().compareTo(retryRound()) <= 0
+                        && other.shortestTimeout().compareTo(shortestTimeout()) <= 0)
                 || other.recoveryBound(Duration.ZERO).compareTo(deadline.get()) <= 0;
         if (other.watchdog() == null) {
             return noSlower;
@@ -190,6 +191,10 @@ public final class FaultModel {
         return noSlower
                 && other.healed().orElse(end).compareTo(healed().orElse(end)) <= 0
                 && (other.healed().isPresent() || other.scenario.nodes() >= scenario.nodes());
+    }
+
+    private Duration shortestTimeout() {
+        return Collections.min(timeouts(deployment));
     }
 
     private Duration retryRound() {

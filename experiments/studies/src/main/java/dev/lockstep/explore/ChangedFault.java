@@ -29,7 +29,7 @@ final class ChangedFault {
         Duration end = faults.stream()
                 .filter(fault -> fault instanceof Fault.Heal)
                 .map(Fault::at)
-                .max(Duration::compareTo)
+                .min(Duration::compareTo)
                 .orElse(Duration.ZERO);
         if (free.isEmpty() || end.toMillis() < 1) {
             return scenario;

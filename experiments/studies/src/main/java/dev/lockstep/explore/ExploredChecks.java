@@ -15,9 +15,12 @@ import org.jspecify.annotations.Nullable;
 /** Chooses the checks of generated runs: all that the user's scenario requests, and all that the protocol guarantees. */
 final class ExploredChecks {
 
+    private static final Synchrony INSTANT = new Synchrony(Duration.ZERO, Duration.ofNanos(1));
+
     private final Checks requested;
 
     private final boolean linearizability;
+    private final boolean clientsMayGiveUp;
     private final @Nullable Duration watchdog;
 
     /**
@@ -35,6 +38,9 @@ final class ExploredChecks {
                 && !base.deployment().hasExecutionOrder();
         this.linearizability =
                 requested.linearizability() || (!declined && base.deployment().isLinearizable());
+        this.clientsMayGiveUp = base.deployment().isLinearizable()
+                && (pins.hasTimeoutOf(base.options())
+                        || guarantee(base.deployment(), INSTANT).isEmpty());
         boolean isDefault =
                 Objects.equals(requested.watchdog(), Checks.defaults().watchdog());
         this.watchdog = isDefault && !pins.statedChecks().contains("watchdog") ? null : requested.watchdog();
@@ -53,6 +59,14 @@ final class ExploredChecks {
     /** Whether the user sets a fixed deadline, which does not allow for a large backlog. */
     boolean hasDeadline() {
         return watchdog != null || requested.recovery() != null;
+    }
+
+    /**
+     * Whether the recovery check must start some timeouts after the faults. It fails on any abandoned operation, and clients with
+     * timeouts of the user or of an unknown protocol may give up during an election. A bound of the user is never relaxed.
+     */
+    boolean needsGracePeriod() {
+        return clientsMayGiveUp && requested.recovery() == null;
     }
 
     /** The checks for the user's scenario as it is written. */
@@ -108,11 +122,11 @@ final class ExploredChecks {
 
     /** Clients of such a protocol need not retry a lost request. */
     private static <O extends Record> boolean guaranteesOnlyConvergence(Deployment<O> deployment) {
-        Synchrony instant = new Synchrony(Duration.ZERO, Duration.ofNanos(1));
+
         try {
             return !deployment.isLinearizable()
-                    && deployment.protocol().livenessBound(deployment.options(), deployment.cluster(), instant) == null
-                    && deployment.patience(instant) != null;
+                    && deployment.protocol().livenessBound(deployment.options(), deployment.cluster(), INSTANT) == null
+                    && deployment.patience(INSTANT) != null;
         } catch (IllegalArgumentException noBoundWithTheseOptions) {
             return true;
         }

@@ -15,6 +15,7 @@ import dev.lockstep.workload.Workload;
 import dev.lockstep.workload.WriteMix;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Draws what clients ask for. Most loads are open: clients that wait for answers fall silent behind a partition, just when
@@ -60,9 +61,14 @@ final class LoadDraw {
         int clients = cluster.clients();
         double fraction = isLight ? 0.1 : draw.oneOf("rate", List.of(0.1, 1.0, 1.0));
         double rate = rounded(fraction * maxRate(stop));
-        if (mayBeOpen && draw.happens("open", OPEN)) {
-            return new OpenLoop(
-                    Arrivals.POISSON, Math.min(rate, rounded(maxRateWithRetries())), start, stop, operations());
+        boolean isLossy = !environment.synchronousHop().equals(Optional.of(environment.hop()));
+        if (mayBeOpen && draw.happens("open", isLossy ? OPEN / 2 : OPEN)) {
+            // under loss, each operation of a backlog may take a timeout
+            double limit = isLossy
+                    ? Math.min(
+                            maxRateWithRetries(), 1e9 / times.scale().longest().toNanos())
+                    : maxRateWithRetries();
+            return new OpenLoop(Arrivals.POISSON, Math.min(rate, rounded(limit)), start, stop, operations());
         }
         int outstanding =
                 Math.min(draw.oneOf("outstanding", List.of(1, 2, 8)), Math.max(1, MOST_WAITING / Math.max(1, clients)));

@@ -2,6 +2,8 @@ package dev.lockstep.explore;
 
 import com.google.common.collect.Comparators;
 import dev.lockstep.data.DurationDistribution;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.Topology;
@@ -19,6 +21,7 @@ import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Workload;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -109,6 +112,11 @@ final class SwarmStrategy implements Strategy {
         Duration tail = times.scale().longest().multipliedBy(TAIL_TIMEOUTS);
         // delayed and retransmitted messages outlast the faults
         Duration healed = Runner.prepare(faulty, seed).healedAt().orElse(healAt);
+        List<Fault> faults = new ArrayList<>(faulty.faults().faults());
+        if (checks.needsGracePeriod() && !healed.isZero()) {
+            healed = Comparators.max(healed, healAt).plus(tail.multipliedBy(2));
+            faults.addAll(List.of(new Fault.Heal(healAt), new Fault.Heal(healed)));
+        }
         Duration settled = Comparators.max(healed, healAt);
         ExploredChecks.Plan plan =
                 checks.plan(faulty.deployment(), model, healed, hop(model.environment(), times.scale()));
@@ -123,6 +131,7 @@ final class SwarmStrategy implements Strategy {
             end = end.plus(tail);
         }
         return faulty.toBuilder()
+                .faults(new FaultPlan(faults))
                 .workload(OperationKinds.restrict(load, operations))
                 // recurring pauses never heal, which leaves liveness undecided
                 .pauses(checks.mustBeDecided() || draw.happens("no pauses", HALF) ? null : base.pauses())
@@ -139,7 +148,7 @@ final class SwarmStrategy implements Strategy {
         }
         return isScheduled
                 ? Trouble.ofPriorities(draw, cluster.deployment(), from, times.healAt())
-                : Trouble.ofFaults(seed, draw, cluster.deployment(), from, times, checks.mustBeDecided());
+                : Trouble.ofFaults(seed, draw, cluster, from, times, checks.mustBeDecided());
     }
 
     /** The hop of the environment with an allowance for queues. */

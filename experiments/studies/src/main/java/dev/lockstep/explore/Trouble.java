@@ -9,6 +9,7 @@ import dev.lockstep.host.DiskFate;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.RandomAdministration;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
 import dev.lockstep.scenario.ScheduledAction;
 import java.time.Duration;
@@ -54,12 +55,8 @@ record Trouble(
      * @param honestClients whether no client may be Byzantine
      */
     static Trouble ofFaults(
-            long seed,
-            KeyedDraw draw,
-            Deployment<?> deployment,
-            Duration from,
-            TroubleTimes times,
-            boolean honestClients) {
+            long seed, KeyedDraw draw, Scenario cluster, Duration from, TroubleTimes times, boolean honestClients) {
+        Deployment<?> deployment = cluster.deployment();
         Duration healAt = times.healAt();
         RandomAdministration administration = administration(draw, deployment, from, healAt);
         boolean isClockwork = draw.happens(
@@ -84,7 +81,7 @@ record Trouble(
         }
         faults.addAll(new LiarDraw(draw, deployment).always(from));
         faults.addAll(bursts.faults());
-        faults.addAll(goneForGood(draw, deployment, healAt));
+        faults.addAll(goneForGood(draw, cluster, healAt));
         return new Trouble(new FaultPlan(faults), random, bursts.actions(), administration);
     }
 
@@ -102,8 +99,9 @@ record Trouble(
     }
 
     /** Replicas that crash when all others have recovered, and do not come back. Nobody needs a quorum of them. */
-    private static List<Fault> goneForGood(KeyedDraw draw, Deployment<?> deployment, Duration healAt) {
-        int replicas = deployment.cluster().replicas();
+    private static List<Fault> goneForGood(KeyedDraw draw, Scenario cluster, Duration healAt) {
+        Deployment<?> deployment = cluster.deployment();
+        int replicas = cluster.nodes() / cluster.groups();
         // a consensus group of one also has a quorum of 1, and does not survive its only voter
         if (replicas == 1
                 || !deployment.needsNoQuorum()

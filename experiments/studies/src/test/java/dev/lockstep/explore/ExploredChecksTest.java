@@ -3,6 +3,7 @@ package dev.lockstep.explore;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.OperationKinds;
 import java.util.List;
@@ -90,5 +91,12 @@ class ExploredChecksTest {
         String yaml = "protocol: register\nnodes: 1\noptions: {survivesRestart: false}\n" + environment;
         assertThat(Explorations.failedChecks(Explorations.plan(yaml, StrategyName.SWARM, 6)))
                 .contains("recovery");
+    }
+
+    @Test
+    void aSoleSurvivorMayKeepSpreadingARumor() {
+        String yaml =
+                "{protocol: rumor, nodes: 2, clients: 0, checks: {synchronousHop: 10ms}, faults: [{crash: {node: 1, at: 0s}}], duration: 20m}";
+        assertThat(Runner.run(Scenario.fromYaml(yaml), 1).violations()).isEmpty();
     }
 }

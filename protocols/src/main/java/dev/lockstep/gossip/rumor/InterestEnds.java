@@ -5,8 +5,10 @@ import dev.lockstep.check.Invariant;
 import dev.lockstep.gossip.Taken;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
+import java.util.BitSet;
 
 /** Rumors die: when nobody has invented one or started anew for long enough, nobody tells one any more. */
 final class InterestEnds implements Invariant {
@@ -14,10 +16,13 @@ final class InterestEnds implements Invariant {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final long boundNanos;
+    private final BitSet up = new BitSet();
+    private final Cluster cluster;
     private long lastNewsNanos;
     private long quietPeriods;
 
-    InterestEnds(Synchrony synchrony, Duration bound) {
+    InterestEnds(Cluster cluster, Synchrony synchrony, Duration bound) {
+        this.cluster = cluster;
         lastNewsNanos = synchrony.since().toNanos();
         boundNanos = bound.toNanos();
     }
@@ -31,7 +36,8 @@ final class InterestEnds implements Invariant {
     public Examined examined() {
         return quietPeriods > 0
                 ? Examined.of(quietPeriods, "quiet periods")
-                : Examined.nothing("the run never went " + boundNanos / NANOS_PER_SECOND + " s without a new rumor");
+                : Examined.nothing("the run never went " + boundNanos / NANOS_PER_SECOND
+                        + " s without a new rumor while two nodes were up");
     }
 
     @Override
@@ -39,7 +45,11 @@ final class InterestEnds implements Invariant {
         if (event instanceof Taken || event instanceof NodeLifecycle) {
             endQuietPeriod(timeNanos);
             lastNewsNanos = Math.max(lastNewsNanos, timeNanos);
-        } else if (event instanceof RumorEvent.Told && timeNanos - lastNewsNanos > boundNanos) {
+            if (cluster.isReplica(node)
+                    && (event instanceof NodeLifecycle.Started || event instanceof NodeLifecycle.Crashed)) {
+                up.set(node, event instanceof NodeLifecycle.Started);
+            }
+        } else if (event instanceof RumorEvent.Told && isDue(timeNanos)) {
             throw violation("node " + node + " still tells rumors " + boundNanos / NANOS_PER_SECOND
                             + " s after the last new one, at " + lastNewsNanos / NANOS_PER_SECOND + " s")
                     .rule("still-spreading")
@@ -53,6 +63,11 @@ final class InterestEnds implements Invariant {
     }
 
     private void endQuietPeriod(long timeNanos) {
-        quietPeriods += timeNanos - lastNewsNanos > boundNanos ? 1 : 0;
+        quietPeriods += isDue(timeNanos) ? 1 : 0;
+    }
+
+    /** A sole survivor gets no feedback, so it never learns that a rumor is old. */
+    private boolean isDue(long timeNanos) {
+        return timeNanos - lastNewsNanos > boundNanos && up.cardinality() > 1;
     }
 }

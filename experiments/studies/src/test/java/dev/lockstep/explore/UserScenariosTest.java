@@ -1,0 +1,70 @@
+package dev.lockstep.explore;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.FaultModel;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Correct protocols in the environments that users describe. */
+class UserScenariosTest {
+
+    static Stream<String> files() {
+        return Stream.of(
+                "anti-entropy-lossy",
+                "broadcast-slow-cpu",
+                "pbft-regions",
+                "pbft-slow-signatures",
+                "raft-groups",
+                "raft-hard-disk",
+                "raft-long-timeouts",
+                "raft-lossy-pair",
+                "raft-narrow-links",
+                "raft-single-node",
+                "raft-slow-cpu",
+                "swim-regions");
+    }
+
+    @ParameterizedTest
+    @MethodSource("files")
+    void generatedRunsStayInsideTheFaultModel(String name) throws IOException {
+        HuntPlan plan = plan(name, 4);
+        boolean ownTimeoutsFit = new FaultModel(plan.scenario()).timeoutsCover(4);
+        for (Scenario scenario : Explorations.generate(plan)) {
+            FaultPlan faults = Runner.prepare(scenario, 1).resolvedFaults();
+            assertThat(new FaultModel(scenario.toBuilder().faults(faults).build()).violated())
+                    .allMatch(violated -> violated == FaultModel.Assumption.TIMEOUTS && !ownTimeoutsFit);
+        }
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @MethodSource("files")
+    void explorationRaisesNoFalseAlarmAndDecidesLiveness(String name) throws IOException {
+        Hunt hunt = Explorations.run(plan(name, 8));
+
+        assertThat(hunt.findings())
+                .extracting(finding -> finding.capsule().violation())
+                .isEmpty();
+        assertThat(hunt.checks().checks())
+                .filteredOn(check -> check.runs().passed() > 4)
+                .extracting(CheckSummary.Total::name)
+                .containsAnyOf("recovery", "views-converge", "replicas-become-equal", "has-neighbours");
+    }
+
+    private static HuntPlan plan(String name, int seeds) throws IOException {
+        try (InputStream file = UserScenariosTest.class.getResourceAsStream(name + ".yaml")) {
+            return Explorations.plan(
+                    new String(file.readAllBytes(), StandardCharsets.UTF_8), StrategyName.MIXED, seeds);
+        }
+    }
+}
