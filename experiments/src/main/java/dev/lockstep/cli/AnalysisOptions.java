@@ -53,8 +53,8 @@ final class AnalysisOptions {
             paramLabel = "MEASURE",
             split = ",",
             description =
-                    "Tells the cells that none outdoes in both of two measures, such as throughput,latency.p99. Of"
-                            + " one with a plus in front, more is better.")
+                    "Show the Pareto front of two metrics, such as throughput,latency.p99. Prefix a metric with + to"
+                            + " maximize it or - to minimize it. Default: its better direction.")
     private List<String> pareto = new ArrayList<>();
 
     @Option(

@@ -3,6 +3,7 @@ package dev.lockstep.cli;
 import dev.lockstep.comparison.StoredComparison;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.ShareText;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
@@ -11,7 +12,6 @@ import dev.lockstep.sweep.SweepFolder;
 import dev.lockstep.threshold.Thresholds;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -123,7 +123,7 @@ final class CompareCommand implements Callable<Integer> {
         }
         double size = share(smallest);
         SweepExecution execution = prepare();
-        requireKnown(execution.plan().measureNames());
+        requireKnown(execution.plan().metrics());
         SweepMeasures.requireShared(measures, execution.plan().cells());
         if (out != null) {
             SweepFolder.requireFree(out);
@@ -175,15 +175,16 @@ final class CompareCommand implements Callable<Integer> {
                     + " must stand without SCENARIO, --arm, --set, --variant and --out: nothing is run");
         }
         StoredComparison comparison = new StoredComparison(stored.get(0), stored.get(1));
-        requireKnown(comparison.measures());
-        StoredOutput output = new StoredOutput(comparison, SweepMeasures.compared(measures, comparison.measures()));
+        requireKnown(comparison.metrics());
+        StoredOutput output =
+                new StoredOutput(comparison, SweepMeasures.compared(measures, comparison.measures()), share(smallest));
         output.print(terminal.out(), json.isGiven());
         report.write(output::page, json.messages(terminal));
         return ExitCode.HELD;
     }
 
-    private void requireKnown(Collection<String> own) {
-        List<String> unknown = SweepMeasures.unknown(measures, own);
+    private void requireKnown(MetricRegistry metrics) {
+        List<String> unknown = SweepMeasures.unknown(measures, metrics);
         if (!unknown.isEmpty()) {
             throw new InvalidInputException(unknown.get(0));
         }

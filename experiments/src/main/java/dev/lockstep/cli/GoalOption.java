@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.tuning.Goal;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ final class GoalOption {
     /** The goal, which is about runs of a scenario. */
     Goal of(Scenario scenario) {
         return maximized != null
-                ? Goal.parse(maximized, true, scenario.measureNames())
-                : Goal.parse(String.valueOf(minimized), false, scenario.measureNames());
+                ? Goal.parse(maximized, true, MetricRegistry.of(scenario))
+                : Goal.parse(String.valueOf(minimized), false, MetricRegistry.of(scenario));
     }
 }

@@ -65,12 +65,12 @@ final class MergeCommand implements Callable<Integer> {
         try (ShardedSweep shards = ShardedSweep.open(folders)) {
             SweepExecution execution = shards.execution();
             List<String> unknown =
-                    SweepMeasures.unknown(measures, execution.plan().measureNames());
+                    SweepMeasures.unknown(measures, execution.plan().metrics());
             if (!unknown.isEmpty() && execution.plan().choice().experiment() == null) {
                 throw new InvalidInputException(unknown.get(0));
             }
             Thresholds bounds =
-                    Thresholds.parse(thresholds.texts(), execution.plan().measureNames());
+                    Thresholds.parse(thresholds.texts(), execution.plan().metrics());
             OutputFolder.prepare(out);
             return new SweepSession(
                             terminal, execution, new GridOutput(execution, measures), bounds, json.isGiven(), out)

@@ -5,6 +5,7 @@ import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.measure.LatencySummary;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.page.Page;
 import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.MachineLimitException;
@@ -75,7 +76,7 @@ final class RealSession {
         this.simulated = simulated;
         seed = options.seed.value();
         isForPeople = !options.json.isGiven();
-        bounds = Thresholds.parse(options.thresholds.texts(), onThreads.measureNames());
+        bounds = Thresholds.parse(options.thresholds.texts(), MetricRegistry.of(onThreads));
         unmeasured = options.times.unmeasured(onThreads);
         instruments = options.watch.instruments();
         if (options.out != null) {

@@ -2,6 +2,7 @@ package dev.lockstep.cli;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.ExperimentParameters;
@@ -100,7 +101,7 @@ final class RunCommand implements Callable<Integer> {
             throw new InvalidInputException(
                     "--seed " + seed.value() + " must leave room for the seeds of " + count + " trials");
         }
-        Thresholds bounds = Thresholds.parse(thresholds.texts(), changed.measureNames());
+        Thresholds bounds = Thresholds.parse(thresholds.texts(), MetricRegistry.of(changed));
         picture.requireRoom();
         if (out != null) {
             OutputFolder.prepare(out);

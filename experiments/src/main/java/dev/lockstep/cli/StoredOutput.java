@@ -14,8 +14,9 @@ import java.util.Map;
  * How a stored sweep differs from another one.
  *
  * @param measures the figures that are looked at
+ * @param smallest the smallest relative difference that is a finding
  */
-record StoredOutput(StoredComparison comparison, List<String> measures) {
+record StoredOutput(StoredComparison comparison, List<String> measures, double smallest) {
 
     void print(PrintStream out, boolean json) {
         ComparisonReport report = report();
@@ -44,6 +45,6 @@ record StoredOutput(StoredComparison comparison, List<String> measures) {
     }
 
     private ComparisonReport report() {
-        return new ComparisonReport(comparison.compare(measures));
+        return new ComparisonReport(comparison.compare(measures), smallest);
     }
 }

@@ -150,7 +150,7 @@ final class SweepCommand implements Callable<Integer> {
     private int carryOut(SweepExecution execution) {
         try {
             Thresholds bounds =
-                    Thresholds.parse(thresholds.texts(), execution.plan().measureNames());
+                    Thresholds.parse(thresholds.texts(), execution.plan().metrics());
             return new SweepSession(
                             terminal, execution, analysis.output(execution, measures), bounds, json.isGiven(), out)
                     .reportingTo(report)
@@ -213,7 +213,7 @@ final class SweepCommand implements Callable<Integer> {
             SweepExecution execution = sweep.prepare();
             problems.addAll(SweepMeasures.unknown(measures, execution));
             problems.addAll(
-                    Thresholds.problems(thresholds.texts(), execution.plan().measureNames()));
+                    Thresholds.problems(thresholds.texts(), execution.plan().metrics()));
             analysis.check(execution, measures, out, problems);
             int runs = execution.plan().runs();
             if (runs > MOST_RUNS && !isManyWanted) {

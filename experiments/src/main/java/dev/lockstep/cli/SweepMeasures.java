@@ -1,14 +1,13 @@
 package dev.lockstep.cli;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.RunFigures;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepResult;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,7 +42,7 @@ final class SweepMeasures {
         if (!asked.isEmpty()) {
             return asked.stream().distinct().toList();
         }
-        return found.contains(RunFigures.MESSAGES_PER_OPERATION) ? COMPARED : COMPARED_WITHOUT_OPERATIONS;
+        return found.contains(RunFigures.OPERATIONS_PER_SECOND) ? COMPARED : COMPARED_WITHOUT_OPERATIONS;
     }
 
     /**
@@ -52,14 +51,13 @@ final class SweepMeasures {
      * @throws InvalidInputException if one cannot
      */
     static void requireShared(List<String> asked, List<Cell> cells) {
-        Map<String, Set<String>> own = new LinkedHashMap<>();
-        cells.forEach(cell -> own.computeIfAbsent(
-                cell.parameters().get(ArmGrid.ARM), arm -> cell.scenario().measureNames()));
+        Map<String, MetricRegistry> own = new LinkedHashMap<>();
+        cells.forEach(cell ->
+                own.computeIfAbsent(cell.parameters().get(ArmGrid.ARM), arm -> MetricRegistry.of(cell.scenario())));
         String first = own.keySet().iterator().next();
         for (String name : asked) {
             List<String> having = own.entrySet().stream()
-                    .filter(arm ->
-                            RunFigures.COMMON.contains(name) || arm.getValue().contains(name))
+                    .filter(arm -> arm.getValue().find(name).isPresent())
                     .map(Map.Entry::getKey)
                     .toList();
             if (!having.contains(first) || having.size() < 2) {
@@ -71,27 +69,27 @@ final class SweepMeasures {
         }
     }
 
-    /** What is wrong with the names that somebody asks for, if the protocols of a sweep report these of their own. */
-    static List<String> unknown(List<String> asked, Collection<String> own) {
-        List<String> known = new ArrayList<>(RunFigures.COMMON);
-        known.addAll(own);
+    /** An error message for each name that the registry does not have. */
+    static List<String> unknown(List<String> asked, MetricRegistry metrics) {
         return asked.stream()
-                .filter(name -> !known.contains(name))
+                .filter(name -> metrics.find(name).isEmpty())
                 .distinct()
-                .map(name -> "--measure " + name + " must be one of: " + String.join(", ", known))
+                .map(name -> "--measure " + metrics.unknown(name))
                 .toList();
     }
 
     /** The same for a sweep. What an experiment measures itself shows in its first run, which is carried out if need be. */
     static List<String> unknown(List<String> asked, SweepExecution execution) {
-        List<String> unknown = unknown(asked, execution.plan().measureNames());
+        List<String> unknown = unknown(asked, execution.plan().metrics());
         if (unknown.isEmpty() || execution.plan().choice().experiment() == null) {
             return unknown;
         }
-        Set<String> own =
-                new LinkedHashSet<>(RunFigures.of(execution.early(0).result()).keySet());
-        own.removeAll(RunFigures.COMMON);
-        return unknown(asked, own);
+        return unknown(
+                asked,
+                execution
+                        .plan()
+                        .metrics()
+                        .withReported(RunFigures.of(execution.early(0).result()).keySet()));
     }
 
     /** The same for a grid that cannot be used, as far as its scenario tells. */
@@ -100,7 +98,7 @@ final class SweepMeasures {
             return List.of();
         }
         try {
-            return unknown(asked, base.bind().measureNames());
+            return unknown(asked, MetricRegistry.of(base.bind()));
         } catch (InvalidInputException notKnown) {
             return List.of();
         }
@@ -120,8 +118,7 @@ final class SweepMeasures {
         result.cells().forEach(cell -> found.addAll(cell.measures().keySet()));
         if (result.plan().choice().experiment() != null) {
             // it is there for what it measures itself
-            found.removeAll(RunFigures.COMMON);
-            found.removeAll(result.plan().measureNames());
+            found.removeAll(result.plan().metrics().names());
             return List.copyOf(found);
         }
         return USUAL.stream().filter(found::contains).toList();

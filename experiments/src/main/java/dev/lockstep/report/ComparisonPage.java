@@ -46,6 +46,7 @@ public final class ComparisonPage {
 
     private Page page(Block opening, String command, List<String> cost) {
         List<Block> findings = new ArrayList<>(List.of(opening));
+        report.warnings().forEach(warning -> findings.add(new Prose(warning)));
         report.findings().forEach(finding -> findings.add(new Prose(finding)));
         List<Block> differences = new ArrayList<>(forests());
         // the charts show the intervals better than letters can

@@ -69,6 +69,7 @@ public final class ComparisonReport {
         meaning().forEach(out::println);
         out.println(barMeaning());
         out.println();
+        warnings().forEach(out::println);
         findings().forEach(out::println);
         out.println();
     }
@@ -95,8 +96,16 @@ public final class ComparisonReport {
                         .collect(Collectors.joining(", "));
     }
 
+    /** What could not be compared, or not on equal terms. */
+    List<String> warnings() {
+        return Warnings.lines(comparison.warnings());
+    }
+
     /** A sentence for each finding, or one that there is none. */
     List<String> findings() {
+        if (comparison.comparable().isEmpty()) {
+            return List.of("No findings: nothing could be compared on equal terms.");
+        }
         List<String> findings = comparison.findings(smallest);
         return findings.isEmpty()
                 ? List.of("No difference of " + Numbers.digits(100 * smallest)
@@ -114,6 +123,8 @@ public final class ComparisonReport {
         json.put("differences", comparison.differences());
         json.put("trends", comparison.trends());
         json.put("findings", comparison.findings(smallest));
+        json.put("warnings", comparison.warnings());
+        json.put("caveats", comparison.caveats());
         return json;
     }
 

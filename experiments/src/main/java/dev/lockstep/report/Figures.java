@@ -27,4 +27,9 @@ final class Figures {
         double number = value.doubleValue();
         return FigureText.isWhole(number) ? whole(value.longValue()) : thousandths(number);
     }
+
+    /** What follows a mean to which only some of the runs contributed; empty if all did. */
+    static String coverage(long withValue, long runs) {
+        return withValue < runs ? " (" + whole(withValue) + " of " + whole(runs) + " runs)" : "";
+    }
 }

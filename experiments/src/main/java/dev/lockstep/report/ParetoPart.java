@@ -36,8 +36,10 @@ final class ParetoPart {
         lines.add("front: no cell has both " + front.first().text() + " and "
                 + front.second().text());
         if (!on(front, ParetoFront.Place.PERHAPS).isEmpty()) {
-            lines.add("perhaps: outdone by its means, but by none for certain, seed by seed (95 %)");
+            lines.add(
+                    "perhaps: not significantly dominated (95 %, seed by seed), but has worse means or missing values");
         }
+        lines.addAll(Warnings.lines(front.warnings()));
         return new SweepPart("pareto", "Pareto front", table, lines, List.of(chart(front, first, second)), front);
     }
 

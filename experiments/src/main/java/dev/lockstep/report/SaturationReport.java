@@ -87,11 +87,11 @@ public final class SaturationReport {
             table.row(
                     rate(point.rate()),
                     text(throughput(point), 1, 1, ""),
-                    text(point.measures().get(RunFigures.OPERATIONS_PER_SECOND_HELD), 1, 1, ""),
-                    text(point.measures().get(RunFigures.THROUGHPUT_VARIATION), 100, 1, " %"),
-                    text(point.measures().get(RunFigures.SUCCEEDED_SHARE), 100, 1, " %"),
-                    text(point.measures().get(RunFigures.STEADY_P50), 1, 2, ""),
-                    text(point.measures().get(RunFigures.STEADY_P99), 1, 2, ""),
+                    cell(point, RunFigures.OPERATIONS_PER_SECOND_HELD, 1, 1, ""),
+                    cell(point, RunFigures.THROUGHPUT_VARIATION, 100, 1, " %"),
+                    cell(point, RunFigures.SUCCEEDED_SHARE, 100, 1, " %"),
+                    cell(point, RunFigures.STEADY_P50, 1, 2, ""),
+                    cell(point, RunFigures.STEADY_P99, 1, 2, ""),
                     point.kept() + " of " + point.runs());
         }
         return table;
@@ -202,5 +202,12 @@ public final class SaturationReport {
             return "";
         }
         return estimate.text(value -> String.format(Locale.ROOT, "%,." + digits + "f", factor * value)) + unit;
+    }
+
+    private static String cell(LoadPoint point, String metric, double factor, int digits, String unit) {
+        Estimate estimate = point.measures().get(metric);
+        return estimate == null
+                ? ""
+                : text(estimate, factor, digits, unit) + Figures.coverage(estimate.runs(), point.runs());
     }
 }

@@ -34,6 +34,7 @@ final class SweepParts {
         List<String> lines = new ArrayList<>(report.meaning());
         lines.add(report.barMeaning());
         lines.add("");
+        lines.addAll(report.warnings());
         List<String> findings = report.findings();
         lines.addAll(findings.subList(0, Math.min(MOST_FINDINGS, findings.size())));
         if (findings.size() > MOST_FINDINGS) {

@@ -33,7 +33,8 @@ public final class SweepReport {
      */
     public SweepReport(SweepResult result, List<String> measures, int workers, double wallSeconds) {
         this.result = result;
-        this.measures = List.copyOf(measures);
+        this.measures = (result.runs() == result.failed() ? result.plan().metrics(measures) : result.metrics())
+                .resolve(measures);
         this.workers = workers;
         this.wallSeconds = wallSeconds;
     }
@@ -211,7 +212,9 @@ public final class SweepReport {
 
         String text(CellResult cell) {
             Estimate estimate = cell.measures().get(measure);
-            return estimate == null ? "" : estimate.text(this::number);
+            return estimate == null
+                    ? Figures.NONE
+                    : estimate.text(this::number) + Figures.coverage(estimate.runs(), cell.runs() - cell.violations());
         }
 
         private String number(double value) {

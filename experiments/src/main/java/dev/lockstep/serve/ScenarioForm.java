@@ -2,6 +2,7 @@ package dev.lockstep.serve;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
@@ -115,7 +116,7 @@ final class ScenarioForm {
         Thresholds thresholds = Thresholds.none();
         if (scenario != null) {
             try {
-                thresholds = Thresholds.parse("threshold", wish.bounds(), scenario.measureNames());
+                thresholds = Thresholds.parse("threshold", wish.bounds(), MetricRegistry.of(scenario));
             } catch (InvalidInputException e) {
                 mistakes.add(new Mistake(THRESHOLDS, String.valueOf(e.getMessage())));
             }

@@ -33,6 +33,7 @@ final class Architecture {
             "groups",
             "workload",
             "measure",
+            "metric",
             "statistics",
             "queueing",
             "threshold",

@@ -46,11 +46,11 @@ class CompareCommandTest {
         Path file = Files.writeString(
                 folder.resolve("raft.yaml"), "{name: raft, protocol: raft, nodes: 3, clients: 2, duration: 2s}");
 
-        Output output = compare(file.toString(), "--seeds", "1..2", "--measure", "downtimeSeconds");
+        Output output = compare(file.toString(), "--seeds", "1..2", "--measure", "elections");
 
         assertThat(output.exitCode).isEqualTo(2);
         assertThat(output.err)
-                .startsWith("lockstep: --measure downtimeSeconds must be a figure of echo-test and of what is compared"
+                .startsWith("lockstep: --measure elections must be a figure of echo-test and of what is compared"
                         + " with it, but only raft has it; every protocol has operationsPerSecond, ");
     }
 
@@ -149,7 +149,7 @@ class CompareCommandTest {
         assertMistake("must be compared with something");
         assertMistake("--seeds 7 must be at least two", "--arm", "nodes=5", "--seeds", "7");
         assertMistake("arm=nodes=5 must be there once", "--arm", "nodes=5", "--arm", "nodes=5");
-        assertMistake("--measure speed must be one of: operationsPerSecond", "--arm", "nodes=5", "--measure", "speed");
+        assertMistake("--measure speed is unknown", "--arm", "nodes=5", "--measure", "speed");
         assertMistake("nodes=none", "--arm", "nodes=none");
         assertMistake("--arm faults=[", "--arm", "faults=[");
         assertMistake("--arm nodes must have the form path=value,path=value", "--arm", "nodes");

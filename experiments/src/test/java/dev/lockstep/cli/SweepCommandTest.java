@@ -79,7 +79,7 @@ class SweepCommandTest {
     void aSweepWithoutClientsSaysWhatItCanShow() {
         Output output = sweep("--seeds", "1", "--set", "protocol=raft", "--set", "clients=0");
         assertThat(output.exitCode).isZero();
-        assertThat(output.out).contains("no clients").contains("downtimeSeconds");
+        assertThat(output.out).contains("no clients").contains("elections");
     }
 
     @Test
@@ -187,8 +187,7 @@ class SweepCommandTest {
                         line -> assertThat(line).startsWith("  --set nodes must be there once"),
                         line -> assertThat(line).startsWith("  network.loss=2.0 must be a probability"),
                         line -> assertThat(line).startsWith("  nodes=abc must be a whole number"),
-                        line -> assertThat(line)
-                                .startsWith("  --measure nonsense must be one of: operationsPerSecond"));
+                        line -> assertThat(line).startsWith("  --measure nonsense is unknown"));
         assertThat(out).doesNotExist();
     }
 
@@ -205,7 +204,7 @@ class SweepCommandTest {
                 "--seeds x | --seeds x must be a seed, a range such as 1..50",
                 "--parallel 0 | --parallel 0 must be between 1 and 1024",
                 "--parallel x | x must be a whole number",
-                "--measure downtimeSeconds | --measure downtimeSeconds must be one of: operationsPerSecond",
+                "--measure elections | --measure elections is unknown",
                 "--seed 4 | did you mean --set or --seeds",
                 "--design sobol | design.cells=0 must be between 1 and 100000: how many combinations a Sobol design has",
                 "--design square | --design square must be one of GRID, RANDOM, LATIN_HYPERCUBE, SOBOL",

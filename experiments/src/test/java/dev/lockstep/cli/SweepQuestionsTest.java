@@ -257,7 +257,7 @@ class SweepQuestionsTest {
                 "--pareto throughput,throughput | must be two measures, such as throughput,latency.p99",
                 "--pareto throughput,latncy | --pareto throughput,latncy: the measure latncy is unknown",
                 "--parquet | --parquet must have a folder to write to: --out DIR",
-                "--measure nothing --bootstrap | --measure nothing must be one of: operationsPerSecond"
+                "--measure nothing --bootstrap | --measure nothing is unknown"
             })
     void aQuestionThatHasNoAnswerIsToldInOneLine(String arguments, String message) {
         Output output = sweep(arguments.split(" "));
@@ -275,6 +275,24 @@ class SweepQuestionsTest {
         Output output =
                 sweep("--quantile", "2", "--control", "nodes=3", "--until", "it", "--sensitivity", "--pareto", "it");
         assertThat(output.err.lines()).hasSize(6).first().asString().contains("as there are 5 mistakes");
+    }
+
+    @Test
+    void aCellThatLacksAMetricWithSomeSeedsIsMarkedAndNotOnTheFront() {
+        Output output = sweep(
+                "--set=protocol=raft",
+                "--set=nodes=3",
+                "--set=duration=1300ms,3s",
+                "--set=workload={openLoop: {rate: 50, start: 0s}}",
+                "--seeds=1..6",
+                "--measure=latency.p99",
+                "--pareto=batches,latency.p50");
+
+        assertThat(output.out)
+                .containsPattern("1300ms .* \\([1-5] of 6 runs\\)")
+                .containsPattern("1300ms .* perhaps")
+                .containsPattern("3s .* yes")
+                .contains("latencyP99Millis", "batches has no registered better direction");
     }
 
     private static Output sweep(String... args) {

@@ -2,6 +2,7 @@ package dev.lockstep.data;
 
 import dev.lockstep.node.Internal;
 import java.util.List;
+import java.util.Optional;
 
 /** Helps those who mistype a name. */
 public final class Suggestions {
@@ -13,6 +14,14 @@ public final class Suggestions {
      * unknown, did you mean loss? (known: delay, loss)}.
      */
     static String isUnknown(String name, List<String> known) {
+        return "is unknown"
+                + closest(name, known).map(one -> ", did you mean " + one + "?").orElse("") + " (known: "
+                + String.join(", ", known) + ")";
+    }
+
+    /** The known name that is most similar, if any is similar enough to be a typing error. */
+    @Internal
+    public static Optional<String> closest(String name, List<String> known) {
         String closest = "";
         int best = 1 + name.length() / 3;
         for (String candidate : known) {
@@ -22,8 +31,7 @@ public final class Suggestions {
                 closest = candidate;
             }
         }
-        return "is unknown" + (closest.isEmpty() ? "" : ", did you mean " + closest + "?") + " (known: "
-                + String.join(", ", known) + ")";
+        return closest.isEmpty() ? Optional.empty() : Optional.of(closest);
     }
 
     /** Whether two names differ only in case, dashes, underscores and blanks, as {@code open-loop} and {@code openLoop}. */

@@ -23,6 +23,7 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExecutionOrder;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Narrator;
 import dev.lockstep.protocol.OperationKind;
@@ -104,6 +105,11 @@ public final class PbftProtocol implements Protocol<PbftOptions> {
             measures.add(new RecoveryMeasure(options.recovery(), quorums));
         }
         return measures;
+    }
+
+    @Override
+    public List<Metric> metrics() {
+        return PbftMetrics.ALL;
     }
 
     @Override

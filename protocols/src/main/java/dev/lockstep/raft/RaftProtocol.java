@@ -9,6 +9,7 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExecutionOrder;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Narrator;
 import dev.lockstep.protocol.OperationKind;
@@ -122,6 +123,11 @@ public final class RaftProtocol implements Protocol<RaftOptions> {
     public List<Measure> measures(RaftOptions options, Cluster cluster) {
         return List.of(
                 new LeadershipMeasure(), new ReplicationMeasure(), new SnapshotMeasure(), new MembershipMeasure());
+    }
+
+    @Override
+    public List<Metric> metrics() {
+        return RaftMetrics.ALL;
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExecutionOrder;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Roles;
@@ -83,6 +84,22 @@ public final class MicroRaftProtocol implements Protocol<MicroRaftOptions> {
     @Override
     public List<Measure> measures(MicroRaftOptions options, Cluster cluster) {
         return List.of(new GroupMeasure());
+    }
+
+    @Override
+    public List<Metric> metrics() {
+        return List.of(
+                Metric.count("elections", "Times that a server became the leader.")
+                        .lowerIsBetter(),
+                Metric.seconds("leaderlessSeconds", "Total time without a leader.")
+                        .lowerIsBetter(),
+                Metric.seconds("longestLeaderlessSeconds", "Longest period without a leader.")
+                        .lowerIsBetter()
+                        .acrossGroups(Metric.Aggregation.MAX),
+                Metric.count("snapshotsInstalled", "Snapshots that servers installed.")
+                        .neutral(),
+                Metric.count("caughtFailures", "Exceptions that the library caught and logged.")
+                        .lowerIsBetter());
     }
 
     @Override

@@ -3,10 +3,12 @@ package org.example.microraft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.measure.ActionOutcome;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -128,5 +130,13 @@ class MicroRaftTest {
         assertThat(Runner.run(stale, 1).violations())
                 .extracting(Violation::invariant)
                 .containsExactly("linearizability");
+    }
+
+    @Test
+    void everyReportedMetricIsRegistered() {
+        List<String> registered =
+                new MicroRaftProtocol().metrics().stream().map(Metric::name).toList();
+
+        new GroupMeasure().report(0, (name, value) -> assertThat(registered).contains(name));
     }
 }

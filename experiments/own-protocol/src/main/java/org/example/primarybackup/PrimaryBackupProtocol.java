@@ -5,6 +5,7 @@ import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Measure;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Roles;
@@ -61,6 +62,20 @@ public final class PrimaryBackupProtocol implements Protocol<PrimaryBackupOption
     @Override
     public List<Measure> measures(PrimaryBackupOptions options, Cluster cluster) {
         return List.of(new OutageMeasure());
+    }
+
+    @Override
+    public List<Metric> metrics() {
+        return List.of(
+                Metric.count("takeovers", "Times that a backup became the primary.")
+                        .lowerIsBetter(),
+                Metric.count("copiesInstalled", "Copies of the state that backups installed.")
+                        .neutral(),
+                Metric.seconds("outageSeconds", "Total time without a serving primary.")
+                        .lowerIsBetter(),
+                Metric.seconds("longestOutageSeconds", "Longest period without a serving primary.")
+                        .lowerIsBetter()
+                        .acrossGroups(Metric.Aggregation.MAX));
     }
 
     @Override

@@ -5,6 +5,7 @@ import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Measure;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
 import java.util.EnumSet;
@@ -69,5 +70,19 @@ public final class QueueProtocol implements Protocol<QueueOptions> {
     @Override
     public List<Measure> measures(QueueOptions options, Cluster cluster) {
         return List.of(new WaitMeasure());
+    }
+
+    @Override
+    public List<Metric> metrics() {
+        return List.of(
+                Metric.count("waits", "Operations whose service began.").neutral(),
+                Metric.millis(
+                                "waitMeanMillis",
+                                "Mean time from the arrival of an operation to the start of its service.")
+                        .lowerIsBetter()
+                        .absentWhen("too few operations were served"),
+                Metric.millis("waitHalfWidthMillis", "Half width of the 95 % confidence interval of the mean wait.")
+                        .neutral()
+                        .absentWhen("too few operations were served"));
     }
 }

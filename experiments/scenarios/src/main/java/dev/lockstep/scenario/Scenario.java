@@ -255,16 +255,18 @@ public record Scenario(
     }
 
     /**
-     * The names under which the protocol reports its measures, as far as they are known before a run: those that it
-     * reports even if nothing has happened, and those of the phases of its operations.
+     * The names of the protocol's metrics: those that it registers, those that it reports even for an empty run, and those of
+     * the phases of its operations.
      */
     public SortedSet<String> measureNames() {
+        Deployment<?> deployment = deployment();
         SortedSet<String> names = new TreeSet<>(
-                MeasuredFigures.of(deployment().measures(), 0).figures().keySet());
+                MeasuredFigures.of(deployment.measures(), 0).figures().keySet());
+        deployment.protocol().metrics().forEach(metric -> names.add(metric.name()));
         if (checks.meaningOfNodeFailures() == NodeFailures.CRASH) {
             names.add(NodeFailureMeasure.NAME);
         }
-        Milestones milestones = clients == 0 ? null : deployment().milestones();
+        Milestones milestones = clients == 0 ? null : deployment.milestones();
         for (String phase : milestones == null ? List.<String>of() : milestones.phases()) {
             names.add(PhaseLatency.meanFigure(phase));
             names.add(PhaseLatency.shareFigure(phase));

@@ -1,29 +1,32 @@
 package dev.lockstep.analysis;
 
-import dev.lockstep.sweep.RunFigures;
+import dev.lockstep.metric.Grader;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.threshold.ThresholdMeasure;
-import java.util.Collection;
 
 /**
  * A measure that should be as good as possible.
  *
  * @param measure the measure
  * @param isMaximized whether more is better, or less
+ * @param isAssumed whether neither the registry nor the user gave the direction
  */
-public record Objective(ThresholdMeasure measure, boolean isMaximized) {
+public record Objective(ThresholdMeasure measure, boolean isMaximized, boolean isAssumed) {
 
     /**
-     * Reads the name of a measure. More is better of throughput and of what succeeded, and less of all others, but for those
-     * with a plus in front.
+     * Reads the name of a metric. The prefix + or - overrides its registered direction; without any it is minimized.
      *
      * @param asker the option with its value, for messages
-     * @param own the names of the protocol's own measures
      * @throws dev.lockstep.data.InvalidInputException if there is no such measure
      */
-    static Objective parse(String asker, String name, Collection<String> own) {
-        boolean isMarked = name.startsWith("+");
-        ThresholdMeasure measure = ThresholdMeasure.parse(asker, isMarked ? name.substring(1) : name, own);
-        return new Objective(measure, isMarked || RunFigures.isBetterHigh(measure.figure()));
+    static Objective parse(String asker, String name, MetricRegistry metrics) {
+        boolean isMarked = name.startsWith("+") || name.startsWith("-");
+        ThresholdMeasure measure = ThresholdMeasure.of(asker, isMarked ? name.substring(1) : name, metrics);
+        Metric metric = metrics.require(measure.figure());
+        return isMarked
+                ? new Objective(measure, name.startsWith("+"), false)
+                : new Objective(measure, metric.direction() == Metric.Direction.HIGHER, !Grader.isDirected(metric));
     }
 
     /** What is wanted, such as {@code more throughput}. */
@@ -33,6 +36,6 @@ public record Objective(ThresholdMeasure measure, boolean isMaximized) {
 
     /** A value turned so that less is better. */
     double cost(double value) {
-        return isMaximized ? -value : value;
+        return -Grader.gain(isMaximized, value);
     }
 }

@@ -1,10 +1,10 @@
 package dev.lockstep.analysis;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.Estimate;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
@@ -15,19 +15,21 @@ import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
  * @param first the first objective
  * @param second the second one
  * @param points the cells that have both, from the best in the first objective to the worst
+ * @param warnings directions that were assumed, and cells that lack values
  */
-public record ParetoFront(Objective first, Objective second, List<Point> points) {
+public record ParetoFront(Objective first, Objective second, List<Point> points, List<String> warnings) {
 
-    /** Copies the list. */
+    /** Copies the lists. */
     public ParetoFront {
         points = List.copyOf(points);
+        warnings = List.copyOf(warnings);
     }
 
     /** Where a cell is. */
     public enum Place {
         /** No cell is as good in one objective and better in the other. */
         FRONT,
-        /** Some are, but seed by seed none is better for certain: with other seeds this cell may be on the front. */
+        /** No cell is significantly better, but one has better means, or some runs of this one lack a value. */
         PERHAPS,
         /** Another one is better for certain. */
         BEHIND
@@ -46,15 +48,17 @@ public record ParetoFront(Objective first, Objective second, List<Point> points)
     /**
      * Reads the two objectives.
      *
-     * @param own the names of measures that not every protocol has
      * @throws InvalidInputException if there are not two, or one is no measure
      */
-    static List<Objective> objectives(List<String> names, Collection<String> own) {
+    static List<Objective> objectives(List<String> names, MetricRegistry metrics) {
         String asker = "--pareto " + String.join(",", names);
-        if (names.stream().distinct().count() != 2 || names.size() != 2) {
+        List<Objective> objectives = names.stream()
+                .map(name -> Objective.parse(asker, name, metrics))
+                .toList();
+        if (objectives.stream().map(one -> one.measure().figure()).distinct().count() != 2 || names.size() != 2) {
             throw new InvalidInputException(asker + " must be two measures, such as throughput,latency.p99");
         }
-        return names.stream().map(name -> Objective.parse(asker, name, own)).toList();
+        return objectives;
     }
 
     static ParetoFront of(List<Objective> objectives, List<Cell> cells, Samples samples) {
@@ -76,7 +80,8 @@ public record ParetoFront(Objective first, Objective second, List<Point> points)
         List<Point> front = new ArrayList<>();
         for (Point point : points) {
             // those before are as good in the first objective; the last of the front is the best of them in the second
-            if (front.isEmpty() || isBetter(second, point, front.get(front.size() - 1))) {
+            boolean isComplete = Math.min(point.first().runs(), point.second().runs()) == samples.runs(point.cell());
+            if (isComplete && (front.isEmpty() || isBetter(second, point, front.get(front.size() - 1)))) {
                 front.add(point);
                 placed.add(point);
             } else {
@@ -87,7 +92,30 @@ public record ParetoFront(Objective first, Objective second, List<Point> points)
                         point.cell(), point.first(), point.second(), isBehind ? Place.BEHIND : Place.PERHAPS));
             }
         }
-        return new ParetoFront(first, second, placed);
+        return new ParetoFront(first, second, placed, warnings(objectives, cells, samples));
+    }
+
+    private static List<String> warnings(List<Objective> objectives, List<Cell> cells, Samples samples) {
+        List<String> warnings = new ArrayList<>();
+        for (Objective objective : objectives) {
+            String name = objective.measure().name();
+            if (objective.isAssumed()) {
+                warnings.add(name + " has no registered better direction and is minimized; write +" + name + " or -"
+                        + name + " to choose");
+            }
+            for (Cell cell : cells) {
+                int present = samples.values(cell, objective.measure()).length;
+                if (samples.runs(cell) > present) {
+                    warnings.add(cell.text() + " is not on the front: " + name + " has a value in " + present + " of "
+                            + samples.runs(cell) + " runs");
+                }
+            }
+        }
+        cells.stream()
+                .filter(cell -> samples.runs(cell) == 0)
+                .forEach(cell ->
+                        warnings.add(cell.text() + " is not on the front: no run ended without a failed check"));
+        return warnings;
     }
 
     private static boolean isBetter(Objective second, Point point, Point other) {

@@ -2,6 +2,7 @@ package dev.lockstep.analysis;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberText;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.CellStopping;
 import dev.lockstep.sweep.Shard;
@@ -10,7 +11,6 @@ import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.threshold.ThresholdMeasure;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.OptionalDouble;
@@ -42,17 +42,16 @@ public final class Precision implements CellStopping {
     /**
      * Reads what is wanted of the cells of a plan, such as {@code latency.p99 ±2%} or {@code throughput +-10}.
      *
-     * @param own the names of measures that not every protocol has
      * @throws InvalidInputException if there is no such measure, the width is none, or the plan has too few seeds to choose from
      */
-    public static Precision parse(String text, SweepPlan plan, Collection<String> own) {
+    public static Precision parse(String text, SweepPlan plan, MetricRegistry metrics) {
         String asker = "--until " + text;
         Matcher form = FORM.matcher(NumberText.strip(text));
         if (!form.matches() || NumberText.strip(form.group(2)).isEmpty()) {
             throw new InvalidInputException(
                     asker + " must be a measure and how far its mean may be off, such as 'latency.p99 +-2%'");
         }
-        ThresholdMeasure measure = ThresholdMeasure.parse(asker, form.group(1), own);
+        ThresholdMeasure measure = ThresholdMeasure.of(asker, form.group(1), metrics);
         String width = NumberText.strip(form.group(2));
         boolean isRelative = width.endsWith("%");
         double most = isRelative ? percent(asker, width) : measure.read(asker, width);

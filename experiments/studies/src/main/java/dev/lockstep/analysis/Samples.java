@@ -67,4 +67,9 @@ final class Samples {
         double @Nullable [] run = cells.get(cell.index()).get(seed);
         return run == null ? Double.NaN : run[place];
     }
+
+    /** The number of runs of a cell in which no check failed. */
+    int runs(Cell cell) {
+        return cells.get(cell.index()).size();
+    }
 }

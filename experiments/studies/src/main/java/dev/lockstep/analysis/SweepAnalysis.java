@@ -3,17 +3,16 @@ package dev.lockstep.analysis;
 import dev.lockstep.comparison.ArmComparison;
 import dev.lockstep.comparison.ControlComparison;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.threshold.ThresholdMeasure;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -39,10 +38,9 @@ public final class SweepAnalysis implements SweepSink {
     public SweepAnalysis(SweepPlan plan, List<String> measures, Questions questions) {
         this.plan = plan;
         this.questions = questions;
-        Set<String> own = new LinkedHashSet<>(plan.measureNames());
-        own.addAll(measures);
-        this.measures = measures.stream()
-                .map(name -> ThresholdMeasure.parse("--measure " + name, name, own))
+        MetricRegistry own = plan.metrics(measures);
+        this.measures = own.resolve(measures).stream()
+                .map(name -> ThresholdMeasure.of("--measure " + name, name, own))
                 .toList();
         this.objectives = questions.pareto().isEmpty() ? List.of() : ParetoFront.objectives(questions.pareto(), own);
         this.samples = new Samples(

@@ -3,6 +3,7 @@ package dev.lockstep.bottleneck;
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.comparison.PairedComparison;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
@@ -14,7 +15,6 @@ import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.threshold.ThresholdMeasure;
-import dev.lockstep.threshold.Unit;
 import dev.lockstep.tuning.Goal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -197,13 +197,13 @@ public final class BottleneckAnalysis implements SweepSink {
     private static Goal usualGoal(Observed observed) {
         boolean isMoreToHave = !observed.scenario().workload().isOpen() || observed.isOverloaded();
         return isMoreToHave
-                ? Goal.parse("throughput", true, observed.scenario().measureNames())
-                : Goal.parse("latency.p99", false, observed.scenario().measureNames());
+                ? Goal.parse("throughput", true, MetricRegistry.of(observed.scenario()))
+                : Goal.parse("latency.p99", false, MetricRegistry.of(observed.scenario()));
     }
 
     private static String figure(Goal goal) {
         ThresholdMeasure measure = goal.measure();
-        if (measure == null || measure.unit() == Unit.SHARE) {
+        if (measure == null) {
             throw new InvalidInputException((goal.isMaximized() ? "--maximize " : "--minimize ") + goal.name()
                     + " must be a figure of each run, such as throughput, latency.p99 or succeededShare");
         }

@@ -5,6 +5,7 @@ import dev.lockstep.sweep.Axis;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * How arms differ from the first one, in each cell of a grid.
@@ -14,9 +15,15 @@ import java.util.function.Predicate;
  * @param seeds the seeds of each arm in each cell
  * @param differences in the order of the figures, then of the arms, then of the cells
  * @param trends how differences change along the axes of numbers
+ * @param caveats what could not be compared, or not on equal terms
  */
 public record ArmComparison(
-        List<Axis> axes, List<String> arms, String seeds, List<Difference> differences, List<Trend> trends) {
+        List<Axis> axes,
+        List<String> arms,
+        String seeds,
+        List<Difference> differences,
+        List<Trend> trends,
+        List<Caveat> caveats) {
 
     /** A difference of less than one in a hundred is none that anybody would act on. */
     public static final double SMALLEST = 0.01;
@@ -27,6 +34,39 @@ public record ArmComparison(
         arms = List.copyOf(arms);
         differences = List.copyOf(differences);
         trends = List.copyOf(trends);
+        caveats = List.copyOf(caveats);
+    }
+
+    /** A comparison without caveats. */
+    public ArmComparison(
+            List<Axis> axes, List<String> arms, String seeds, List<Difference> differences, List<Trend> trends) {
+        this(axes, arms, seeds, differences, trends, List.of());
+    }
+
+    /** The texts of the caveats, each once. */
+    public List<String> warnings() {
+        return caveats.stream().map(Caveat::text).distinct().toList();
+    }
+
+    /** The differences that can yield findings: not those between an arm with operations and one without. */
+    public List<Difference> comparable() {
+        return differences.stream()
+                .filter(difference -> isComparable(difference.arm(), difference.cell()))
+                .toList();
+    }
+
+    private boolean isComparable(String arm, Map<String, String> cell) {
+        return caveats.stream().noneMatch(caveat -> caveat.excludes(arm, cell));
+    }
+
+    ArmComparison with(List<Caveat> more) {
+        return new ArmComparison(
+                axes,
+                arms,
+                seeds,
+                differences,
+                trends,
+                Stream.concat(caveats.stream(), more.stream()).toList());
     }
 
     /** The arm that the others are compared with. */
@@ -53,10 +93,11 @@ public record ArmComparison(
     public List<String> findings(double smallest) {
         Predicate<Difference> isLarge =
                 difference -> difference.relative() == null || Math.abs(difference.relative()) >= smallest;
-        List<Difference> weighed = differences.stream()
+        List<Difference> weighed = comparable().stream()
                 .map(difference -> isLarge.test(difference) ? difference : difference.withProbability(1))
                 .toList();
         List<Trend> large = trends.stream()
+                .filter(trend -> isComparable(trend.arm(), trend.cell()))
                 .filter(trend -> of(trend.measure(), trend.arm()).stream().anyMatch(isLarge))
                 .toList();
         return new Findings(new ArmComparison(axes, arms, seeds, weighed, large)).sentences();

@@ -25,7 +25,7 @@ public final class ControlComparison implements SweepSink {
 
     /** A comparison of the cells of a plan with one of them. */
     public ControlComparison(SweepPlan plan, Cell control, List<String> measures) {
-        this.measures = List.copyOf(measures);
+        this.measures = plan.metrics(measures).resolve(measures);
         this.seeds = plan.seeds().text();
         this.control = control.index();
         this.runs = new PairedRuns(
@@ -33,6 +33,7 @@ public final class ControlComparison implements SweepSink {
                 Stream.concat(Stream.of(control), plan.cells().stream().filter(cell -> cell.index() != control.index()))
                         .map(cell -> name(plan, cell))
                         .toList());
+        runs.expect(Map.of());
     }
 
     /** What a cell is called: its parameters, without those that all cells share. */
@@ -46,14 +47,16 @@ public final class ControlComparison implements SweepSink {
     public void completed(SweepRun run) {
         if (run.result().held()) {
             Map<String, Number> figures = RunFigures.of(run.result());
-            figures.keySet().retainAll(measures);
+            // throughput shows whether a cell had operations
+            figures.keySet()
+                    .removeIf(name -> !measures.contains(name) && !name.equals(RunFigures.OPERATIONS_PER_SECOND));
             int cell = run.cell().index();
             int arm = cell == control ? 0 : cell < control ? cell + 1 : cell;
             runs.add(Map.of(), arm, run.result().seed(), figures);
         }
     }
 
-    /** The differences of each cell from the control; a figure that fewer than two pairs of runs have is left out. */
+    /** The differences of each cell from the control. */
     public ArmComparison compare() {
         return runs.compare(measures, seeds);
     }

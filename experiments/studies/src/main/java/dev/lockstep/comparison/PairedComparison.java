@@ -1,7 +1,11 @@
 package dev.lockstep.comparison;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Axis;
+import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.RunFigures;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepRun;
@@ -21,6 +25,7 @@ public final class PairedComparison implements SweepSink {
     private final List<String> arms;
     private final String seeds;
     private final PairedRuns runs;
+    private final MetricRegistry metrics;
 
     /** A comparison of the arms of a plan, which are its last axis. */
     public PairedComparison(SweepPlan plan) {
@@ -28,14 +33,33 @@ public final class PairedComparison implements SweepSink {
         arms = axes.get(axes.size() - 1).values();
         seeds = plan.seeds().text();
         runs = new PairedRuns(axes.subList(0, axes.size() - 1), arms);
+        metrics = plan.metrics();
+        for (Cell cell : plan.cells()) {
+            int arm = cell.index() % arms.size();
+            if (arm > 0) {
+                runs.expect(inGrid(cell), arm, tree(plan.cells().get(cell.index() - arm)), tree(cell));
+            }
+        }
+    }
+
+    private static JsonNode tree(Cell cell) {
+        return LockstepMapper.json().toTree(cell.scenario());
+    }
+
+    private static Map<String, String> inGrid(Cell cell) {
+        Map<String, String> parameters = new LinkedHashMap<>(cell.parameters());
+        parameters.remove(ArmGrid.ARM);
+        return parameters;
     }
 
     @Override
     public void completed(SweepRun run) {
         if (run.result().held()) {
-            Map<String, String> parameters = new LinkedHashMap<>(run.cell().parameters());
-            parameters.remove(ArmGrid.ARM);
-            runs.add(parameters, run.cell().index() % arms.size(), run.result().seed(), RunFigures.of(run.result()));
+            runs.add(
+                    inGrid(run.cell()),
+                    run.cell().index() % arms.size(),
+                    run.result().seed(),
+                    RunFigures.of(run.result()));
         }
     }
 
@@ -47,9 +71,10 @@ public final class PairedComparison implements SweepSink {
     /**
      * The differences of each arm from the first one, so far.
      *
-     * @param measures the figures looked at; a figure that fewer than two pairs of runs have is left out
+     * @param measures names or aliases; a metric that runs lack is named in {@link ArmComparison#caveats}
+     * @throws dev.lockstep.data.InvalidInputException with the closest names, if one is unknown
      */
     public ArmComparison compare(Collection<String> measures) {
-        return runs.compare(measures, seeds);
+        return runs.compare(metrics.withReported(measures()).resolve(measures), seeds);
     }
 }

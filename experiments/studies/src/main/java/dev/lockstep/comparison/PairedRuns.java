@@ -1,5 +1,6 @@
 package dev.lockstep.comparison;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.NumericAxis;
 import dev.lockstep.sweep.RunFigures;
@@ -21,6 +22,8 @@ final class PairedRuns {
     /** By cell in the order in which they came, then by arm, then by seed. */
     private final Map<Map<String, String>, List<Map<Long, Map<String, Number>>>> cells = new LinkedHashMap<>();
 
+    private final List<Caveat> workloads = new ArrayList<>();
+
     /**
      * No runs so far.
      *
@@ -40,6 +43,20 @@ final class PairedRuns {
         cell(parameters).get(arm).put(seed, new LinkedHashMap<>(figures));
     }
 
+    /** Declares a cell, so that it is reported even if none of its runs can be used. */
+    void expect(Map<String, String> parameters) {
+        cell(parameters);
+    }
+
+    /** Declares a cell with the scenarios of the first arm and another one, whose workloads should be equal. */
+    void expect(Map<String, String> parameters, int arm, JsonNode first, JsonNode other) {
+        expect(parameters);
+        List<FieldDifference> fields = FieldDifference.inWorkload(first, other);
+        if (!fields.isEmpty()) {
+            workloads.add(Caveat.ofWorkload(arms.get(0), arms.get(arm), parameters, fields));
+        }
+    }
+
     /** The names of all figures that some run has: those of every protocol first. */
     Set<String> measures() {
         Set<String> found = new LinkedHashSet<>();
@@ -50,7 +67,7 @@ final class PairedRuns {
         return names;
     }
 
-    /** How the arms differ in these figures. One that fewer than two pairs of runs have is left out where it is so. */
+    /** How the arms differ in these metrics. One that some pairs of runs lack gets a caveat. */
     ArmComparison compare(Collection<String> measures, String seeds) {
         List<Difference> differences = new ArrayList<>();
         List<Trend> trends = new ArrayList<>();
@@ -65,7 +82,59 @@ final class PairedRuns {
                 trends.addAll(trends(measure, arm));
             }
         }
-        return Holm.corrected(new ArmComparison(axes, arms, seeds, differences, trends));
+        return Holm.corrected(new ArmComparison(axes, arms, seeds, differences, trends))
+                .with(caveats(measures));
+    }
+
+    private List<Caveat> caveats(Collection<String> measures) {
+        List<Caveat> caveats = new ArrayList<>(workloads);
+        cells.forEach((cell, runs) -> {
+            String where = cell.isEmpty() ? "" : " (" + ArmComparison.text(cell) + ")";
+            for (int arm = 1; arm < arms.size(); arm++) {
+                String name = arms.get(arm);
+                boolean isFirstIdle = isIdle(runs.get(0));
+                if (!runs.get(0).isEmpty() && !runs.get(arm).isEmpty() && isFirstIdle != isIdle(runs.get(arm))) {
+                    String text = arms.get(isFirstIdle ? 0 : arm)
+                            + " has no clients or no operations, so its differences from "
+                            + arms.get(isFirstIdle ? arm : 0) + " are not findings";
+                    caveats.add(new Caveat(Caveat.Kind.NO_OPERATIONS, name, cell, text + where));
+                }
+                missing(measures, cell, arm)
+                        .forEach((reason, names) -> caveats.add(new Caveat(
+                                Caveat.Kind.MISSING_VALUES, name, cell, String.join(", ", names) + reason + where)));
+            }
+        });
+        return caveats;
+    }
+
+    private static boolean isIdle(Map<Long, Map<String, Number>> runs) {
+        return runs.values().stream().noneMatch(run -> run.containsKey(RunFigures.OPERATIONS_PER_SECOND));
+    }
+
+    /** The metrics that some runs of an arm or of the first arm lack, grouped by the explanation. */
+    private Map<String, List<String>> missing(Collection<String> measures, Map<String, String> cell, int arm) {
+        Map<String, List<String>> missing = new LinkedHashMap<>();
+        List<Map<Long, Map<String, Number>>> runs = cell(cell);
+        for (String measure : measures) {
+            long pairs = sample(measure, cell, arm).pairs();
+            if (pairs < 2 || pairs < Math.max(runs.get(0).size(), runs.get(arm).size())) {
+                String reason = (pairs < 2
+                                ? " not compared (needs two pairs of runs): "
+                                : " compared over " + pairs + " pairs only: ")
+                        + coverage(measure, cell, 0) + ", " + coverage(measure, cell, arm);
+                missing.computeIfAbsent(reason, unseen -> new ArrayList<>()).add(measure);
+            }
+        }
+        return missing;
+    }
+
+    private String coverage(String measure, Map<String, String> cell, int arm) {
+        Collection<Map<String, Number>> runs = cell(cell).get(arm).values();
+        long present = runs.stream().filter(run -> run.containsKey(measure)).count();
+        return arms.get(arm)
+                + (runs.isEmpty()
+                        ? " has no usable run"
+                        : " has a value in " + present + " of " + runs.size() + " runs");
     }
 
     private List<Map<Long, Map<String, Number>>> cell(Map<String, String> parameters) {

@@ -1,15 +1,20 @@
 package dev.lockstep.comparison;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.MetricValues;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.StoredRun;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +31,8 @@ public final class StoredComparison {
     private final PairedRuns paired;
     private final Set<Long> seeds = new TreeSet<>();
     private final List<String> notes = new ArrayList<>();
+    private final Set<Map<String, String>> cells = new LinkedHashSet<>();
+    private final Map<String, MetricRegistry> byProtocol = new TreeMap<>();
     private int pairs;
     private int same;
     private int failed;
@@ -63,10 +70,30 @@ public final class StoredComparison {
     /**
      * How the second sweep differs from the first.
      *
-     * @param measures the figures looked at; a figure that fewer than two pairs of runs have is left out
+     * @param measures names or aliases; a metric that runs lack is named in {@link ArmComparison#caveats}
+     * @throws dev.lockstep.data.InvalidInputException with the closest names, if one is unknown
      */
     public ArmComparison compare(Collection<String> measures) {
-        return paired.compare(measures, seedsText());
+        MetricRegistry metrics = metrics();
+        List<String> names = metrics.resolve(measures);
+        boolean isSameVersion =
+                first.sweep().lockstepVersion().equals(other.sweep().lockstepVersion());
+        List<Caveat> revised = names.stream()
+                .filter(name -> !isSameVersion && metrics.require(name).revision() > 0)
+                .map(name -> new Caveat(
+                        Caveat.Kind.REVISED_METRIC,
+                        other.folder().toString(),
+                        Map.of(),
+                        "the definition of " + name + " may differ between the versions that ran these sweeps"))
+                .toList();
+        return paired.compare(names, seedsText()).with(revised);
+    }
+
+    /** The metrics that {@link #compare} accepts. */
+    public MetricRegistry metrics() {
+        return byProtocol.values().stream()
+                .reduce(MetricRegistry.common(), MetricRegistry::and)
+                .withReported(measures());
     }
 
     /** The names of all figures that some run has: those of every protocol first. */
@@ -94,14 +121,31 @@ public final class StoredComparison {
             return;
         }
         pairs++;
+        if (cells.add(key.parameters())) {
+            expect(key, first.scenario(run), other.scenario(partner));
+        }
         same += run.fingerprint().equals(partner.fingerprint()) ? 1 : 0;
         if (run.held() && partner.held()) {
             seeds.add(key.seed());
-            paired.add(key.parameters(), 0, key.seed(), run.figures());
-            paired.add(key.parameters(), 1, key.seed(), partner.figures());
+            paired.add(key.parameters(), 0, key.seed(), values(run));
+            paired.add(key.parameters(), 1, key.seed(), values(partner));
         } else {
             failed++;
         }
+    }
+
+    private void expect(StoredSide.Key key, JsonNode ofFirst, JsonNode ofOther) {
+        paired.expect(key.parameters(), 1, ofFirst, ofOther);
+        for (JsonNode scenario : List.of(ofFirst, ofOther)) {
+            byProtocol.computeIfAbsent(scenario.path("protocol").asText(), name -> MetricRegistry.ofStored(scenario));
+        }
+    }
+
+    /** Older sweeps stored the counts of outcomes, but not all of their shares. */
+    private static Map<String, Double> values(StoredRun run) {
+        Map<String, Double> values = new LinkedHashMap<>(run.figures());
+        MetricValues.outcomeShares(run.figures()).forEach(values::putIfAbsent);
+        return values;
     }
 
     private void noteUndecided(StoredSide side, Collection<StoredRun> runs) {

@@ -1,6 +1,5 @@
 package dev.lockstep.comparison;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.sweep.Axis;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -12,8 +11,6 @@ final class StoredDifferences {
 
     /** So many fields of scenarios are named one by one. */
     private static final int MOST_NAMED = 5;
-    /** Values longer than this are left out. */
-    private static final int LONGEST = 40;
 
     private final StoredSide first;
     private final StoredSide other;
@@ -62,46 +59,11 @@ final class StoredDifferences {
     }
 
     private void noteScenarios() {
-        Set<String> differing = new LinkedHashSet<>();
-        JsonNode ofFirst = first.sweep().scenario();
-        JsonNode ofOther = other.sweep().scenario();
-        collect("", ofFirst, ofOther, differing);
-        int named = 0;
-        for (String path : differing) {
-            if (named++ == MOST_NAMED) {
-                notes.add("they differ in " + (differing.size() - MOST_NAMED) + " more fields of their scenarios");
-                return;
-            }
-            note(path, text(at(ofFirst, path)), text(at(ofOther, path)));
+        List<FieldDifference> differing =
+                FieldDifference.between(first.sweep().scenario(), other.sweep().scenario());
+        differing.stream().limit(MOST_NAMED).forEach(field -> note(field.path(), field.first(), field.other()));
+        if (differing.size() > MOST_NAMED) {
+            notes.add("they differ in " + (differing.size() - MOST_NAMED) + " more fields of their scenarios");
         }
-    }
-
-    private static void collect(String path, JsonNode ofFirst, JsonNode ofOther, Set<String> differing) {
-        if (ofFirst.isObject() && ofOther.isObject()) {
-            Set<String> names = new LinkedHashSet<>();
-            ofFirst.fieldNames().forEachRemaining(names::add);
-            ofOther.fieldNames().forEachRemaining(names::add);
-            for (String name : names) {
-                collect(path.isEmpty() ? name : path + "." + name, ofFirst.path(name), ofOther.path(name), differing);
-            }
-        } else if (!ofFirst.equals(ofOther) && !path.equals("description")) {
-            differing.add(path);
-        }
-    }
-
-    private static JsonNode at(JsonNode tree, String path) {
-        JsonNode node = tree;
-        for (String name : path.split("\\.", -1)) {
-            node = node.path(name);
-        }
-        return node;
-    }
-
-    private static String text(JsonNode value) {
-        if (value.isMissingNode()) {
-            return "not set";
-        }
-        String text = value.isTextual() ? value.textValue() : value.toString();
-        return text.length() > LONGEST ? text.substring(0, LONGEST) + "..." : text;
     }
 }

@@ -1,5 +1,11 @@
 package dev.lockstep.comparison;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.scenario.ExperimentParameters;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.StoredRun;
 import dev.lockstep.sweep.StoredSweep;
@@ -46,5 +52,22 @@ record StoredSide(Path folder, StoredSweep sweep) {
             runs.put(new Key(parameters, run.seed()), run);
         }
         return runs;
+    }
+
+    /** The scenario of a run: with its defaults filled in if its protocol is loaded, otherwise as stored. */
+    JsonNode scenario(StoredRun run) {
+        List<String> assignments = run.parameters().entrySet().stream()
+                .filter(entry ->
+                        !entry.getKey().equals(ArmGrid.ARM) && !entry.getKey().equals(ArmGrid.VARIANT))
+                .map(entry -> entry.getKey() + "=" + entry.getValue())
+                .filter(assignment -> !ExperimentParameters.isAssignment(assignment))
+                .toList();
+        ScenarioTree tree = ScenarioTree.of(sweep.scenario());
+        try {
+            tree = tree.with(assignments);
+            return LockstepMapper.json().toTree(tree.bind());
+        } catch (InvalidInputException notLoaded) {
+            return tree.toJson();
+        }
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.saturation;
 
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
@@ -37,7 +38,7 @@ record Probe(SweepRun run, double rate, List<String> crossed) {
 
     /** The bounds that a run did not keep. */
     static List<String> crossed(SaturationPlan plan, RunResult result) {
-        Thresholds bounds = Thresholds.parse(plan.bounds(), plan.scenario().measureNames());
+        Thresholds bounds = Thresholds.parse(plan.bounds(), MetricRegistry.of(plan.scenario()));
         bounds.add(result, "");
         return bounds.crossed();
     }

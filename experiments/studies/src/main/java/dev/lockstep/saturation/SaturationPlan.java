@@ -1,6 +1,7 @@
 package dev.lockstep.saturation;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.threshold.Thresholds;
@@ -36,7 +37,7 @@ public record SaturationPlan(Scenario scenario, Seeds seeds, List<String> bounds
         if (bounds.isEmpty()) {
             throw new InvalidInputException("bounds must not be empty: without one no rate is too high");
         }
-        Thresholds.parse(bounds, scenario.measureNames());
+        Thresholds.parse(bounds, MetricRegistry.of(scenario));
         double rate = steadyRate(scenario);
         if (!(mostRate >= rate && mostRate <= 1e9)) {
             throw new InvalidInputException("most=" + mostRate + " must be between the rate of the scenario, " + rate

@@ -1,6 +1,7 @@
 package dev.lockstep.saturation;
 
 import com.google.common.util.concurrent.MoreExecutors;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.SweepRun;
@@ -160,7 +161,7 @@ public final class SaturationSearch {
             }
             rates.addValue(Objects.requireNonNull(one.seed().keptRate()));
         }
-        return Estimate.ofFigure("rate", rates);
+        return Estimate.ofMetric(Metric.Unit.PER_SECOND, rates);
     }
 
     private static int median(List<Found> found) {

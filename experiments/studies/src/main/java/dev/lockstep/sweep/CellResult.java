@@ -1,7 +1,9 @@
 package dev.lockstep.sweep;
 
 import com.google.common.collect.ImmutableMap;
+import dev.lockstep.metric.MetricRegistry;
 import java.util.Map;
+import java.util.Optional;
 
 /**
  * What the runs of one cell gave.
@@ -22,5 +24,15 @@ public record CellResult(Cell cell, long runs, long violations, Map<String, Esti
     /** Copies the measures. */
     public CellResult {
         measures = ImmutableMap.copyOf(measures);
+    }
+
+    /**
+     * The estimate of a metric, by name or alias; empty if no run has a value.
+     *
+     * @throws dev.lockstep.data.InvalidInputException with the closest names, if the metric is unknown
+     */
+    public Optional<Estimate> metric(String name) {
+        MetricRegistry metrics = MetricRegistry.of(cell.scenario()).withReported(measures.keySet());
+        return Optional.ofNullable(measures.get(metrics.require(name).name()));
     }
 }

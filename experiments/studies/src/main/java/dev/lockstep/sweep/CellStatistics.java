@@ -1,5 +1,6 @@
 package dev.lockstep.sweep;
 
+import dev.lockstep.metric.MetricRegistry;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
@@ -8,12 +9,14 @@ import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 final class CellStatistics {
 
     private final Cell cell;
+    private final MetricRegistry metrics;
     private final Map<String, SummaryStatistics> measures = new LinkedHashMap<>();
     private long runs;
     private long violations;
     private long undecided;
 
-    CellStatistics(Cell cell) {
+    CellStatistics(Cell cell, MetricRegistry metrics) {
+        this.metrics = metrics;
         this.cell = cell;
     }
 
@@ -32,7 +35,9 @@ final class CellStatistics {
 
     CellResult result() {
         Map<String, Estimate> estimates = new LinkedHashMap<>();
-        measures.forEach((name, sample) -> estimates.put(name, Estimate.ofFigure(name, sample)));
+        MetricRegistry reported = metrics.withReported(measures.keySet());
+        measures.forEach((name, sample) ->
+                estimates.put(name, Estimate.ofMetric(reported.require(name).unit(), sample)));
         return new CellResult(cell, runs, violations, estimates, undecided);
     }
 }

@@ -3,6 +3,9 @@ package dev.lockstep.sweep;
 import com.google.common.cache.CacheBuilder;
 import com.google.common.cache.CacheLoader;
 import com.google.common.cache.LoadingCache;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Metric;
 import java.util.function.DoubleFunction;
 import org.apache.commons.math3.distribution.TDistribution;
 import org.apache.commons.math3.stat.descriptive.StatisticalSummary;
@@ -43,10 +46,16 @@ public record Estimate(
     /**
      * The estimate of a figure of runs: counts, times and shares are not below 0, and shares not above 1.
      *
-     * @param name of the figure; that of a share ends in {@code Share}
+     * @param name name or alias of the metric
      * @param sample not empty
      */
     public static Estimate ofFigure(String name, StatisticalSummary sample) {
+        return ofMetric(MetricRegistry.describe(name).unit(), sample);
+    }
+
+    /** The same for a metric of a known unit. */
+    @Internal
+    public static Estimate ofMetric(Metric.Unit unit, StatisticalSummary sample) {
         Estimate estimate = of(sample);
         return new Estimate(
                 estimate.runs,
@@ -54,7 +63,7 @@ public record Estimate(
                 estimate.standardDeviation,
                 estimate.halfWidth,
                 sample.getMin() >= 0 ? 0.0 : null,
-                name.endsWith("Share") && sample.getMax() <= 1 ? 1.0 : null);
+                unit == Metric.Unit.FRACTION && sample.getMax() <= 1 ? 1.0 : null);
     }
 
     /** The estimate from a sample, which is not empty. */

@@ -1,6 +1,8 @@
 package dev.lockstep.sweep;
 
 import com.google.common.collect.ImmutableMap;
+import dev.lockstep.metric.CommonMetrics;
+import dev.lockstep.protocol.Metric;
 import java.util.List;
 import java.util.Map;
 
@@ -28,7 +30,8 @@ public record HeapUse(List<Double> mebibytes) {
     public static final String GROWTH = "heapGrowthShare";
 
     /** The names of {@link #figures}. */
-    public static final List<String> NAMES = List.of(EARLY, LATE, GROWTH);
+    public static final List<String> NAMES =
+            CommonMetrics.OF_HEAP.stream().map(Metric::name).toList();
 
     /** Copies the list. */
     public HeapUse {

@@ -1,8 +1,12 @@
 package dev.lockstep.sweep;
 
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
@@ -111,12 +115,28 @@ public record SweepPlan(
     /** The names of the protocols' own measures, as far as they are known before the runs. */
     public SortedSet<String> measureNames() {
         SortedSet<String> names = new TreeSet<>();
-        SortedSet<String> protocols = new TreeSet<>();
-        for (Cell cell : cells) {
-            if (protocols.add(cell.scenario().protocol())) {
-                names.addAll(cell.scenario().measureNames());
-            }
-        }
+        metrics().specific().forEach(metric -> names.add(metric.name()));
         return names;
+    }
+
+    /** The metrics of all cells, as far as they are known before the runs. */
+    public MetricRegistry metrics() {
+        Map<List<Object>, Scenario> kinds = new LinkedHashMap<>();
+        for (Cell cell : cells) {
+            Scenario scenario = cell.scenario();
+            kinds.putIfAbsent(List.of(scenario.protocol(), scenario.clients() > 0, scenario.checks()), scenario);
+        }
+        return kinds.values().stream().map(MetricRegistry::of).reduce(MetricRegistry.common(), MetricRegistry::and);
+    }
+
+    /** Like {@link #metrics()}. An experiment names its own metrics only when it runs, so these names are accepted for one. */
+    @Internal
+    public MetricRegistry metrics(List<String> requested) {
+        MetricRegistry metrics = metrics();
+        return choice.experiment() == null
+                ? metrics
+                : metrics.withReported(requested.stream()
+                        .filter(name -> metrics.find(name).isEmpty())
+                        .toList());
     }
 }

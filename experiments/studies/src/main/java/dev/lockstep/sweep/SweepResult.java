@@ -1,5 +1,7 @@
 package dev.lockstep.sweep;
 
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.CheckSummary;
 import java.util.List;
 
@@ -98,5 +100,15 @@ public record SweepResult(
     /** Whether no check failed in the runs that have ended. Some may be undecided all the same. */
     public boolean held() {
         return failed == 0;
+    }
+
+    /** The metrics of the plan, and those that its runs reported without registering them. */
+    @Internal
+    public MetricRegistry metrics() {
+        return plan.metrics()
+                .withReported(cells.stream()
+                        .flatMap(cell -> cell.measures().keySet().stream())
+                        .distinct()
+                        .toList());
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.sweep;
 
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.scenario.CheckSummary;
 import java.util.ArrayList;
@@ -23,7 +24,8 @@ final class SweepSummary {
 
     SweepSummary(SweepPlan plan) {
         this.plan = plan;
-        plan.cells().forEach(cell -> cells.add(new CellStatistics(cell)));
+        MetricRegistry metrics = plan.metrics();
+        plan.cells().forEach(cell -> cells.add(new CellStatistics(cell, metrics)));
     }
 
     void add(SweepRun run) {

@@ -2,8 +2,11 @@ package dev.lockstep.threshold;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberText;
+import dev.lockstep.metric.Grader;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.Relation;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.RunResult;
-import java.util.Collection;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
@@ -15,11 +18,6 @@ final class Threshold {
 
     private static final Pattern FORM = Pattern.compile(
             "([A-Za-z][\\w.]*)[\\s\\p{Z}]*(<=|>=|\u2264|\u2265|==|=|<|>)[\\s\\p{Z}]*([^<>=\\s\\p{Z}][^<>=]*)");
-
-    /** Who is farther away than a thousand times the bound is as far away as can be. */
-    private static final double MOST_EXCESS = 1_000;
-    /** Who is right at a bound that is not to be reached does not keep it. */
-    private static final double LEAST_EXCESS = 1e-9;
 
     private final String text;
     private final ThresholdMeasure measure;
@@ -42,22 +40,26 @@ final class Threshold {
      * Reads a threshold.
      *
      * @param option the option that it was given with, for messages
-     * @param own the names of the protocol's own measures
      * @throws InvalidInputException naming what is wrong with it, and what is allowed
      */
-    static Threshold parse(String option, String text, Collection<String> own) {
+    static Threshold parse(String option, String text, MetricRegistry metrics) {
         Matcher form = FORM.matcher(NumberText.strip(text));
         if (!form.matches()) {
             throw new InvalidInputException(option + " " + text
                     + " must be a measure, a sign out of < <= > >= = and a bound, such as latency.p95<500ms");
         }
-        ThresholdMeasure measure = ThresholdMeasure.parse(option + " " + text, form.group(1), own);
-        double bound = measure.unit().parse(option + " " + text, form.group(3), measure.isNamed());
+        ThresholdMeasure measure = ThresholdMeasure.of(option + " " + text, form.group(1), metrics);
+        boolean isRatio = metrics.require(measure.figure()).unit() == Metric.Unit.RATIO;
+        double bound = measure.unit().parse(option + " " + text, form.group(3), measure.isNamed(), isRatio);
         return new Threshold(NumberText.strip(text), measure, Relation.of(form.group(2)), bound);
     }
 
     String text() {
         return text;
+    }
+
+    boolean isEvaluated() {
+        return runs > 0;
     }
 
     boolean isKept() {
@@ -73,34 +75,18 @@ final class Threshold {
     void add(RunResult result, Map<String, Double> beside, String run) {
         OptionalDouble value = measure.value(result, beside);
         runs++;
+        crossed += Grader.meets(value, relation, bound) ? 0 : 1;
         if (value.isEmpty()) {
             without++;
-            crossed++;
-            return;
-        }
-        if (!relation.holds(value.getAsDouble(), bound)) {
-            crossed++;
-        }
-        if (worstRun == null || relation.isWorse(value.getAsDouble(), worst, bound)) {
+        } else if (worstRun == null || relation.isWorse(value.getAsDouble(), worst, bound)) {
             worst = value.getAsDouble();
             worstRun = run;
         }
     }
 
-    /**
-     * How far a run is beyond the bound, as a part of it, or as it is of a bound of 0; 0 if the run keeps the bound, and
-     * {@link #MOST_EXCESS} if it has no value.
-     */
+    /** See {@link Grader#excess}. */
     double excess(RunResult result) {
-        OptionalDouble value = measure.value(result);
-        if (value.isEmpty()) {
-            return MOST_EXCESS;
-        }
-        if (relation.holds(value.getAsDouble(), bound)) {
-            return 0;
-        }
-        double distance = Math.abs(value.getAsDouble() - bound);
-        return Math.max(LEAST_EXCESS, Math.min(MOST_EXCESS, bound == 0 ? distance : distance / Math.abs(bound)));
+        return Grader.excess(measure.value(result), relation, bound);
     }
 
     /** The figure of the run that was farthest on the wrong side, or least on the right one. */
@@ -120,6 +106,9 @@ final class Threshold {
 
     /** How the runs have kept the bound. */
     String outcome() {
+        if (!isEvaluated()) {
+            return "NOT EVALUATED: no run ended without a failed check";
+        }
         String value = worstRun == null ? "no value" : measure.unit().text(worst);
         if (runs == 1) {
             return (isKept() ? "kept: " : "CROSSED: ") + value;

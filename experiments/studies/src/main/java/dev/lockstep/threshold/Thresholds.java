@@ -1,6 +1,8 @@
 package dev.lockstep.threshold;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.RunResult;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -36,16 +38,38 @@ public final class Thresholds {
 
     /** The same for thresholds that were given with another option than {@code --threshold}, for messages. */
     public static Thresholds parse(String option, List<String> texts, Collection<String> own) {
-        return new Thresholds(
-                texts.stream().map(text -> Threshold.parse(option, text, own)).toList());
+        return parse(option, texts, MetricRegistry.ofNames(own));
+    }
+
+    /**
+     * Reads thresholds on the metrics of a registry, such as {@code MetricRegistry.of(scenario)}.
+     *
+     * @throws InvalidInputException naming the first one that cannot be used, and what is allowed
+     */
+    public static Thresholds parse(List<String> texts, MetricRegistry metrics) {
+        return parse(OPTION, texts, metrics);
+    }
+
+    /** The same, with the name of the option for error messages. */
+    @Internal
+    public static Thresholds parse(String option, List<String> texts, MetricRegistry metrics) {
+        return new Thresholds(texts.stream()
+                .map(text -> Threshold.parse(option, text, metrics))
+                .toList());
     }
 
     /** What is wrong with these texts, in a sentence each. */
     public static List<String> problems(List<String> texts, Collection<String> own) {
+        return problems(texts, MetricRegistry.ofNames(own));
+    }
+
+    /** The same for the metrics of a registry. */
+    @Internal
+    public static List<String> problems(List<String> texts, MetricRegistry metrics) {
         List<String> problems = new ArrayList<>();
         for (String text : texts) {
             try {
-                Threshold.parse(OPTION, text, own);
+                Threshold.parse(OPTION, text, metrics);
             } catch (InvalidInputException e) {
                 problems.add(String.valueOf(e.getMessage()));
             }
@@ -112,7 +136,7 @@ public final class Thresholds {
     /** How the runs so far have kept each threshold. */
     public List<ThresholdOutcome> outcomes() {
         return thresholds.stream()
-                .map(one -> new ThresholdOutcome(one.text(), one.isKept(), one.outcome()))
+                .map(one -> new ThresholdOutcome(one.text(), one.isEvaluated() && one.isKept(), one.outcome()))
                 .toList();
     }
 

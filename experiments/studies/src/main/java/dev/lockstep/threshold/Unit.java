@@ -5,6 +5,7 @@ import dev.lockstep.data.FigureText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NumberText;
 import dev.lockstep.data.ShareText;
+import dev.lockstep.protocol.Metric;
 import java.math.BigDecimal;
 import java.util.Locale;
 
@@ -30,15 +31,14 @@ public enum Unit {
         this.allowed = allowed;
     }
 
-    /** The unit that the name of a figure says, such as {@code viewChangeSecondsMax}. */
-    static Unit of(String figure) {
-        if (figure.contains("Millis")) {
-            return MILLIS;
-        }
-        if (figure.endsWith("Share")) {
-            return SHARE;
-        }
-        return figure.contains("Seconds") ? SECONDS : NUMBER;
+    /** How the bounds of a metric are written. */
+    static Unit of(Metric metric) {
+        return switch (metric.unit()) {
+            case MILLIS -> MILLIS;
+            case SECONDS -> SECONDS;
+            case FRACTION, RATIO -> SHARE;
+            case COUNT, BYTES, PER_SECOND, NUMBER -> NUMBER;
+        };
     }
 
     /**
@@ -46,12 +46,13 @@ public enum Unit {
      *
      * @param threshold the whole text and the option that it was given with, for messages
      * @param isNamed whether the name of the figure says the unit, so that a bare number is clear
+     * @param isRatio whether a share may be negative or above 100 %
      */
-    double parse(String threshold, String bound, boolean isNamed) {
+    double parse(String threshold, String bound, boolean isNamed, boolean isRatio) {
         boolean isTime = this == MILLIS || this == SECONDS;
         try {
             if (this == SHARE) {
-                return ShareText.parse("bound", bound);
+                return isRatio ? ShareText.parseChange("bound", bound) : ShareText.parse("bound", bound);
             }
             BigDecimal number = isTime && !isNamed ? null : NumberText.read(bound);
             if (number != null && Double.isFinite(number.doubleValue())) {

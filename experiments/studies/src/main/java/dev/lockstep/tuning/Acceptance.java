@@ -71,6 +71,9 @@ final class Acceptance {
     /** As long as some bound is not kept, being less far beyond the bounds counts, and nothing else. */
     private Decision repair(Evaluation best, Evaluation candidate) {
         Estimate gain = gain(best, candidate);
+        if (!candidate.hasValues()) {
+            return new Decision(Verdict.REVERTED, "a run has no " + goal.name(), null, null);
+        }
         if (candidate.keepsBounds()) {
             return new Decision(Verdict.KEPT, "keeps the bounds", gain, null);
         }

@@ -1,6 +1,7 @@
 package dev.lockstep.tuning;
 
 import com.google.common.collect.ImmutableSortedMap;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Estimate;
 import java.util.List;
@@ -40,7 +41,7 @@ record Evaluation(
     Estimate value() {
         SummaryStatistics sample = new SummaryStatistics();
         values.forEach(sample::addValue);
-        return Estimate.ofFigure("value", sample);
+        return Estimate.ofMetric(Metric.Unit.NUMBER, sample);
     }
 
     /** How many seeds there were. */

@@ -2,10 +2,11 @@ package dev.lockstep.tuning;
 
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.Grader;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.threshold.ThresholdMeasure;
 import dev.lockstep.threshold.Unit;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -32,11 +33,19 @@ public record Goal(
      * @throws InvalidInputException if there is no such measure
      */
     public static Goal parse(String name, boolean isMaximized, Collection<String> own) {
+        return parse(name, isMaximized, MetricRegistry.ofNames(own));
+    }
+
+    /**
+     * Reads a goal among the metrics of a registry, such as {@code MetricRegistry.of(scenario)}.
+     *
+     * @throws InvalidInputException if there is no such metric
+     */
+    public static Goal parse(String name, boolean isMaximized, MetricRegistry metrics) {
         String asker = (isMaximized ? "--maximize " : "--minimize ") + name;
         if (!name.equals(SATURATION)) {
-            List<String> names = new ArrayList<>(own);
-            names.add(SATURATION);
-            return new Goal(name, isMaximized, ThresholdMeasure.parse(asker, name, names));
+            return new Goal(
+                    name, isMaximized, ThresholdMeasure.of(asker, name, metrics.withReported(List.of(SATURATION))));
         }
         if (!isMaximized) {
             throw new InvalidInputException(asker + " must be maximized: a system that takes less is not better");
@@ -93,6 +102,6 @@ public record Goal(
 
     /** How much better a difference is, with its sign turned where less is better. */
     double better(double difference) {
-        return isMaximized ? difference : -difference;
+        return Grader.gain(isMaximized, difference);
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.tuning;
 
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.Capsule;
@@ -77,7 +78,7 @@ final class RunEvaluator implements Evaluator {
             if (capsule != null) {
                 failures.add(capsule);
             }
-            Thresholds bounds = Thresholds.parse(TuningPlan.BOUND_OPTION, plan.bounds(), scenario.measureNames());
+            Thresholds bounds = Thresholds.parse(TuningPlan.BOUND_OPTION, plan.bounds(), MetricRegistry.of(scenario));
             bounds.add(result, "");
             bounds.crossed().forEach(bound -> crossed.merge(bound, 1, Integer::sum));
             excesses.add(bounds.excess(result));

@@ -2,6 +2,7 @@ package dev.lockstep.tuning;
 
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.saturation.SaturationPlan;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
@@ -48,7 +49,7 @@ public record TuningPlan(
     public TuningPlan {
         bounds = List.copyOf(bounds);
         parameters = List.copyOf(parameters);
-        Thresholds.parse(BOUND_OPTION, bounds, scenario.measureNames());
+        Thresholds.parse(BOUND_OPTION, bounds, MetricRegistry.of(scenario));
         if (parameters.isEmpty()) {
             throw new InvalidInputException("--over is missing, and protocol=" + scenario.protocol()
                     + " names no options worth a try: name a field and its values, such as"

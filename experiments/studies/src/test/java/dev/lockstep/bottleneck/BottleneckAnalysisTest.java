@@ -195,11 +195,11 @@ class BottleneckAnalysisTest {
     @Test
     void aGoalThatIsNoFigureOfARunIsRefused() {
         Scenario scenario = raft();
-        Goal share = Goal.parse("succeeded", true, List.of());
-        assertThatThrownBy(
-                        () -> BottleneckAnalysis.observe(scenario, Seeds.range(1, 2), share, 1, ProgressListener.NONE))
+        Goal saturation = Goal.parse("saturation", true, List.of());
+        assertThatThrownBy(() ->
+                        BottleneckAnalysis.observe(scenario, Seeds.range(1, 2), saturation, 1, ProgressListener.NONE))
                 .isInstanceOf(InvalidInputException.class)
-                .hasMessage("--maximize succeeded must be a figure of each run, such as throughput, latency.p99 or"
+                .hasMessage("--maximize saturation must be a figure of each run, such as throughput, latency.p99 or"
                         + " succeededShare");
         assertThatThrownBy(
                         () -> BottleneckAnalysis.observe(scenario, Seeds.range(1, 1), null, 1, ProgressListener.NONE))

@@ -8,6 +8,7 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Narrator;
 import dev.lockstep.protocol.OperationKind;
@@ -105,6 +106,11 @@ public final class AntiEntropyProtocol implements Protocol<AntiEntropyOptions> {
     @Override
     public List<Measure> measures(AntiEntropyOptions options, Cluster cluster) {
         return List.of(new ConvergenceMeasure(cluster), new ExchangeMeasure(), new DeletionMeasure(cluster));
+    }
+
+    @Override
+    public List<Metric> metrics() {
+        return AntiEntropyMetrics.ALL;
     }
 
     @Override

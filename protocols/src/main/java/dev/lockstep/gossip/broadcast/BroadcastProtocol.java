@@ -10,6 +10,7 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Narrator;
 import dev.lockstep.protocol.OperationKind;
@@ -132,6 +133,11 @@ public final class BroadcastProtocol implements Protocol<BroadcastOptions> {
     @Override
     public List<Measure> measures(BroadcastOptions options, Cluster cluster) {
         return List.of(new BroadcastMeasure(cluster));
+    }
+
+    @Override
+    public List<Metric> metrics() {
+        return BroadcastMetrics.ALL;
     }
 
     @Override

@@ -11,6 +11,7 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Narrator;
 import dev.lockstep.protocol.OperationKind;
@@ -121,6 +122,11 @@ public final class RumorProtocol implements Protocol<RumorOptions> {
     @Override
     public List<Measure> measures(RumorOptions options, Cluster cluster) {
         return List.of(new RumorMeasure(options, cluster));
+    }
+
+    @Override
+    public List<Metric> metrics() {
+        return RumorMetrics.ALL;
     }
 
     @Override

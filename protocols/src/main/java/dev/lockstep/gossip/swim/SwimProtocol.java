@@ -8,6 +8,7 @@ import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Narrator;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
@@ -112,6 +113,11 @@ public final class SwimProtocol implements Protocol<SwimOptions> {
     @Override
     public List<Measure> measures(SwimOptions options, Cluster cluster) {
         return List.of(new DetectionMeasure(cluster), new ViewMeasure(options, cluster));
+    }
+
+    @Override
+    public List<Metric> metrics() {
+        return SwimMetrics.ALL;
     }
 
     @Override

@@ -1,7 +1,10 @@
-package dev.lockstep.threshold;
+package dev.lockstep.metric;
 
-/** How a figure must stand to a bound. */
-enum Relation {
+import dev.lockstep.node.Internal;
+
+/** How a value must relate to a bound. */
+@Internal
+public enum Relation {
     AT_MOST("<="),
     AT_LEAST(">="),
     BELOW("<"),
@@ -15,7 +18,7 @@ enum Relation {
     }
 
     /** The relation that a sign stands for; {@code ==} is {@code =}. */
-    static Relation of(String sign) {
+    public static Relation of(String sign) {
         if (sign.equals("\u2264") || sign.equals("\u2265")) {
             return sign.equals("\u2264") ? AT_MOST : AT_LEAST;
         }
@@ -28,7 +31,7 @@ enum Relation {
     }
 
     /** The relation in words that go before a bound. */
-    String words() {
+    public String words() {
         return switch (this) {
             case AT_MOST, BELOW -> "at most";
             case AT_LEAST, ABOVE -> "at least";
@@ -47,7 +50,7 @@ enum Relation {
     }
 
     /** Whether the first of two values is farther on the wrong side. */
-    boolean isWorse(double value, double other, double bound) {
+    public boolean isWorse(double value, double other, double bound) {
         return switch (this) {
             case AT_MOST, BELOW -> value > other;
             case AT_LEAST, ABOVE -> value < other;

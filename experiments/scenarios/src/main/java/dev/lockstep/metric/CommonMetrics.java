@@ -1,0 +1,245 @@
+package dev.lockstep.metric;
+
+import dev.lockstep.measure.NodeFailureMeasure;
+import dev.lockstep.measure.PhaseLatency;
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Metric;
+import java.util.List;
+
+/** The metrics that Lockstep measures itself, for any protocol. */
+@Internal
+public final class CommonMetrics {
+
+    /** The metrics of a run, in the order of tables and CSV columns. */
+    public static final List<Metric> OF_RUN = List.of(
+            Metric.of("operationsPerSecond", Metric.Unit.PER_SECOND, "Successful operations per second.")
+                    .higherIsBetter()
+                    .absentWhen("no operation was invoked")
+                    .alsoNamed("throughput"),
+            Metric.millis(
+                            "latencyMeanMillis",
+                            "Mean latency of successful operations, from their intended start to the " + "response.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded")
+                    .alsoNamed("latency.mean"),
+            Metric.millis("latencyDeviationMillis", "Standard deviation of latency.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded")
+                    .alsoNamed("latency.deviation"),
+            Metric.millis("latencyP50Millis", "Median latency.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded")
+                    .alsoNamed("latency.p50"),
+            Metric.millis("latencyP75Millis", "75th percentile of latency.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded")
+                    .alsoNamed("latency.p75"),
+            Metric.millis("latencyP90Millis", "90th percentile of latency.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded")
+                    .alsoNamed("latency.p90"),
+            Metric.millis("latencyP95Millis", "95th percentile of latency.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded")
+                    .alsoNamed("latency.p95"),
+            Metric.millis("latencyP99Millis", "99th percentile of latency.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded")
+                    .alsoNamed("latency.p99"),
+            Metric.millis("latencyP999Millis", "99.9th percentile of latency.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded")
+                    .alsoNamed("latency.p99.9"),
+            Metric.millis("latencyP9999Millis", "99.99th percentile of latency.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded")
+                    .alsoNamed("latency.p99.99"),
+            Metric.millis("latencyMaxMillis", "Highest latency.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded")
+                    .alsoNamed("latency.max"),
+            Metric.fraction(
+                            "outlierShare",
+                            "Fraction of successful operations that took more than ten times the median.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded"),
+            Metric.millis("steadyLatencyMeanMillis", "Mean latency after the warm-up.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded after the warm-up")
+                    .alsoNamed("steady.mean"),
+            Metric.millis("steadyLatencyP50Millis", "Median latency after the warm-up.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded after the warm-up")
+                    .alsoNamed("steady.p50"),
+            Metric.millis("steadyLatencyP90Millis", "90th percentile of latency after the warm-up.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded after the warm-up")
+                    .alsoNamed("steady.p90"),
+            Metric.millis("steadyLatencyP95Millis", "95th percentile of latency after the warm-up.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded after the warm-up")
+                    .alsoNamed("steady.p95"),
+            Metric.millis("steadyLatencyP99Millis", "99th percentile of latency after the warm-up.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded after the warm-up")
+                    .alsoNamed("steady.p99"),
+            Metric.millis("steadyLatencyP999Millis", "99.9th percentile of latency after the warm-up.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded after the warm-up")
+                    .alsoNamed("steady.p99.9"),
+            Metric.count("operationsSucceeded", "Operations that succeeded.").higherIsBetter(),
+            Metric.count("operationsFailed", "Operations that ended with an error.")
+                    .lowerIsBetter(),
+            Metric.count("operationsAbandoned", "Operations that a client gave up without knowing the outcome.")
+                    .lowerIsBetter(),
+            Metric.count("operationsPending", "Operations still in progress at the end of the run.")
+                    .neutral(),
+            Metric.fraction("succeededShare", "Fraction of the invoked operations that succeeded.")
+                    .higherIsBetter()
+                    .absentWhen("no operation was invoked")
+                    .alsoNamed("succeeded"),
+            Metric.of("operationsPerSecondHeld", Metric.Unit.PER_SECOND, "Throughput sustained in 80 % of the seconds.")
+                    .higherIsBetter()
+                    .absentWhen("there are too few seconds of load"),
+            Metric.number(
+                            "throughputVariation",
+                            "Standard deviation of the throughput per second, divided by its mean.")
+                    .lowerIsBetter()
+                    .absentWhen("there are too few seconds of load"),
+            Metric.of(
+                            "throughputDegradationShare",
+                            Metric.Unit.RATIO,
+                            "Relative loss of throughput from the first tenth of a steady load to the last.")
+                    .lowerIsBetter()
+                    .absentWhen("the load is short or not steady"),
+            Metric.of(
+                            "latencyDegradationShare",
+                            Metric.Unit.RATIO,
+                            "Relative growth of mean latency from the first tenth of a steady load to the " + "last.")
+                    .lowerIsBetter()
+                    .absentWhen("the load is short or not steady"),
+            Metric.count("messages", "Messages sent.").lowerIsBetter(),
+            Metric.of("bytes", Metric.Unit.BYTES, "Bytes sent.").lowerIsBetter(),
+            Metric.number("messagesPerOperation", "Messages sent per successful operation.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded"),
+            Metric.of("bytesPerOperation", Metric.Unit.BYTES, "Bytes sent per successful operation.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded"),
+            Metric.fraction("cpuMaxShare", "CPU utilization of the busiest replica.")
+                    .lowerIsBetter()
+                    .absentWhen("utilization was not measured"),
+            Metric.fraction("networkCardMaxShare", "NIC utilization of the busiest replica.")
+                    .lowerIsBetter()
+                    .absentWhen("utilization was not measured"),
+            Metric.fraction("diskMaxShare", "Disk utilization of the busiest replica.")
+                    .lowerIsBetter()
+                    .absentWhen("utilization was not measured"),
+            Metric.seconds("outageMaxSeconds", "Longest outage that clients saw after a fault.")
+                    .lowerIsBetter()
+                    .absentWhen("no fault occurred under load")
+                    .revised(1),
+            Metric.seconds("recoveryMaxSeconds", "Longest time after a fault until throughput was back.")
+                    .lowerIsBetter()
+                    .absentWhen("no fault occurred under load, or throughput did not come back")
+                    .revised(1),
+            Metric.seconds(
+                            "peakRecoverySeconds",
+                            "Longest time from the end of a load peak until its backlog was cleared.")
+                    .lowerIsBetter()
+                    .absentWhen("there was no peak, or a backlog was not cleared"),
+            Metric.fraction("failedShare", "Fraction of the invoked operations that failed.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation was invoked")
+                    .alsoNamed("failed"),
+            Metric.fraction("abandonedShare", "Fraction of the invoked operations that were abandoned.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation was invoked")
+                    .alsoNamed("abandoned"),
+            Metric.fraction("pendingShare", "Fraction of the invoked operations still in progress at the end.")
+                    .neutral()
+                    .absentWhen("no operation was invoked")
+                    .alsoNamed("pending"),
+            Metric.fraction("availability", "Fraction of the time under load without an outage, in the worst group.")
+                    .higherIsBetter()
+                    .absentWhen("no operation was invoked"),
+            Metric.seconds("downtimeSeconds", "Total length of the outages that clients saw, in the worst group.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation was invoked")
+                    .revised(1),
+            Metric.seconds("longestDowntimeSeconds", "Longest outage that clients saw.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation was invoked")
+                    .revised(1),
+            Metric.seconds("downtimeSecondsP50", "Median length of an outage.")
+                    .lowerIsBetter()
+                    .absentWhen("there was no outage")
+                    .revised(1),
+            Metric.seconds("downtimeSecondsP95", "95th percentile of the length of an outage.")
+                    .lowerIsBetter()
+                    .absentWhen("there was no outage")
+                    .revised(1),
+            Metric.count("outages", "Outages that clients saw.").lowerIsBetter().absentWhen("no operation was invoked"),
+            Metric.seconds(
+                            "outageThresholdSeconds",
+                            "Longest wait that counts as ordinary latency and not as an outage.")
+                    .neutral()
+                    .absentWhen("no operation was invoked"));
+
+    /** Reported if a scenario treats an exception in a node as a crash. */
+    public static final Metric NODE_FAILURES = Metric.count(
+                    NodeFailureMeasure.NAME, "Crashes of nodes whose code threw an exception.")
+            .lowerIsBetter()
+            .absentWhen("an exception ends the run, as by default");
+
+    /** The metrics of a benchmark case that is run alone. */
+    public static final List<Metric> OF_HEAP = List.of(
+            Metric.number("heapEarlyMebibytes", "Mean live heap in the second tenth of the run, in MiB.")
+                    .lowerIsBetter()
+                    .absentWhen("the case is not run alone"),
+            Metric.number("heapLateMebibytes", "Mean live heap in the last tenth of the run, in MiB.")
+                    .lowerIsBetter()
+                    .absentWhen("the case is not run alone"),
+            Metric.of("heapGrowthShare", Metric.Unit.RATIO, "Relative growth from the early to the late heap.")
+                    .lowerIsBetter()
+                    .absentWhen("the case is not run alone"));
+
+    /** The metrics of a benchmark case in a scaling group. */
+    public static final List<Metric> OF_SCALING = List.of(
+            Metric.number(
+                            "scalingEfficiency",
+                            "Throughput per node, relative to the smallest cluster of the scaling group.")
+                    .higherIsBetter()
+                    .absentWhen("the case is in no scaling group"),
+            Metric.seconds("spawnSeconds", "CPU time to set up the cluster and start its nodes.")
+                    .lowerIsBetter()
+                    .absentWhen("the case is in no scaling group"),
+            Metric.of("heapBytesPerNode", Metric.Unit.BYTES, "Live heap per replica after the set-up.")
+                    .lowerIsBetter()
+                    .absentWhen("the case is in no scaling group"));
+
+    /** The metrics that only the run database has. */
+    public static final List<Metric> OF_HISTORY = List.of(
+            Metric.seconds("cpuSecondsPerMillionEvents", "CPU time that the simulator needs for a million events.")
+                    .lowerIsBetter()
+                    .absentWhen("the run was on real threads"),
+            Metric.fraction("errorShare", "Fraction of the invoked operations that failed or were abandoned.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation was invoked"));
+
+    private CommonMetrics() {}
+
+    /** The metrics of one phase of a protocol's operations. */
+    static List<Metric> ofPhase(String phase) {
+        String absence = "no successful operation passed through it";
+        return List.of(
+                Metric.millis(PhaseLatency.meanFigure(phase), "Mean time in the phase \"" + phase + "\".")
+                        .lowerIsBetter()
+                        .absentWhen(absence),
+                Metric.fraction(
+                                PhaseLatency.shareFigure(phase),
+                                "Fraction of latency spent in the phase \"" + phase + "\".")
+                        .neutral()
+                        .absentWhen(absence));
+    }
+}

@@ -1,0 +1,180 @@
+package dev.lockstep.metric;
+
+import dev.lockstep.measure.Degradation;
+import dev.lockstep.measure.HeldThroughput;
+import dev.lockstep.measure.LatencySummary;
+import dev.lockstep.measure.OperationCounts;
+import dev.lockstep.measure.PhaseLatency;
+import dev.lockstep.measure.SteadyLatency;
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.scenario.FaultImpact;
+import dev.lockstep.scenario.NodeUse;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.TrafficByKind;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the values of metrics from a result. A metric that was not measured has no entry. */
+@Internal
+public final class MetricValues {
+
+    private static final List<String> OUTCOMES = List.of("Succeeded", "Failed", "Abandoned", "Pending");
+
+    private MetricValues() {}
+
+    /** All values of a run by name, the common metrics first and in their order. NaN counts as absent. */
+    public static Map<String, Number> of(RunResult result) {
+        Map<String, Number> values = new LinkedHashMap<>();
+        if (result.operations().invoked() > 0) {
+            values.put("operationsPerSecond", result.operationsPerSecond());
+        }
+        values.putAll(of(result.latency()));
+        putSteady(result.steadyLatency(), values);
+        values.putAll(of(result.operations()));
+        values.putAll(outcomeShares(values));
+        putSteadiness(result, values);
+        putTraffic(result, values);
+        putUse(result.nodes(), values);
+        putFaults(result.faultImpacts(), values);
+        putPhases(result.phases(), values);
+        result.measures().forEach((name, value) -> values.putIfAbsent(name, value));
+        values.entrySet()
+                .removeIf(entry -> entry.getKey().isBlank()
+                        || Double.isNaN(entry.getValue().doubleValue()));
+        Map<String, Number> ordered = new LinkedHashMap<>();
+        for (Metric metric : CommonMetrics.OF_RUN) {
+            ordered.computeIfAbsent(metric.name(), values::get);
+        }
+        ordered.putAll(values);
+        return ordered;
+    }
+
+    /** The values of latency; none if no operation succeeded. */
+    public static Map<String, Number> of(LatencySummary latency) {
+        Map<String, Number> values = new LinkedHashMap<>();
+        if (latency.count() > 0) {
+            values.put("latencyMeanMillis", latency.meanMillis());
+            values.put("latencyDeviationMillis", latency.deviationMillis());
+            values.put("latencyP50Millis", latency.p50Millis());
+            values.put("latencyP75Millis", latency.p75Millis());
+            values.put("latencyP90Millis", latency.p90Millis());
+            values.put("latencyP95Millis", latency.p95Millis());
+            values.put("latencyP99Millis", latency.p99Millis());
+            values.put("latencyP999Millis", latency.p999Millis());
+            values.put("latencyP9999Millis", latency.p9999Millis());
+            values.put("latencyMaxMillis", latency.maxMillis());
+            values.put("outlierShare", latency.outlierShare());
+        }
+        return values;
+    }
+
+    /** The number of operations with each outcome. */
+    public static Map<String, Number> of(OperationCounts operations) {
+        Map<String, Number> values = new LinkedHashMap<>();
+        values.put("operationsSucceeded", operations.succeeded());
+        values.put("operationsFailed", operations.failed());
+        values.put("operationsAbandoned", operations.abandoned());
+        values.put("operationsPending", operations.pending());
+        return values;
+    }
+
+    private static void putSteady(@Nullable SteadyLatency steady, Map<String, Number> values) {
+        if (steady != null && steady.latency().count() > 0) {
+            values.put("steadyLatencyMeanMillis", steady.meanMillis());
+            values.put("steadyLatencyP50Millis", steady.latency().p50Millis());
+            values.put("steadyLatencyP90Millis", steady.latency().p90Millis());
+            values.put("steadyLatencyP95Millis", steady.latency().p95Millis());
+            values.put("steadyLatencyP99Millis", steady.latency().p99Millis());
+            values.put("steadyLatencyP999Millis", steady.latency().p999Millis());
+        }
+    }
+
+    /** The fraction of operations with each outcome, derived from their counts; empty if none was invoked. */
+    public static Map<String, Double> outcomeShares(Map<String, ? extends Number> values) {
+        Map<String, Double> shares = new LinkedHashMap<>();
+        double invoked =
+                OUTCOMES.stream().mapToDouble(outcome -> count(values, outcome)).sum();
+        if (invoked > 0) {
+            for (String outcome : OUTCOMES) {
+                shares.put(outcome.toLowerCase(Locale.ROOT) + "Share", count(values, outcome) / invoked);
+            }
+        }
+        return shares;
+    }
+
+    private static double count(Map<String, ? extends Number> values, String outcome) {
+        Number count = values.get("operations" + outcome);
+        return count == null ? 0 : count.doubleValue();
+    }
+
+    private static void putSteadiness(RunResult result, Map<String, Number> values) {
+        HeldThroughput held = result.heldThroughput();
+        if (held != null) {
+            values.put("operationsPerSecondHeld", held.perSecond());
+            values.put("throughputVariation", held.variation());
+        }
+        Degradation degradation = result.degradation();
+        if (degradation != null) {
+            values.put("throughputDegradationShare", degradation.throughputShare());
+            if (degradation.latencyShare() != null) {
+                values.put("latencyDegradationShare", degradation.latencyShare());
+            }
+        }
+    }
+
+    private static void putTraffic(RunResult result, Map<String, Number> values) {
+        long messages = sum(result, true);
+        long bytes = sum(result, false);
+        values.put("messages", messages);
+        values.put("bytes", bytes);
+        long succeeded = result.operations().succeeded();
+        if (succeeded > 0) {
+            values.put("messagesPerOperation", (double) messages / succeeded);
+            values.put("bytesPerOperation", (double) bytes / succeeded);
+        }
+    }
+
+    private static void putPhases(List<PhaseLatency> phases, Map<String, Number> values) {
+        for (PhaseLatency phase : phases) {
+            values.put(PhaseLatency.meanFigure(phase.phase()), phase.meanMillis());
+            values.put(PhaseLatency.shareFigure(phase.phase()), phase.share());
+        }
+    }
+
+    private static void putUse(List<NodeUse> nodes, Map<String, Number> values) {
+        nodes.stream().mapToDouble(NodeUse::cpu).max().ifPresent(max -> values.put("cpuMaxShare", max));
+        nodes.stream().mapToDouble(NodeUse::networkCard).max().ifPresent(max -> values.put("networkCardMaxShare", max));
+        nodes.stream().mapToDouble(NodeUse::disk).max().ifPresent(max -> values.put("diskMaxShare", max));
+    }
+
+    /** The worst impact of any fault. There is no recovery time if throughput stayed low after one of them. */
+    private static void putFaults(List<FaultImpact> impacts, Map<String, Number> values) {
+        double outage = 0;
+        double recovery = Double.NEGATIVE_INFINITY;
+        boolean isLost = false;
+        for (FaultImpact impact : impacts) {
+            Double back = impact.recoverySeconds();
+            outage = Math.max(outage, impact.outageSeconds());
+            recovery = back == null ? recovery : Math.max(recovery, back);
+            isLost |= impact.throughputLost();
+        }
+        if (!impacts.isEmpty()) {
+            values.put("outageMaxSeconds", outage);
+        }
+        if (recovery >= 0 && !isLost) {
+            values.put("recoveryMaxSeconds", recovery);
+        }
+    }
+
+    private static long sum(RunResult result, boolean ofMessages) {
+        long sum = 0;
+        for (TrafficByKind kind : result.messages().values()) {
+            sum += ofMessages ? kind.messages() : kind.bytes();
+        }
+        return sum;
+    }
+}

@@ -1,0 +1,99 @@
+package dev.lockstep.metric;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.example.primarybackup.PrimaryBackupProtocol;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class MetricRegistryTest {
+
+    private static Scenario scenario(String fields) {
+        return ScenarioTree.parse("{" + fields + "}").bind();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "raft",
+                "pbft",
+                "pbft, options: {recovery: {period: 4s}}",
+                "rumor",
+                "broadcast",
+                "anti-entropy",
+                "swim, clients: 0"
+            })
+    void everyMetricThatARunReportsIsRegistered(String protocol) {
+        Scenario scenario = scenario("protocol: " + protocol
+                + ", nodes: 4, duration: 12s, workload: {openLoop: {rate: 5, operations: {readShare: 0}}},"
+                + " faults: [crash: {node: 0, at: 3s, restartAfter: 7s}]");
+        Set<String> reported = MetricValues.of(Runner.run(scenario, 1)).keySet();
+
+        assertThat(MetricRegistry.of(scenario).withReported(reported).all())
+                .filteredOn(metric -> metric.direction() == Metric.Direction.UNKNOWN)
+                .isEmpty();
+    }
+
+    @Test
+    void theExampleProtocolRegistersWhatItReports() {
+        PrimaryBackupProtocol protocol = new PrimaryBackupProtocol();
+        List<String> reported = new ArrayList<>();
+        protocol.measures(protocol.defaultOptions(), new Cluster(3, 1))
+                .forEach(measure -> measure.report(0, (name, value) -> reported.add(name)));
+
+        assertThat(reported)
+                .isNotEmpty()
+                .isSubsetOf(protocol.metrics().stream().map(Metric::name).toList());
+    }
+
+    @Test
+    void anAliasReadsTheSameValueAndAnAbsentValueIsNotZero() {
+        Scenario scenario = scenario("protocol: raft, nodes: 3, duration: 3s, workload: {openLoop: {rate: 20}}");
+        RunResult result = Runner.run(scenario, 1);
+        MetricRegistry metrics = MetricRegistry.of(scenario);
+
+        assertThat(metrics.value(result, "latency.p99"))
+                .hasValue(result.latency().p99Millis());
+        assertThat(metrics.value(result, "latencyP99Millis"))
+                .hasValue(result.latency().p99Millis());
+        assertThat(metrics.value(result, "failed")).hasValue(0);
+        assertThat(metrics.value(result, "recoveryMaxSeconds")).isEmpty();
+        assertThatThrownBy(() -> metrics.value(result, "electons")).hasMessageContaining("did you mean elections?");
+        assertThatThrownBy(() -> metrics.require("p99")).hasMessageContaining("did you mean latency.p99 or");
+    }
+
+    @Test
+    void groupsAreCombinedAsRegistered() {
+        String groups = "protocol: raft, nodes: 9, groups: 3, clients: 0, duration: 4s";
+        Map<String, Number> healthy = Runner.run(scenario(groups), 1).measures();
+        Map<String, Number> oneDead = Runner.run(
+                        scenario(groups + ", faults: [crash: {node: 0, at: 1ms}, crash: {node: 1, at: 1ms}]"), 1)
+                .measures();
+
+        assertThat(healthy)
+                .containsEntry("elections", 3L)
+                .containsEntry("highestTerm", 1L)
+                .containsKey("firstCommitSeconds");
+        assertThat(oneDead).containsEntry("elections", 2L).doesNotContainKey("firstCommitSeconds");
+    }
+
+    @Test
+    void aRatioNearZeroMayMoveByTheTolerance() {
+        Metric ratio = MetricRegistry.common().require("latencyDegradationShare");
+
+        assertThat(Grader.rate(ratio, 0.001, 0.004, 0.05)).isEqualTo(Grader.Rating.TOLERATED);
+        assertThat(Grader.rate(ratio, 0.001, 0.1, 0.05)).isEqualTo(Grader.Rating.WORSE);
+    }
+}

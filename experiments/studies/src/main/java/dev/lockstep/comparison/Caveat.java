@@ -1,0 +1,56 @@
+package dev.lockstep.comparison;
+
+import com.google.common.collect.ImmutableMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/**
+ * A limitation of the comparison of one arm with the first.
+ *
+ * @param kind what limits it
+ * @param arm the name of the arm
+ * @param cell the parameters of the cell; empty without a grid
+ * @param text a warning for people
+ */
+public record Caveat(Kind kind, String arm, Map<String, String> cell, String text) {
+
+    private static final int MOST_FIELDS = 8;
+
+    /** What limits a comparison. */
+    public enum Kind {
+        /** The arms differ in clients, workload or duration. */
+        DIFFERENT_WORKLOAD,
+        /** Only one of the arms had operations, so their differences yield no findings. */
+        NO_OPERATIONS,
+        /** Some pairs of runs lack a metric. With fewer than two complete pairs it is not compared. */
+        MISSING_VALUES,
+        /** Two versions of Lockstep measured a metric whose definition has been revised. */
+        REVISED_METRIC
+    }
+
+    /** Copies the parameters. */
+    public Caveat {
+        cell = ImmutableMap.copyOf(cell);
+    }
+
+    static Caveat ofWorkload(String first, String arm, Map<String, String> cell, List<FieldDifference> fields) {
+        String named = fields.stream()
+                .limit(MOST_FIELDS)
+                .map(field -> field.path() + " is " + field.other() + " instead of " + field.first())
+                .collect(Collectors.joining("; "));
+        String more = fields.size() > MOST_FIELDS ? "; and " + (fields.size() - MOST_FIELDS) + " more fields" : "";
+        return new Caveat(
+                Kind.DIFFERENT_WORKLOAD,
+                arm,
+                cell,
+                "the workload of " + arm + " differs from that of " + first + ": " + named + more);
+    }
+
+    /** Whether it rules out findings about an arm in a cell, or in a slice of the grid. */
+    boolean excludes(String ofArm, Map<String, String> slice) {
+        return kind == Kind.NO_OPERATIONS
+                && arm.equals(ofArm)
+                && cell.entrySet().containsAll(slice.entrySet());
+    }
+}

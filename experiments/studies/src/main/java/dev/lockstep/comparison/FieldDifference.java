@@ -1,0 +1,68 @@
+package dev.lockstep.comparison;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.node.Internal;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * A field in which two scenarios differ.
+ *
+ * @param path its path, such as {@code workload.openLoop.rate}
+ * @param first its value in the first scenario, abbreviated
+ * @param other its value in the other one, abbreviated
+ */
+@Internal
+public record FieldDifference(String path, String first, String other) {
+
+    private static final int LONGEST_VALUE = 40;
+
+    /** The fields in which two scenarios differ, except for the description. */
+    public static List<FieldDifference> between(JsonNode first, JsonNode other) {
+        List<FieldDifference> differences = new ArrayList<>();
+        collect("", first, other, differences);
+        return differences;
+    }
+
+    /** The differences in what clients request, and for how long. */
+    static List<FieldDifference> inWorkload(JsonNode first, JsonNode other) {
+        List<FieldDifference> differences = new ArrayList<>();
+        boolean bothHaveClients =
+                first.path("clients").asInt(1) > 0 && other.path("clients").asInt(1) > 0;
+        for (String field :
+                bothHaveClients ? List.of("clients", "workload", "duration") : List.of("clients", "duration")) {
+            collect(field, first.path(field), other.path(field), differences);
+        }
+        return differences;
+    }
+
+    private static void collect(String path, JsonNode first, JsonNode other, List<FieldDifference> differences) {
+        if (first.equals(other) || path.equals("description")) {
+            return;
+        }
+        if (first.isObject() && other.isObject()) {
+            Set<String> names = new LinkedHashSet<>();
+            first.fieldNames().forEachRemaining(names::add);
+            other.fieldNames().forEachRemaining(names::add);
+            for (String name : names) {
+                collect(path.isEmpty() ? name : path + "." + name, first.path(name), other.path(name), differences);
+            }
+        } else if (first.isArray() && other.isArray()) {
+            for (int i = 0; i < Math.max(first.size(), other.size()); i++) {
+                collect(path + "[" + i + "]", first.path(i), other.path(i), differences);
+            }
+        } else {
+            differences.add(new FieldDifference(path, text(first), text(other)));
+        }
+    }
+
+    private static String text(JsonNode value) {
+        if (value.isMissingNode()) {
+            return "not set";
+        }
+        String text = value.isTextual() ? value.textValue() : value.toString();
+        return text.length() > LONGEST_VALUE ? text.substring(0, LONGEST_VALUE) + "..." : text;
+    }
+}

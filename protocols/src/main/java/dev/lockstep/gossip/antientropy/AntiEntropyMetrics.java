@@ -1,0 +1,40 @@
+package dev.lockstep.gossip.antientropy;
+
+import dev.lockstep.protocol.Metric;
+import java.util.List;
+
+/** The metrics that anti-entropy reports. */
+final class AntiEntropyMetrics {
+
+    static final List<Metric> ALL = List.of(
+            Metric.count(
+                            "differentMapsAtEnd",
+                            "Distinct states among the live replicas at the end: 1 if they converged.")
+                    .lowerIsBetter()
+                    .acrossGroups(Metric.Aggregation.MAX),
+            Metric.seconds("lastDifferentSeconds", "Last time at which live replicas differed.")
+                    .lowerIsBetter()
+                    .absentWhen("they still differ at the end")
+                    .acrossGroups(Metric.Aggregation.MAX_OF_ALL),
+            Metric.count("writes", "Values that clients wrote.").neutral(),
+            Metric.count("deletes", "Deletions by clients.").neutral(),
+            Metric.count("exchanges", "Exchanges started.").neutral(),
+            Metric.count("exchangesOfEqualMaps", "Exchanges between replicas that were already equal.")
+                    .neutral(),
+            Metric.count("entriesReceived", "Entries received from other replicas and stored.")
+                    .neutral(),
+            Metric.count("entriesObsolete", "Entries received that were not newer than the stored ones.")
+                    .lowerIsBetter(),
+            Metric.count(
+                            "deletedKeysThatAreBack",
+                            "Deleted keys for which a live replica has an older value at the end.")
+                    .lowerIsBetter(),
+            Metric.count("certificatesAsleep", "Death certificates that became dormant.")
+                    .neutral(),
+            Metric.count("certificatesAwakened", "Dormant death certificates that were reactivated.")
+                    .neutral(),
+            Metric.count("certificatesForgotten", "Death certificates that were discarded.")
+                    .neutral());
+
+    private AntiEntropyMetrics() {}
+}

@@ -1,0 +1,37 @@
+package dev.lockstep.gossip.broadcast;
+
+import dev.lockstep.protocol.Metric;
+import java.util.List;
+
+/** The metrics that the broadcast protocol reports. */
+final class BroadcastMetrics {
+
+    static final List<Metric> ALL = List.of(
+            Metric.count("messagesBroadcast", "Messages broadcast.").higherIsBetter(),
+            Metric.fraction(
+                            "reliability",
+                            "Fraction of the live nodes that delivered a message, averaged over the messages.")
+                    .higherIsBetter()
+                    .absentWhen("nothing was broadcast"),
+            Metric.fraction("deliveredToAll", "Fraction of the messages that all live nodes delivered.")
+                    .higherIsBetter()
+                    .absentWhen("nothing was broadcast"),
+            Metric.number("relativeMessageRedundancy", "Redundant copies per necessary copy.")
+                    .lowerIsBetter()
+                    .absentWhen("no message reached another node"),
+            Metric.number("lastDeliveryHops", "Hops to the last delivery of a message, averaged over the messages.")
+                    .lowerIsBetter()
+                    .absentWhen("nothing was broadcast"),
+            Metric.seconds("lastDeliverySeconds", "Time to the last delivery of a message, averaged over the messages.")
+                    .lowerIsBetter()
+                    .absentWhen("nothing was broadcast"),
+            Metric.count("grafts", "Graft requests that repaired the broadcast tree.")
+                    .neutral(),
+            Metric.number("neighboursMean", "Mean size of the active view of live nodes at the end.")
+                    .neutral()
+                    .absentWhen("no node is up"),
+            Metric.count("nodesAlone", "Live nodes without a neighbour at the end.")
+                    .lowerIsBetter());
+
+    private BroadcastMetrics() {}
+}

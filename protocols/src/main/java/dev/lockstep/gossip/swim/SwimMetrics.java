@@ -1,0 +1,70 @@
+package dev.lockstep.gossip.swim;
+
+import dev.lockstep.protocol.Metric;
+import java.util.List;
+
+/** The metrics that SWIM reports. */
+final class SwimMetrics {
+
+    static final List<Metric> ALL = List.of(
+            Metric.count("crashes", "Crashes of members.").neutral(),
+            Metric.count("crashesDetected", "Crashes after which some member declared the crashed one dead.")
+                    .higherIsBetter(),
+            Metric.count("crashesUndetected", "Crashes that no member detected.")
+                    .lowerIsBetter(),
+            Metric.count("crashesPartlyDetected", "Crashes that some live members detected, but not all.")
+                    .lowerIsBetter(),
+            Metric.seconds(
+                            "firstProbeFailedMeanSeconds",
+                            "Mean time from a crash to the first failed probe of that member.")
+                    .lowerIsBetter()
+                    .absentWhen("no probe of a crashed member failed"),
+            Metric.seconds(
+                            "firstDetectionMeanSeconds",
+                            "Mean time from a crash until the first member considers it dead.")
+                    .lowerIsBetter()
+                    .absentWhen("no crash was detected"),
+            Metric.seconds(
+                            "firstDetectionMaxSeconds",
+                            "Longest time from a crash until the first member considers it dead.")
+                    .lowerIsBetter()
+                    .absentWhen("no crash was detected")
+                    .acrossGroups(Metric.Aggregation.MAX),
+            Metric.seconds(
+                            "lastDetectionMeanSeconds",
+                            "Mean time from a crash until all live members consider it dead.")
+                    .lowerIsBetter()
+                    .absentWhen("no crash was detected by all")
+                    .revised(1),
+            Metric.seconds(
+                            "lastDetectionMaxSeconds",
+                            "Longest time from a crash until all live members consider it dead.")
+                    .lowerIsBetter()
+                    .absentWhen("no crash was detected by all")
+                    .revised(1)
+                    .acrossGroups(Metric.Aggregation.MAX),
+            Metric.count(
+                            "falsePositives",
+                            "Times that a member marked a healthy member dead. A member that was ever paused,"
+                                    + " stalled or Byzantine is not healthy; a partitioned one is.")
+                    .lowerIsBetter(),
+            Metric.count("falsePositivesAtHealthy", "False positives at members that are healthy themselves.")
+                    .lowerIsBetter(),
+            Metric.count(
+                            "falseDeclarations",
+                            "False positives that a member raised itself instead of learning them by gossip.")
+                    .lowerIsBetter(),
+            Metric.count("falseSuspicions", "Times that a member suspected a healthy member after its own probe.")
+                    .lowerIsBetter(),
+            Metric.count("refutations", "Times that a member refuted being suspect or dead.")
+                    .neutral(),
+            Metric.count("membersAtEnd", "Live members at the end.").higherIsBetter(),
+            Metric.count("wrongViewsAtEnd", "Wrong beliefs of one member about another at the end.")
+                    .lowerIsBetter(),
+            Metric.seconds("lastWrongViewSeconds", "Last time at which a membership view was wrong.")
+                    .lowerIsBetter()
+                    .absentWhen("one is still wrong at the end")
+                    .acrossGroups(Metric.Aggregation.MAX_OF_ALL));
+
+    private SwimMetrics() {}
+}
