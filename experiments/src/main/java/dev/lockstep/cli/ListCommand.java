@@ -12,7 +12,7 @@ import picocli.CommandLine.Command;
 /** {@code lockstep list}. */
 @Command(
         name = "list",
-        description = "Lists the experiments and the protocols.",
+        description = "Lists the experiments and the protocols, or the metrics.",
         mixinStandardHelpOptions = true,
         versionProvider = Lockstep.Version.class)
 final class ListCommand implements Runnable {
