@@ -28,6 +28,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Virtual time is exact: a run that is not the same, event by event, has changed its behaviour. A figure is",
             "worse if it is so by more than the threshold, and the 95 %% interval over the seeds is on the worse side.",
+            "A metric that disappears is worse too, as is a change in one without a registered direction.",
             "What an event costs the machine is noisy: it is worse if the middle over the JVMs is so by more than the",
             "threshold, and both the ranks of Mann and Whitney and the bootstrap say that this is no chance.",
             "The exit code is 1 if a figure or a cost is worse, or a check fails that held."

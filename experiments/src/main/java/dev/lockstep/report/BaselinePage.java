@@ -26,7 +26,9 @@ public final class BaselinePage {
      */
     public static Page of(BaselineReport report, String command, List<String> cost) {
         List<Block> blocks = new ArrayList<>();
-        blocks.add(new Verdict(report.isRegression() ? Tone.BAD : Tone.GOOD, report.outcome()));
+        blocks.add(new Verdict(
+                report.isRegression() ? Tone.BAD : report.isInconclusive() ? Tone.WARNING : Tone.GOOD,
+                report.outcome()));
         blocks.add(new Prose(String.join("\n", report.sentences())));
         blocks.add(report.table().toTable());
         TextTable costs = report.costs();

@@ -2,6 +2,7 @@ package dev.lockstep.report;
 
 import dev.lockstep.bench.CaseComparison;
 import dev.lockstep.bench.Change;
+import dev.lockstep.bench.MetricNote;
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.comparison.Numbers;
 import dev.lockstep.cost.CostComparison;
@@ -68,8 +69,7 @@ public final class BaselineReport {
                 .figures("change")
                 .text("");
         for (CaseComparison one : cases) {
-            table.row(
-                    row(one.name(), behaviour(one), "", "", "", "", one.newlyFailed() > 0 ? "A CHECK FAILS NOW" : ""));
+            table.row(row(one.name(), behaviour(one), "", "", "", "", remark(one)));
             for (Change change : one.changes()) {
                 Difference difference = change.difference();
                 table.row(row(
@@ -79,10 +79,61 @@ public final class BaselineReport {
                         Figures.of(difference.first()),
                         Figures.of(difference.other()),
                         relative(difference),
-                        change.isWorse() ? "WORSE" : ""));
+                        remark(one, change)));
+            }
+            for (MetricNote note : one.notes()) {
+                boolean isMissing = note.kind() == MetricNote.Kind.MISSING;
+                if (isMissing || note.kind() == MetricNote.Kind.PARTIAL) {
+                    table.row(row(
+                            "",
+                            "",
+                            note.measure(),
+                            coverage(note.before(), one),
+                            coverage(note.now(), one),
+                            "",
+                            isMissing ? "WORSE: missing" : ""));
+                }
             }
         }
         return table;
+    }
+
+    private static String coverage(int seeds, CaseComparison one) {
+        return seeds == 0 ? "absent" : seeds + " of " + one.seeds() + " seeds";
+    }
+
+    private static String remark(CaseComparison one) {
+        if (one.newlyFailed() > 0) {
+            return "A CHECK FAILS NOW";
+        }
+        return one.missingRuns() > 0 ? "WORSE: runs are missing" : "";
+    }
+
+    private static String remark(CaseComparison one, Change change) {
+        String name = change.difference().measure();
+        if (noted(List.of(one), MetricNote.Kind.UNKNOWN_DIRECTION).contains(name)) {
+            return "WORSE? direction unknown";
+        }
+        if (noted(List.of(one), MetricNote.Kind.INCONCLUSIVE).contains(name)) {
+            return "inconclusive";
+        }
+        return change.isWorse() ? "WORSE" : "";
+    }
+
+    private static List<String> noted(List<CaseComparison> cases, MetricNote.Kind kind) {
+        return cases.stream()
+                .flatMap(one -> one.notes().stream())
+                .filter(note -> note.kind() == kind)
+                .map(MetricNote::measure)
+                .distinct()
+                .toList();
+    }
+
+    private void addNote(List<String> sentences, MetricNote.Kind kind, String text) {
+        List<String> names = noted(cases, kind);
+        if (!names.isEmpty()) {
+            sentences.add(text + ": " + String.join(", ", names));
+        }
     }
 
     /** Cells of which the last one, if it says something, says nothing good. */
@@ -107,6 +158,12 @@ public final class BaselineReport {
             sentences.add("             middle over JVMs, interval by the bootstrap; p: Mann-Whitney, exact, times the"
                     + " number of protocols");
         }
+        addNote(sentences, MetricNote.Kind.NEW, "new          not in the baseline, so not compared");
+        addNote(sentences, MetricNote.Kind.REDEFINED, "redefined    not compared until the baseline is saved again");
+        addNote(
+                sentences,
+                MetricNote.Kind.UNKNOWN_DIRECTION,
+                "unknown      any change counts as worse until Protocol.metrics() gives a direction");
         sentences.add("baseline     of lockstep " + version);
         sentences.add(same + " of " + cases.size() + " cases run as they did, event by event; " + outcome());
         return sentences;
@@ -117,10 +174,19 @@ public final class BaselineReport {
         return hasHigherCosts() || cases.stream().anyMatch(CaseComparison::isRegression);
     }
 
-    /** The same in words. */
+    /** Whether a metric is worse on average, but not significantly. */
+    boolean isInconclusive() {
+        return !noted(cases, MetricNote.Kind.INCONCLUSIVE).isEmpty();
+    }
+
+    /** The verdict in words. */
     String outcome() {
         long worse = cases.stream().filter(CaseComparison::isRegression).count();
-        return (worse == 0 ? "no case is worse" : "WORSE in " + worse + " of " + cases.size() + " cases")
+        List<String> open = noted(cases, MetricNote.Kind.INCONCLUSIVE);
+        String none = open.isEmpty()
+                ? "no case is worse"
+                : "no significant regression, but INCONCLUSIVE without more seeds: " + String.join(", ", open);
+        return (worse == 0 ? none : "WORSE in " + worse + " of " + cases.size() + " cases")
                 + (hasHigherCosts() ? "; EVENTS COST MORE" : "");
     }
 

@@ -106,7 +106,7 @@ public final class BenchReport {
     /** What the grades mean. */
     List<String> meaning() {
         return List.of(
-                "the grade is the best whose bounds every run has kept: target is what the model lets one expect,",
+                "every run must meet the bounds of a grade and all looser ones: target is what the model lets one expect,",
                 "acceptable would do, critical must be kept; a case is MISSED if it breaks that, or if a check fails");
     }
 
@@ -290,7 +290,10 @@ public final class BenchReport {
 
     private static String text(CellResult cell, String measure, double factor, String format, String unit) {
         Estimate estimate = cell.measures().get(measure);
-        return text(estimate == null ? null : estimate.mean(), factor, format, unit);
+        return estimate == null
+                ? ""
+                : text(estimate.mean(), factor, format, unit)
+                        + Figures.coverage(estimate.runs(), cell.runs() - cell.violations());
     }
 
     private static String text(@Nullable Double value, double factor, String format, String unit) {

@@ -85,12 +85,12 @@ class BaselineCommandTest {
         Path file = folder.resolve("baseline.json");
         execute("baseline", "save", file.toString(), "--suite", suite, "--seeds", "1..2");
         String text = Files.readString(file);
-        Files.writeString(file, text.replace("\"formatVersion\":2", "\"formatVersion\":99"));
+        Files.writeString(file, text.replace("\"formatVersion\":3", "\"formatVersion\":99"));
         assertMistake("has formatVersion=99, written by lockstep ", "baseline", "compare", file.toString());
         Files.writeString(file, text.replace("\"protocol\":\"echo\"", "\"protocol\":\"ehco\""));
         assertMistake("case quick-echo: protocol=ehco", "baseline", "compare", file.toString());
         Files.writeString(
-                file, text.replace("\"costs\":null,", "").replace("\"formatVersion\":2", "\"formatVersion\":1"));
+                file, text.replace("\"costs\":null,", "").replace("\"formatVersion\":3", "\"formatVersion\":1"));
         assertThat(execute("baseline", "compare", file.toString()).exitCode).isZero();
         assertMistake("has no costs to compare with", "baseline", "compare", file.toString(), "--repeat", "5");
     }

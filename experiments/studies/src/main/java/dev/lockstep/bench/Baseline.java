@@ -32,8 +32,8 @@ public record Baseline(
         List<BaselineCase> cases,
         @Nullable Costs costs) {
 
-    /** Version 1 had no costs. */
-    private static final FileFormat FORMAT = new FileFormat("lockstep-baseline", 2);
+    /** Version 1 had no costs, and version 2 no revisions of metrics. */
+    private static final FileFormat FORMAT = new FileFormat("lockstep-baseline", 3);
 
     /**
      * Copies the cases.

@@ -1,29 +1,27 @@
 package dev.lockstep.bench;
 
-import dev.lockstep.comparison.Difference;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.sweep.RunFigures;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
- * Sets runs beside those of a baseline with the same seeds. Virtual time makes that exact: the same code gives the same
- * fingerprints, so any other one is a change of behaviour. Whether it is a change for the worse is for the figures to say: one
- * is worse if it is so by more than the threshold in the mean over the seeds, and the 95 % interval of the pairs agrees that it
- * is worse at all.
+ * Compares runs with those of a baseline that have the same case name and seed. Unchanged code gives equal fingerprints and
+ * values. A metric is worse if its mean is so by more than the threshold and the seeds agree, or if fewer seeds have it than
+ * before. A case with missing runs is worse too.
  */
 public final class BaselineComparison implements SweepSink {
 
-    /** The figures that have a better and a worse: 1 if more is better, -1 if less is. */
-    private static final Map<String, Integer> DIRECTIONS = directions();
-
     private final Baseline baseline;
     private final double threshold;
-    private final List<List<BaselineRun>> runs = new ArrayList<>();
+    private final List<Map<Long, BaselineRun>> runs = new ArrayList<>();
+    private final Map<Integer, MetricRegistry> metrics = new TreeMap<>();
 
     /**
      * A comparison.
@@ -36,89 +34,57 @@ public final class BaselineComparison implements SweepSink {
         }
         this.baseline = baseline;
         this.threshold = threshold;
-        baseline.cases().forEach(one -> runs.add(new ArrayList<>()));
+        baseline.cases().forEach(one -> runs.add(new TreeMap<>()));
     }
 
     @Override
     public void completed(SweepRun run) {
-        runs.get(run.cell().index()).add(BaselineRecorder.of(run));
+        int index = caseOf(run.cell());
+        if (index < runs.size()) {
+            runs.get(index).put(run.result().seed(), BaselineRecorder.of(run));
+            metrics.computeIfAbsent(index, first -> MetricRegistry.of(run.cell().scenario()));
+        }
+    }
+
+    /** The case with the name of a cell's scenario, or the one at its position if the name does not identify one. */
+    private int caseOf(Cell cell) {
+        List<String> names = baseline.cases().stream().map(BaselineCase::name).toList();
+        String name = cell.scenario().name();
+        return Collections.frequency(names, name) == 1 ? names.indexOf(name) : cell.index();
     }
 
     /** Each case of the baseline beside the runs so far. */
     public List<CaseComparison> cases() {
         List<CaseComparison> cases = new ArrayList<>();
         for (int index = 0; index < runs.size(); index++) {
-            cases.add(compare(baseline.cases().get(index), runs.get(index)));
+            cases.add(compare(
+                    baseline.cases().get(index),
+                    runs.get(index),
+                    metrics.getOrDefault(index, MetricRegistry.common())));
         }
         return cases;
     }
 
-    private CaseComparison compare(BaselineCase before, List<BaselineRun> now) {
+    private CaseComparison compare(BaselineCase before, Map<Long, BaselineRun> bySeed, MetricRegistry registry) {
+        List<MetricChanges.Pair> pairs = new ArrayList<>();
         int same = 0;
         int newlyFailed = 0;
-        for (int i = 0; i < now.size(); i++) {
-            BaselineRun then = before.runs().get(i);
-            same += now.get(i).fingerprint().equals(then.fingerprint()) ? 1 : 0;
-            newlyFailed += then.held() && !now.get(i).held() ? 1 : 0;
-        }
-        return new CaseComparison(before.name(), now.size(), same, newlyFailed, changes(before, now));
-    }
-
-    private List<Change> changes(BaselineCase before, List<BaselineRun> now) {
-        List<Change> changes = new ArrayList<>();
-        DIRECTIONS.forEach((measure, direction) -> {
-            List<Double> first = new ArrayList<>();
-            List<Double> other = new ArrayList<>();
-            for (int i = 0; i < now.size(); i++) {
-                Double then = before.runs().get(i).figures().get(measure);
-                Double today = now.get(i).figures().get(measure);
-                if (then != null
-                        && today != null
-                        && before.runs().get(i).held()
-                        && now.get(i).held()) {
-                    first.add(then);
-                    other.add(today);
-                }
+        for (BaselineRun then : before.runs()) {
+            BaselineRun now = bySeed.get(then.seed());
+            if (now != null) {
+                pairs.add(new MetricChanges.Pair(then, now));
+                same += now.fingerprint().equals(then.fingerprint()) ? 1 : 0;
+                newlyFailed += then.held() && !now.held() ? 1 : 0;
             }
-            if (!first.isEmpty() && !first.equals(other)) {
-                Difference difference = Difference.of(measure, before.name(), first, other);
-                changes.add(new Change(difference, isWorse(difference, direction)));
-            }
-        });
-        return changes;
-    }
-
-    private boolean isWorse(Difference difference, int direction) {
-        double worse = -direction * difference.difference().mean();
-        double allowed = threshold * Math.abs(difference.first());
-        Double halfWidth = difference.difference().halfWidth();
-        return worse > allowed && (halfWidth == null || worse > halfWidth);
-    }
-
-    private static Map<String, Integer> directions() {
-        Map<String, Integer> directions = new LinkedHashMap<>();
-        for (String figure : List.of(
-                RunFigures.OPERATIONS_PER_SECOND,
-                RunFigures.OPERATIONS_PER_SECOND_HELD,
-                RunFigures.SUCCEEDED_SHARE,
-                "latencyMeanMillis",
-                RunFigures.LATENCY_P50,
-                "latencyP95Millis",
-                RunFigures.LATENCY_P99,
-                "steadyLatencyMeanMillis",
-                RunFigures.STEADY_P50,
-                RunFigures.STEADY_P99,
-                "messages",
-                "bytes",
-                RunFigures.MESSAGES_PER_OPERATION,
-                RunFigures.BYTES_PER_OPERATION,
-                RunFigures.CPU_MAX,
-                RunFigures.CARD_MAX,
-                RunFigures.DISK_MAX,
-                "outageMaxSeconds",
-                "recoveryMaxSeconds")) {
-            directions.put(figure, RunFigures.isBetterHigh(figure) ? 1 : -1);
         }
-        return directions;
+        MetricChanges compared = new MetricChanges(before, pairs, registry, threshold);
+        return new CaseComparison(
+                before.name(),
+                pairs.size(),
+                same,
+                newlyFailed,
+                compared.changes(),
+                compared.notes(),
+                before.runs().size() - pairs.size());
     }
 }

@@ -2,6 +2,8 @@ package dev.lockstep.bench;
 
 import dev.lockstep.cost.Costs;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.RunFigures;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepRun;
@@ -40,8 +42,17 @@ public final class BaselineRecorder implements SweepSink {
                 .forEach(cell -> cases.add(new BaselineCase(
                         cell.scenario().name(),
                         LockstepMapper.json().toTree(cell.scenario()),
-                        runs.get(cell.index()))));
+                        runs.get(cell.index()),
+                        revisions(cell.scenario()))));
         return Baseline.of(plan.seeds(), cases, costs);
+    }
+
+    private static SortedMap<String, Integer> revisions(Scenario scenario) {
+        SortedMap<String, Integer> revisions = new TreeMap<>();
+        MetricRegistry.of(scenario).all().stream()
+                .filter(metric -> metric.revision() > 0)
+                .forEach(metric -> revisions.put(metric.name(), metric.revision()));
+        return revisions;
     }
 
     static BaselineRun of(SweepRun run) {

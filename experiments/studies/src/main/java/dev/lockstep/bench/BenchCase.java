@@ -2,12 +2,12 @@ package dev.lockstep.bench;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.CommonMetrics;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.sweep.HeapUse;
 import dev.lockstep.threshold.Thresholds;
 import java.util.List;
-import java.util.SortedSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -105,14 +105,9 @@ public record BenchCase(
 
     /** The bounds of a grade, ready to hold runs of the case's scenario against. */
     Thresholds thresholds(Grade grade, Scenario bound) {
-        SortedSet<String> measures = bound.measureNames();
-        if (isAlone()) {
-            measures.addAll(HeapUse.NAMES);
-        }
-        if (scaling != null) {
-            measures.add(ScalingBase.EFFICIENCY);
-            measures.addAll(Spawning.NAMES);
-        }
-        return Thresholds.parse(bounds(grade), measures);
+        MetricRegistry metrics = MetricRegistry.of(bound)
+                .with(isAlone() ? CommonMetrics.OF_HEAP : List.of())
+                .with(scaling != null ? CommonMetrics.OF_SCALING : List.of());
+        return Thresholds.parse(bounds(grade), metrics);
     }
 }

@@ -6,12 +6,13 @@ import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.threshold.BoundedFigure;
 import dev.lockstep.threshold.Thresholds;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Grades the cases of a suite as their runs come in: the best grade whose bounds all runs of the case have kept. */
+/** Grades the cases of a suite as their runs complete. A grade requires its own bounds and those of all lower grades. */
 public final class BenchGrades implements SweepSink {
 
     private final BenchSuite suite;
@@ -23,6 +24,7 @@ public final class BenchGrades implements SweepSink {
     private final List<List<Thresholds>> bounds = new ArrayList<>();
 
     private final boolean[] hasFailed;
+    private final BitSet hasRun = new BitSet();
 
     /** Grades for the cases of a suite, which are the cells of the sweep in their order. */
     public BenchGrades(BenchSuite suite) {
@@ -52,6 +54,7 @@ public final class BenchGrades implements SweepSink {
     @Override
     public void completed(SweepRun run) {
         int index = run.cell().index();
+        hasRun.set(index);
         hasFailed[index] |= !run.result().held();
         Map<String, Double> beside = beside(run);
         bounds.get(index)
@@ -93,16 +96,16 @@ public final class BenchGrades implements SweepSink {
         return GradedFigure.of(byGrade);
     }
 
-    /** The grade of a case, by its place in the suite. A case in which a check failed is missed. */
+    /** The grade of a case, by its place in the suite. A case without runs, or with a failed check, is missed. */
     public Grade grade(int index) {
-        if (!hasFailed[index]) {
-            for (int grade = 0; grade < Grade.MISSED.ordinal(); grade++) {
-                if (bounds.get(index).get(grade).areKept()) {
-                    return Grade.values()[grade];
-                }
-            }
+        if (hasFailed[index] || !hasRun.get(index)) {
+            return Grade.MISSED;
         }
-        return Grade.MISSED;
+        int grade = Grade.MISSED.ordinal();
+        while (grade > 0 && bounds.get(index).get(grade - 1).areKept()) {
+            grade--;
+        }
+        return Grade.values()[grade];
     }
 
     /** The bounds of the next better grade that a case has not kept; empty at the target. */

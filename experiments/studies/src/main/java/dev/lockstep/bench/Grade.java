@@ -4,13 +4,13 @@ import java.util.List;
 
 /** How good a case came out, best first. */
 public enum Grade {
-    /** All runs kept the bounds of the target. */
+    /** All runs met the target, acceptable and critical bounds. */
     TARGET,
-    /** Not the target, but what can be accepted. */
+    /** All runs met the acceptable and critical bounds. */
     ACCEPTABLE,
-    /** Not even that, but what must be kept. */
+    /** All runs met the critical bounds. */
     CRITICAL,
-    /** A run broke what must be kept. */
+    /** A run broke a critical bound. */
     MISSED;
 
     /** The grades that have bounds, best first. */

@@ -22,7 +22,7 @@ final class ScalingBase {
         if (ofNodes == nodes) {
             sum += throughput;
             runs++;
-            return Map.of(EFFICIENCY, 1.0);
+            return throughput > 0 ? Map.of(EFFICIENCY, 1.0) : Map.of();
         }
         return sum == 0 ? Map.of() : Map.of(EFFICIENCY, throughput / (sum / runs) * nodes / ofNodes);
     }

@@ -6,7 +6,6 @@ import dev.lockstep.scenario.Scenario;
 import java.lang.management.ManagementFactory;
 import java.lang.ref.Reference;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 
 /**
@@ -22,9 +21,6 @@ public record Spawning(int nodes, double seconds, double bytesPerNode) {
     private static final String SECONDS = "spawnSeconds";
     /** Heap for each replica. */
     private static final String BYTES = "heapBytesPerNode";
-
-    /** The names of {@link #figures}. */
-    static final List<String> NAMES = List.of(SECONDS, BYTES);
 
     private static final double NANOS_PER_SECOND = 1e9;
 

@@ -56,9 +56,9 @@ cases:
       clients: 0
       faults: [crash: {node: leader, at: 4s}]
       duration: 12s
-    target: [longestDowntimeSeconds<1.6s, elections<=2]
-    acceptable: [longestDowntimeSeconds<3.6s, elections<=3]
-    critical: [longestDowntimeSeconds<6s]
+    target: [longestLeaderlessSeconds<1.6s, elections<=2]
+    acceptable: [longestLeaderlessSeconds<3.6s, elections<=3]
+    critical: [longestLeaderlessSeconds<6s]
 
   - name: raft-replication
     category: coordination
@@ -81,9 +81,9 @@ cases:
       workload: {openLoop: {rate: 500, stop: 7s}}
       administration: [{at: 4s, action: {transferLeadership: {to: 1}}}]
       duration: 10s
-    target: [longestDowntimeSeconds<5ms, elections=1, succeeded>=100%]
-    acceptable: [longestDowntimeSeconds<50ms, elections=1, succeeded>=100%]
-    critical: [longestDowntimeSeconds<2s, succeeded>=99%]
+    target: [longestLeaderlessSeconds<5ms, elections=1, succeeded>=100%]
+    acceptable: [longestLeaderlessSeconds<50ms, elections=1, succeeded>=100%]
+    critical: [longestLeaderlessSeconds<2s, succeeded>=99%]
 
   - name: raft-failover
     category: coordination
@@ -295,7 +295,7 @@ cases:
       workload: {closedLoop: {outstanding: 64, operations: {readShare: 0}}}
       duration: 2s
     target: [operationsPerSecond>=33000]
-    acceptable: [operationsPerSecond>=6700]
+    acceptable: [operationsPerSecond>=22000]
     critical: [operationsPerSecond>=4400]
 
   - name: raft-1000-servers
@@ -580,7 +580,7 @@ cases:
       duration: 60s
     target: [firstProbeFailedMeanSeconds<2.9s, lastDetectionMaxSeconds<20s, falsePositives<=0]
     acceptable: [firstProbeFailedMeanSeconds<4s, lastDetectionMaxSeconds<30s, falsePositives<=0]
-    critical: [crashesDetected>=5]
+    critical: [crashesDetected>=5, crashesPartlyDetected<=0]
 
   - name: broadcast-crash
     category: faults
@@ -1051,4 +1051,4 @@ cases:
       duration: 10m
     target: [falsePositives<=0]
     acceptable: [falsePositives<=10]
-    critical: [falsePositives<=100]
+    critical: [falsePositives<=100, crashesDetected>=1, crashesPartlyDetected<=0]

@@ -1,0 +1,124 @@
+package dev.lockstep.bench;
+
+import dev.lockstep.bench.MetricNote.Kind;
+import dev.lockstep.comparison.Difference;
+import dev.lockstep.metric.Grader;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.protocol.Metric;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Compares every metric of one case with its baseline, over the seeds with which no check failed on either side. */
+final class MetricChanges {
+
+    /** A change by this factor with every seed is significant, however wide the interval of a few seeds is. */
+    private static final double DRASTIC_FACTOR = 2;
+
+    /** A run of the baseline, and the current one with the same seed. */
+    record Pair(BaselineRun before, BaselineRun now) {}
+
+    private final BaselineCase baseline;
+    private final List<Pair> pairs;
+    private final double threshold;
+    private final List<Change> changes = new ArrayList<>();
+    private final List<MetricNote> notes = new ArrayList<>();
+
+    MetricChanges(BaselineCase baseline, List<Pair> all, MetricRegistry metrics, double threshold) {
+        this.baseline = baseline;
+        this.pairs = all.stream()
+                .filter(pair -> pair.before().held() && pair.now().held())
+                .toList();
+        this.threshold = threshold;
+        Set<String> reported = new TreeSet<>();
+        for (Pair pair : pairs) {
+            reported.addAll(pair.before().figures().keySet());
+            reported.addAll(pair.now().figures().keySet());
+        }
+        metrics.withReported(reported).all().forEach(this::compare);
+    }
+
+    List<Change> changes() {
+        return changes;
+    }
+
+    List<MetricNote> notes() {
+        return notes;
+    }
+
+    private void compare(Metric metric) {
+        List<@Nullable Double> before = new ArrayList<>();
+        List<@Nullable Double> now = new ArrayList<>();
+        for (Pair pair : pairs) {
+            before.add(stored(metric, pair));
+            now.add(pair.now().figures().get(metric.name()));
+        }
+        if (before.equals(now)) {
+            return;
+        }
+        int had = pairs.size() - Collections.frequency(before, null);
+        int has = pairs.size() - Collections.frequency(now, null);
+        Consumer<Kind> note = kind -> notes.add(new MetricNote(metric.name(), kind, had, has));
+        Map<String, Integer> revisions = Objects.requireNonNullElse(baseline.revisions(), Map.of());
+        if (had == 0) {
+            note.accept(Kind.NEW);
+        } else if (revisions.getOrDefault(metric.name(), 0) != metric.revision()) {
+            note.accept(Kind.REDEFINED);
+        } else {
+            if (Math.min(had, has) < pairs.size()) {
+                note.accept(has < had ? Kind.MISSING : Kind.PARTIAL);
+            }
+            compareValues(metric, before, now, note);
+        }
+    }
+
+    /** The value in the baseline. Old formats have a placeholder where nothing was measured: 0, or the length of the run. */
+    private @Nullable Double stored(Metric metric, Pair pair) {
+        Double value = pair.before().figures().get(metric.name());
+        boolean mayBePlaceholder = baseline.revisions() == null
+                && !metric.absence().isEmpty()
+                && !pair.now().figures().containsKey(metric.name());
+        boolean isSameRun = pair.before().fingerprint().equals(pair.now().fingerprint());
+        return value == null || value.isNaN() || (mayBePlaceholder && (value == 0 || isSameRun)) ? null : value;
+    }
+
+    private void compareValues(
+            Metric metric, List<@Nullable Double> before, List<@Nullable Double> now, Consumer<Kind> note) {
+        List<Double> first = new ArrayList<>();
+        List<Double> other = new ArrayList<>();
+        for (int i = 0; i < before.size(); i++) {
+            if (before.get(i) != null && now.get(i) != null) {
+                first.add(before.get(i));
+                other.add(now.get(i));
+            }
+        }
+        if (first.equals(other) || metric.direction() == Metric.Direction.NEITHER) {
+            return;
+        }
+        Difference difference = Difference.of(metric.name(), baseline.name(), first, other);
+        Grader.Rating rating = Grader.rate(metric, difference.first(), difference.other(), threshold);
+        boolean isSuspect = rating == Grader.Rating.WORSE || rating == Grader.Rating.UNRATED;
+        Double halfWidth = difference.difference().halfWidth();
+        boolean isNoise = halfWidth != null
+                && Math.abs(difference.difference().mean()) <= halfWidth
+                && !isDrastic(first, other)
+                && !isDrastic(other, first);
+        changes.add(new Change(difference, isSuspect && !isNoise));
+        if (isSuspect && isNoise) {
+            note.accept(Kind.INCONCLUSIVE);
+        } else if (rating == Grader.Rating.UNRATED) {
+            note.accept(Kind.UNKNOWN_DIRECTION);
+        }
+    }
+
+    private static boolean isDrastic(List<Double> low, List<Double> high) {
+        return IntStream.range(0, low.size()).allMatch(i -> high.get(i) > DRASTIC_FACTOR * Math.abs(low.get(i)));
+    }
+}

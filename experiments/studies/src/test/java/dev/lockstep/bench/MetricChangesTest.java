@@ -1,0 +1,98 @@
+package dev.lockstep.bench;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.node.NullNode;
+import dev.lockstep.bench.MetricNote.Kind;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.sweep.Arms;
+import dev.lockstep.sweep.Seeds;
+import dev.lockstep.sweep.SweepExecution;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class MetricChangesTest {
+
+    private static final double ABSENT = Double.NaN;
+    private static final MetricRegistry METRICS = MetricRegistry.of(Protocols.named("rumor"));
+
+    private boolean isOldFormat;
+
+    @Test
+    void aRumorThatNoLongerSpreadsIsWorseAndSoIsACaseThatWasNotRun() {
+        ScenarioTree rumor = ScenarioTree.parse(
+                "{protocol: rumor, nodes: 50, clients: 0, duration: 20s, network: {ordering: DATAGRAM}}");
+        BaselineRecorder recorder = new BaselineRecorder(execution(rumor).plan());
+        execution(rumor).run(recorder);
+        BaselineComparison unchanged = new BaselineComparison(recorder.baseline(null), 0.05);
+        BaselineComparison broken = new BaselineComparison(recorder.baseline(null), 0.05);
+        assertThat(unchanged.cases().get(0).isRegression()).as("before any run").isTrue();
+
+        execution(rumor).run(unchanged);
+        execution(rumor.with(List.of("network.loss=0.999"))).run(broken);
+
+        assertThat(unchanged.cases()).containsExactly(new CaseComparison("case", 2, 2, 0, List.of()));
+        assertThat(broken.cases().get(0).changes())
+                .filteredOn(Change::isWorse)
+                .extracting(change -> change.difference().measure())
+                .contains("deliveryRatio");
+    }
+
+    @Test
+    void aMetricThatDisappearsWithOneSeedIsWorseAndANewOneIsNot() {
+        expect(compare("tLastSeconds", List.of(3.0, 3.0), List.of(3.0, ABSENT)), true, Kind.MISSING);
+        expect(compare("residue", List.of(0.0), List.of(ABSENT)), true, Kind.MISSING);
+        expect(compare("tLastSeconds", List.of(ABSENT), List.of(3.0)), false, Kind.NEW);
+    }
+
+    @Test
+    void anUnregisteredMetricIsWorseInBothDirectionsAndANeutralOneInNeither() {
+        expect(compare("custom", List.of(10.0), List.of(12.0)), true, Kind.UNKNOWN_DIRECTION);
+        expect(compare("custom", List.of(10.0), List.of(8.0)), true, Kind.UNKNOWN_DIRECTION);
+        expect(compare("turnedAway", List.of(10.0), List.of(80.0)), false);
+    }
+
+    @Test
+    void aWideIntervalHidesNoChange() {
+        expect(compare("tLastSeconds", List.of(1.0, 1.0), List.of(5.0, 15.0)), true);
+        expect(compare("tLastSeconds", List.of(1.0, 1.0), List.of(0.9, 1.5)), false, Kind.INCONCLUSIVE);
+    }
+
+    @Test
+    void placeholdersAndOldDefinitionsInAnOldBaselineAreNoRegression() {
+        isOldFormat = true;
+        expect(compare("tLastSeconds", List.of(0.0), List.of(ABSENT)), false);
+        expect(compare("downtimeSeconds", List.of(0.17), List.of(1.2)), false, Kind.REDEFINED);
+        expect(compare("tLastSeconds", List.of(3.0), List.of(ABSENT)), true, Kind.MISSING);
+    }
+
+    private static SweepExecution execution(ScenarioTree tree) {
+        return new Arms().add("case", tree.with(List.of("name=case")).bind()).prepare(Seeds.range(1, 2), 1);
+    }
+
+    private CaseComparison compare(String name, List<Double> before, List<Double> now) {
+        List<MetricChanges.Pair> pairs = IntStream.range(0, before.size())
+                .mapToObj(i -> new MetricChanges.Pair(run("a", name, before.get(i)), run("b", name, now.get(i))))
+                .toList();
+        BaselineCase baseline =
+                new BaselineCase("case", NullNode.instance, List.of(), isOldFormat ? null : new TreeMap<>());
+        MetricChanges compared = new MetricChanges(baseline, pairs, METRICS, 0.05);
+        return new CaseComparison("case", pairs.size(), 0, 0, compared.changes(), compared.notes(), 0);
+    }
+
+    private static BaselineRun run(String fingerprint, String name, double value) {
+        SortedMap<String, Double> values = new TreeMap<>(Double.isNaN(value) ? Map.of() : Map.of(name, value));
+        return new BaselineRun(1, fingerprint, true, values);
+    }
+
+    private static void expect(CaseComparison comparison, boolean isRegression, Kind... notes) {
+        assertThat(comparison.isRegression()).isEqualTo(isRegression);
+        assertThat(comparison.notes()).extracting(MetricNote::kind).containsExactly(notes);
+    }
+}
