@@ -6,6 +6,8 @@ import dev.lockstep.history.HistoryFilter;
 import dev.lockstep.history.HistoryStore;
 import dev.lockstep.history.Period;
 import dev.lockstep.history.Trend;
+import dev.lockstep.history.TrendAlert;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.report.TrendReport;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
@@ -31,7 +33,8 @@ import picocli.CommandLine.Option;
             "Runs are compared that have the same scenario, the same parameters and the same kind of clock. OUTLIERS says",
             "that the 95th percentile of latency is more than twice the mean, ERRORS that more than 1 %% of the operations",
             "failed, WORSE that a measure is worse than in the period before by more than 20 %%; CHANGED that one which has",
-            "no better and worse differs by as much. The exit code is 0 unless --fail-on asks for another."
+            "no better and worse differs by as much; MISSING, which counts as worse, that as many fewer runs have it.",
+            "The exit code is 0 unless --fail-on asks for another."
         })
 final class HistoryTrendsCommand implements Callable<Integer> {
 
@@ -89,9 +92,16 @@ final class HistoryTrendsCommand implements Callable<Integer> {
         }
         LocalDateTime since = LocalDateTime.now(ZoneOffset.UTC).minusDays(days);
         HistoryFilter filter = new HistoryFilter(scenario, protocol, null, since, false);
-        List<String> shown = measures.isEmpty() ? Trend.USUAL_MEASURES : measures;
+        List<String> shown;
         List<Trend> trends;
         try (HistoryStore store = history.open(terminal)) {
+            MetricRegistry metrics = store.metrics();
+            shown = measures.isEmpty()
+                    ? Trend.USUAL_MEASURES
+                    : measures.stream()
+                            .map(name -> metrics.require("--measure", name).name())
+                            .distinct()
+                            .toList();
             trends = store.trends(filter, period, shown);
         }
         if (json.isGiven()) {
@@ -112,10 +122,7 @@ final class HistoryTrendsCommand implements Callable<Integer> {
                                 .equals(trend.points()
                                         .get(trend.points().size() - 1)
                                         .from()))
-                        .anyMatch(alert -> failOn.contains(FailOn.ALERT)
-                                || failOn.stream()
-                                        .anyMatch(rule ->
-                                                rule.name().equals(alert.rule().name())));
+                        .anyMatch(alert -> failOn.stream().anyMatch(rule -> rule.covers(alert.rule())));
     }
 
     /** What an exit code can be about: a rule of alerts, or any. */
@@ -124,7 +131,12 @@ final class HistoryTrendsCommand implements Callable<Integer> {
         OUTLIERS,
         ERRORS,
         WORSE,
-        CHANGED;
+        CHANGED,
+        MISSING;
+
+        boolean covers(TrendAlert.Rule rule) {
+            return this == ALERT || name().equals(rule.name()) || (this == WORSE && rule == TrendAlert.Rule.MISSING);
+        }
 
         @Override
         public String toString() {

@@ -29,6 +29,9 @@ record KnownSetting(Setting setting, long runs, double mean) {
         if (measure == null) {
             return null; // rates at saturation are no figures of runs
         }
+        if (store.metrics().find(measure.figure()).isEmpty()) {
+            return null; // no run of this protocol is stored
+        }
         JsonNode wanted = ScenarioTree.of(plan.scenario()).toJson();
         KnownSetting best = null;
         for (ScenarioMean known : store.means(plan.scenario().name(), measure.figure())) {

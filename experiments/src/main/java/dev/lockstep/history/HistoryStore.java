@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.NameOrder;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.recording.HistoryFiles;
 import dev.lockstep.store.LockstepVersion;
@@ -152,11 +153,17 @@ public final class HistoryStore implements AutoCloseable {
     /**
      * The mean of a figure over the runs in virtual time of each scenario of a name, without those in which a check failed.
      *
-     * @param figure name of the figure, as in {@link dev.lockstep.sweep.RunFigures}
+     * @param figure name or alias of one of the {@link #metrics}
      */
     @Internal
     public List<ScenarioMean> means(String scenario, String figure) {
-        return new RunQueries(database).means(scenario, figure);
+        return new RunQueries(database)
+                .means(scenario, metrics().require(figure).name());
+    }
+
+    /** The metrics that queries accept: those registered for the stored scenarios, and those that some run has reported. */
+    public MetricRegistry metrics() {
+        return new StoredScenarios(database).metrics();
     }
 
     /**

@@ -17,9 +17,11 @@ public record TrendAlert(Rule rule, String from, String measure, double value, d
         OUTLIERS,
         /** A measure is worse than in the period before by more than a fifth. */
         WORSE,
-        /** A measure that has no better and worse differs from the period before by more than a fifth. */
+        /** A metric with no better direction, or an unknown one, differs from the period before by more than a fifth. */
         CHANGED,
         /** More than one operation in a hundred failed. */
-        ERRORS
+        ERRORS,
+        /** The fraction of runs that have a metric fell by more than a fifth. Value and reference are those fractions. */
+        MISSING
     }
 }

@@ -1,154 +1,160 @@
 package dev.lockstep.history;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.comparison.FieldDifference;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NameOrder;
-import dev.lockstep.data.Suggestions;
-import dev.lockstep.sweep.RunFigures;
+import dev.lockstep.history.TrendSeries.Batch;
+import dev.lockstep.recording.RunLine;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
-/** Asks the store how runs went over time. */
+/** Reads trends from the run database: one for each distinct scenario, whatever its name. */
 final class TrendQueries {
 
-    private static final String MEANS = """
-        WITH wanted AS (
-            SELECT r.* REPLACE (CASE WHEN s.kind IN (%s) THEN json_object('search', s.kind) ELSE r.parameters END
-                    AS parameters),
-                s.kind IN (%s) AS is_search,
-                strftime(date_trunc('%s', r.finished_at), '%%Y-%%m-%%d') AS period
-            FROM runs r JOIN sessions s USING (session) WHERE %s
-        ), errors AS (
-            SELECT run,
-                sum(value) FILTER (name IN ('operationsFailed', 'operationsAbandoned')) AS failed,
-                sum(value) AS invoked
-            FROM figures SEMI JOIN wanted USING (run)
-            WHERE name IN ('operationsSucceeded', 'operationsFailed', 'operationsAbandoned', 'operationsPending')
-            GROUP BY run
-        ), points AS (
-            SELECT scenario, parameters, clock, period, count(*) AS runs, count(*) FILTER (NOT held) AS failed,
-                1e6 * sum(cpu_seconds) / nullif(sum(events) FILTER (cpu_seconds IS NOT NULL), 0) AS cpu,
-                sum(e.failed) / nullif(sum(e.invoked), 0) AS errors
-            FROM wanted LEFT JOIN errors e USING (run) GROUP BY ALL
-        ), means AS (
-            SELECT scenario, parameters, clock, period, name,
-                CASE WHEN NOT any_value(is_search) THEN avg(value)
-                    WHEN name IN (%s) THEN max(value) ELSE min(value) END AS mean
-            FROM wanted JOIN figures USING (run) GROUP BY scenario, parameters, clock, period, name
+    /**
+     * The probes of a search are different scenarios, so a search is identified by its first probe. So are trials for which an
+     * experiment generates the initial state and faults from each seed.
+     */
+    private static final String BATCHES = """
+        WITH settings AS (
+            SELECT DISTINCT scenario_hash,
+                md5(json_merge_patch(content, '{"options": {"initialState": null}, "faults": null}')) AS setting
+            FROM scenarios
+        ), wanted AS (
+            SELECT r.run, r.scenario, r.clock, r.held, r.cpu_seconds, r.events,
+                s.kind IN ('saturate', 'tune', 'diagnose') AS is_search,
+                CASE WHEN is_search THEN json_object('search', s.kind) ELSE r.parameters END AS parameters,
+                CASE WHEN is_search THEN arg_min(r.scenario_hash, r.number) OVER (PARTITION BY r.session, r.scenario)
+                    WHEN s.kind = 'run' AND count(DISTINCT r.seed) OVER trials = count(*) OVER trials
+                        THEN arg_min(r.scenario_hash, r.number) OVER trials
+                    ELSE r.scenario_hash END AS hash,
+                strftime(date_trunc('$period', r.finished_at), '%Y-%m-%d') AS period,
+                coalesce(f.value, 0) AS revision
+            FROM runs r JOIN sessions s USING (session) LEFT JOIN figures f ON f.run = r.run AND f.name = '$revision'
+                LEFT JOIN settings USING (scenario_hash)
+            WHERE $filter
+            WINDOW trials AS (PARTITION BY r.session, setting)
+        ), batches AS (
+            SELECT scenario, parameters, clock, is_search, hash, period, revision,
+                count(*) AS runs, count(*) FILTER (NOT held) AS failed,
+                sum(cpu_seconds) AS cpu, (sum(events) FILTER (cpu_seconds IS NOT NULL))::DOUBLE AS events
+            FROM wanted GROUP BY ALL
+        ), metrics AS (
+            SELECT scenario, parameters, clock, hash, period, revision, name,
+                count(*) AS present, sum(value) AS total, min(value) AS low, max(value) AS high
+            FROM wanted JOIN figures USING (run) GROUP BY ALL
         )
-        SELECT p.*, m.name, m.mean
-        FROM points p LEFT JOIN means m USING (scenario, parameters, clock, period)
-        ORDER BY scenario, parameters, clock, period, name
+        SELECT * FROM batches LEFT JOIN metrics USING (scenario, parameters, clock, hash, period, revision)
+        ORDER BY hash, period, revision
         """;
 
-    /** Commands whose runs are probes of one search: what counts is the best of them. */
-    private static final String SEARCHES = "'saturate', 'tune', 'diagnose'";
+    private static final int MOST_FIELDS = 4;
+    private static final int HASH_DIGITS = 8;
 
-    private static final String BETTER_HIGH =
-            RunFigures.COMMON.stream().filter(RunFigures::isBetterHigh).collect(Collectors.joining("', '", "'", "'"));
+    /** Runs that users would refer to in the same way, although their scenarios may differ. */
+    private record Label(String scenario, String parameters, String clock, boolean isSearch) {}
 
     private final Database database;
+    private final StoredScenarios scenarios;
 
     TrendQueries(Database database) {
         this.database = database;
+        this.scenarios = new StoredScenarios(database);
     }
 
     /**
      * The trends of all scenarios.
      *
-     * @param measures the measures to look at
-     * @throws InvalidInputException if no run has one of them
+     * @param measures names or aliases of the metrics to watch
+     * @throws InvalidInputException if one is unknown
      */
     List<Trend> trends(HistoryFilter filter, Period period, List<String> measures) {
+        List<String> names = scenarios.metrics().resolve(measures);
         HistoryFilter.Condition condition = filter.onRuns();
-        String sql = String.format(
-                Locale.ROOT,
-                MEANS,
-                SEARCHES,
-                SEARCHES,
-                period.name().toLowerCase(Locale.ROOT),
-                condition.sql(),
-                BETTER_HIGH);
-        Map<Group, Map<String, Point>> groups = new LinkedHashMap<>();
-        database.forEach(row -> add(row, groups), sql, condition.values());
-        requireKnown(measures, groups);
+        String sql = BATCHES.replace("$period", period.name().toLowerCase(Locale.ROOT))
+                .replace("$revision", RunLine.METRICS_REVISION)
+                .replace("$filter", condition.sql());
+        Map<Label, Map<String, List<Batch>>> labels = new LinkedHashMap<>();
+        database.forEach(row -> add(row, labels), sql, condition.values());
         List<Trend> trends = new ArrayList<>();
-        groups.forEach((group, byPeriod) -> {
-            List<TrendPoint> points =
-                    byPeriod.values().stream().map(Point::finished).toList();
-            trends.add(new Trend(
-                    group.scenario(),
-                    RunQueries.parameters(group.parameters()),
-                    group.clock(),
-                    points,
-                    group.isSearch() ? TrendRules.changes(points, measures) : TrendRules.alerts(points, measures)));
-        });
+        labels.forEach((label, byHash) -> trends.addAll(trendsOf(label, byHash, names)));
         trends.sort(Comparator.comparing(Trend::scenario, NameOrder.INSTANCE)
                 .thenComparing(trend -> trend.parameters().toString(), NameOrder.INSTANCE)
                 .thenComparing(Trend::clock));
         return trends;
     }
 
-    private static void add(ResultSet row, Map<Group, Map<String, Point>> groups) throws SQLException {
-        Group group = new Group(row.getString("scenario"), row.getString("parameters"), row.getString("clock"));
-        String from = row.getString("period");
-        Map<String, Point> points = groups.computeIfAbsent(group, first -> new LinkedHashMap<>());
-        Point point = points.get(from);
-        if (point == null) {
-            point = new Point(from, row.getLong("runs"), row.getLong("failed"), new LinkedHashMap<>());
-            point.put(TrendRules.CPU_PER_MILLION_EVENTS, SessionQueries.number(row, "cpu"));
-            point.put(TrendRules.ERROR_SHARE, SessionQueries.number(row, "errors"));
-            points.put(from, point);
+    private static void add(ResultSet row, Map<Label, Map<String, List<Batch>>> labels) throws SQLException {
+        Label label = new Label(
+                row.getString("scenario"),
+                row.getString("parameters"),
+                row.getString("clock"),
+                row.getBoolean("is_search"));
+        List<Batch> batches = labels.computeIfAbsent(label, first -> new LinkedHashMap<>())
+                .computeIfAbsent(row.getString("hash"), first -> new ArrayList<>());
+        String period = row.getString("period");
+        int revision = (int) row.getDouble("revision");
+        Batch batch = batches.isEmpty() ? null : batches.get(batches.size() - 1);
+        if (batch == null || !batch.period().equals(period) || batch.revision() != revision) {
+            batch = new Batch(
+                    period,
+                    revision,
+                    row.getLong("runs"),
+                    row.getLong("failed"),
+                    row.getDouble("cpu"),
+                    row.getDouble("events"),
+                    new TreeMap<>());
+            batches.add(batch);
         }
         String name = row.getString("name");
-        if (name != null) {
-            point.put(name, SessionQueries.number(row, "mean"));
+        if (name != null && !name.equals(RunLine.METRICS_REVISION)) {
+            batch.values()
+                    .put(
+                            name,
+                            new TrendSeries.Values(
+                                    row.getLong("present"),
+                                    row.getDouble("total"),
+                                    row.getDouble("low"),
+                                    row.getDouble("high")));
         }
     }
 
-    private static void requireKnown(List<String> measures, Map<Group, Map<String, Point>> groups) {
-        Set<String> known = new LinkedHashSet<>(Trend.USUAL_MEASURES);
-        groups.values()
-                .forEach(points -> points.values()
-                        .forEach(point -> known.addAll(point.means().keySet())));
-        for (String measure : measures) {
-            if (!known.contains(measure)) {
-                throw new InvalidInputException("--measure "
-                        + Suggestions.unknown(
-                                measure,
-                                known.stream().sorted(FigureNames.ORDER).toList()));
+    private List<Trend> trendsOf(Label label, Map<String, List<Batch>> byHash, List<String> measures) {
+        Map<JsonNode, List<String>> variants = byHash.keySet().stream()
+                .collect(Collectors.groupingBy(scenarios::identity, LinkedHashMap::new, Collectors.toList()));
+        List<JsonNode> identities = List.copyOf(variants.keySet());
+        List<Trend> trends = new ArrayList<>();
+        variants.forEach((identity, hashes) -> {
+            SortedMap<String, String> parameters = RunQueries.parameters(label.parameters());
+            if (identities.size() > 1) {
+                parameters.putAll(distinction(identity, identities.get(trends.isEmpty() ? 1 : 0)));
+                parameters.put("scenarioHash", hashes.get(0).substring(0, HASH_DIGITS));
             }
-        }
+            List<Batch> batches = hashes.stream()
+                    .flatMap(hash -> byHash.getOrDefault(hash, List.of()).stream())
+                    .toList();
+            trends.add(new TrendSeries(batches, scenarios.metrics(hashes.get(0)), label.isSearch())
+                    .trend(label.scenario(), parameters, label.clock(), measures));
+        });
+        return trends;
     }
 
-    /** What runs must have in common to be compared. */
-    private record Group(String scenario, String parameters, String clock) {
-
-        boolean isSearch() {
-            return parameters.startsWith("{\"search\":");
-        }
-    }
-
-    /** A period whose means come row by row. */
-    private record Point(String from, long runs, long failed, Map<String, Double> means) {
-
-        void put(String name, @Nullable Double mean) {
-            if (mean != null) {
-                means.put(name, mean);
-            }
-        }
-
-        TrendPoint finished() {
-            return new TrendPoint(from, runs, failed, means);
-        }
+    /** The first fields that distinguish a scenario from another one. The options of two protocols always differ. */
+    private static Map<String, String> distinction(JsonNode scenario, JsonNode other) {
+        boolean isSameProtocol = scenario.path("protocol").equals(other.path("protocol"));
+        return FieldDifference.between(scenario, other).stream()
+                .filter(field -> isSameProtocol || !field.path().startsWith("options"))
+                .limit(MOST_FIELDS)
+                .collect(Collectors.toMap(FieldDifference::path, FieldDifference::first));
     }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.history;
 
-import dev.lockstep.sweep.RunFigures;
+import dev.lockstep.metric.Grader;
+import dev.lockstep.protocol.Metric;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -27,14 +28,14 @@ final class TrendRules {
      * @param points periods in their order
      * @param measures the measures that are compared with those of the period before
      */
-    static List<TrendAlert> alerts(List<TrendPoint> points, List<String> measures) {
+    static List<TrendAlert> alerts(List<TrendPoint> points, List<Metric> measures) {
         List<TrendAlert> alerts = new ArrayList<>();
         for (int i = 0; i < points.size(); i++) {
             TrendPoint now = points.get(i);
             addOutliers(now, alerts);
             addErrors(now, alerts);
             if (i > 0) {
-                for (String measure : measures) {
+                for (Metric measure : measures) {
                     addChange(points.get(i - 1), now, measure, alerts);
                 }
             }
@@ -43,10 +44,10 @@ final class TrendRules {
     }
 
     /** The same without what is said of a period by itself: a search goes where operations fail, to find out. */
-    static List<TrendAlert> changes(List<TrendPoint> points, List<String> measures) {
+    static List<TrendAlert> changes(List<TrendPoint> points, List<Metric> measures) {
         List<TrendAlert> alerts = new ArrayList<>();
         for (int i = 1; i < points.size(); i++) {
-            for (String measure : measures) {
+            for (Metric measure : measures) {
                 addChange(points.get(i - 1), points.get(i), measure, alerts);
             }
         }
@@ -68,21 +69,21 @@ final class TrendRules {
         }
     }
 
-    private static void addChange(TrendPoint before, TrendPoint now, String measure, List<TrendAlert> alerts) {
-        Double then = before.means().get(measure);
-        Double today = now.means().get(measure);
+    private static void addChange(TrendPoint before, TrendPoint now, Metric measure, List<TrendAlert> alerts) {
+        String name = measure.name();
+        if (now.coverage(name) < (1 - WORSE_BY) * before.coverage(name)) {
+            alerts.add(new TrendAlert(
+                    TrendAlert.Rule.MISSING, now.from(), name, now.coverage(name), before.coverage(name)));
+        }
+        Double then = before.means().get(name);
+        Double today = now.means().get(name);
         if (then == null || today == null) {
             return;
         }
-        double increase = today - then;
-        double tolerated = WORSE_BY * Math.abs(then);
-        boolean isKnown = RunFigures.COMMON.contains(measure)
-                || measure.equals(CPU_PER_MILLION_EVENTS)
-                || measure.equals(ERROR_SHARE);
-        if (!isKnown && Math.abs(increase) > tolerated) {
-            alerts.add(new TrendAlert(TrendAlert.Rule.CHANGED, now.from(), measure, today, then));
-        } else if (isKnown && (RunFigures.isBetterHigh(measure) ? -increase : increase) > tolerated) {
-            alerts.add(new TrendAlert(TrendAlert.Rule.WORSE, now.from(), measure, today, then));
+        Grader.Rating rating = Grader.rate(measure, then, today, WORSE_BY);
+        if (rating != Grader.Rating.TOLERATED && rating != Grader.Rating.BETTER) {
+            TrendAlert.Rule rule = rating == Grader.Rating.WORSE ? TrendAlert.Rule.WORSE : TrendAlert.Rule.CHANGED;
+            alerts.add(new TrendAlert(rule, now.from(), name, today, then));
         }
     }
 }

@@ -3,6 +3,8 @@ package dev.lockstep.report;
 import dev.lockstep.history.Trend;
 import dev.lockstep.history.TrendAlert;
 import dev.lockstep.history.TrendPoint;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.protocol.Metric;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,7 +26,10 @@ public final class TrendReport {
      */
     public TrendReport(Trend trend, List<String> measures) {
         this.trend = trend;
-        this.measures = List.copyOf(measures);
+        this.measures = measures.stream()
+                .map(name ->
+                        MetricRegistry.common().find(name).map(Metric::name).orElse(name))
+                .toList();
     }
 
     /** Prints the table, and a line for each alert. */
@@ -37,7 +42,8 @@ public final class TrendReport {
         for (TrendPoint point : trend.points()) {
             List<String> cells =
                     new ArrayList<>(List.of(point.from(), Figures.whole(point.runs()), Figures.whole(point.failed())));
-            measures.forEach(measure -> cells.add(figure(point.means().get(measure))));
+            measures.forEach(measure -> cells.add(figure(point.means().get(measure))
+                    + Figures.coverage(point.partial().getOrDefault(measure, point.runs()), point.runs())));
             table.row(cells.toArray(new String[0]));
         }
         if (trend.points().size() > 1) {
@@ -47,6 +53,7 @@ public final class TrendReport {
         }
         out.println(table);
         trend.alerts().forEach(alert -> out.println(text(alert)));
+        Warnings.lines(trend.warnings()).forEach(out::println);
         out.println();
     }
 
@@ -61,6 +68,9 @@ public final class TrendReport {
                 "ERRORS    " + alert.from() + ": " + percent(alert.value()) + " of the operations failed, more than "
                         + percent(alert.reference());
             case WORSE -> "WORSE     " + change(alert);
+            case MISSING ->
+                "MISSING   " + alert.from() + ": " + alert.measure() + " has a value in " + percent(alert.value())
+                        + " of the runs, down from " + percent(alert.reference());
             case CHANGED -> "CHANGED   " + change(alert);
         };
     }

@@ -91,7 +91,7 @@ class HistoryCommandTest {
                 .isEqualTo(1);
         assertThat(execute("history", "trends", "--fail-on", "worse").exitCode).isZero();
         assertThat(execute("history", "trends", "--fail-on", "rain").err)
-                .contains("[ALERT, OUTLIERS, ERRORS, WORSE, CHANGED]");
+                .contains("[ALERT, OUTLIERS, ERRORS, WORSE, CHANGED, MISSING]");
     }
 
     @Test

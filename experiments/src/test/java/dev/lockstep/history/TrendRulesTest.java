@@ -2,6 +2,7 @@ package dev.lockstep.history;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.sweep.RunFigures;
 import java.util.List;
 import java.util.Map;
@@ -27,10 +28,13 @@ class TrendRulesTest {
     }
 
     @Test
-    void aMeasureOfAProtocolHasNoBetterAndWorse() {
-        assertThat(alerts("elections", 10, 7)).extracting(TrendAlert::rule).containsExactly(TrendAlert.Rule.CHANGED);
-        assertThat(alerts("elections", 10, 13)).extracting(TrendAlert::rule).containsExactly(TrendAlert.Rule.CHANGED);
-        assertThat(alerts("elections", 10, 11)).isEmpty();
+    void metricsOfProtocolsAreRatedByTheirRegisteredDirection() {
+        assertThat(alerts("deliveryRatio", 1, 0.001))
+                .extracting(TrendAlert::rule)
+                .containsExactly(TrendAlert.Rule.WORSE);
+        assertThat(alerts("elections", 10, 7)).isEmpty();
+        assertThat(alerts("batches", 10, 13)).extracting(TrendAlert::rule).containsExactly(TrendAlert.Rule.CHANGED);
+        assertThat(alerts("unregistered", 10, 7)).extracting(TrendAlert::rule).containsExactly(TrendAlert.Rule.CHANGED);
     }
 
     @Test
@@ -52,7 +56,7 @@ class TrendRulesTest {
     private static List<TrendAlert> alerts(String measure, double before, double now) {
         TrendPoint first = new TrendPoint("2026-11-09", 3, 0, Map.of(measure, before));
         TrendPoint second = new TrendPoint("2026-11-16", 3, 0, Map.of(measure, now));
-        return TrendRules.alerts(List.of(first, second), List.of(measure));
+        return TrendRules.alerts(List.of(first, second), List.of(MetricRegistry.describe(measure)));
     }
 
     private static List<TrendAlert> ofOne(Map<String, Double> means) {

@@ -3,8 +3,10 @@ package dev.lockstep.recording;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.collect.ImmutableSortedMap;
 import dev.lockstep.check.Undecided;
-import dev.lockstep.measure.OperationCounts;
+import dev.lockstep.metric.CommonMetrics;
+import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.ResourceMeans;
 import dev.lockstep.scenario.RunResult;
@@ -17,6 +19,7 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Makes lines of what a session does. */
@@ -61,7 +64,7 @@ final class Lines {
                 result.wallSeconds(),
                 result.cpuSeconds(),
                 Recorder.text(Instant.now()),
-                withVerdict(finite(RunFigures.of(result)), result.status(), result.undecided()),
+                withVerdict(stored(RunFigures.of(result), scenario), result.status(), result.undecided()),
                 WholeResult.of(result));
     }
 
@@ -87,7 +90,7 @@ final class Lines {
                 result.seconds(),
                 null,
                 Recorder.text(Instant.now()),
-                withVerdict(finite(figures(result)), result.status(), result.undecided()),
+                withVerdict(stored(figures(result), scenario), result.status(), result.undecided()),
                 JsonNodeFactory.instance.pojoNode(result));
     }
 
@@ -98,15 +101,7 @@ final class Lines {
     }
 
     private static Map<String, Number> figures(RealResult result) {
-        OperationCounts operations = result.operations();
-        Map<String, Number> figures = new LinkedHashMap<>();
-        if (operations.invoked() > 0) {
-            figures.put(RunFigures.OPERATIONS_PER_SECOND, result.operationsPerSecond());
-            figures.put(RunFigures.SUCCEEDED_SHARE, (double) operations.succeeded() / operations.invoked());
-        }
-        figures.putAll(RunFigures.of(result.latency()));
-        figures.putAll(RunFigures.of(operations));
-        result.measures().forEach(figures::putIfAbsent);
+        Map<String, Number> figures = RunFigures.of(result.asRunResult());
         ResourceMeans.of(result).forEach((figure, mean) -> figures.put("resources." + figure.column(), mean));
         return figures;
     }
@@ -123,14 +118,19 @@ final class Lines {
         return figures;
     }
 
-    /** JSON has no text for what is no number. */
-    private static Map<String, Double> finite(Map<String, Number> figures) {
+    /** The finite values, since JSON has no others, and the revision of their definitions. */
+    private static Map<String, Double> stored(Map<String, Number> figures, Scenario scenario) {
         Map<String, Double> finite = new LinkedHashMap<>();
         figures.forEach((name, value) -> {
             if (Double.isFinite(value.doubleValue())) {
                 finite.put(name, value.doubleValue());
             }
         });
+        finite.put(
+                RunLine.METRICS_REVISION,
+                Stream.concat(CommonMetrics.OF_RUN.stream(), Protocols.named(scenario.protocol()).metrics().stream())
+                        .mapToDouble(Metric::revision)
+                        .sum());
         return finite;
     }
 }

@@ -61,6 +61,9 @@ public record RunLine(
     @Internal
     public static final String UNCHECKED = "unchecked";
 
+    /** The sum of the revisions of the run's metrics, which changes when a definition does. Old runs do not have it. */
+    public static final String METRICS_REVISION = "metricsRevision";
+
     /** In virtual time. */
     static final String VIRTUAL = "virtual";
     /** On real threads. */

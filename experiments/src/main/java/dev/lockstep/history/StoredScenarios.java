@@ -1,0 +1,75 @@
+package dev.lockstep.history;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.metric.CommonMetrics;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.recording.RunLine;
+import dev.lockstep.scenario.ScenarioTree;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The scenarios in the run database and their metrics, for the duration of one query. */
+final class StoredScenarios {
+
+    private final Database database;
+    private final Map<String, String> contents = new TreeMap<>();
+    private final Map<List<Object>, MetricRegistry> registries = new LinkedHashMap<>();
+
+    StoredScenarios(Database database) {
+        this.database = database;
+        database.forEach(
+                row -> contents.put(row.getString(1), row.getString(2)),
+                "SELECT scenario_hash, content FROM scenarios");
+    }
+
+    /**
+     * What identifies a scenario. Unlike its hash, this ignores the description and survives a release that adds a field with a
+     * default.
+     */
+    JsonNode identity(String hash) {
+        ObjectNode fields = (ObjectNode) withDefaults(content(hash));
+        fields.remove("description");
+        return fields;
+    }
+
+    private static JsonNode withDefaults(JsonNode stored) {
+        try {
+            return LockstepMapper.json().toTree(ScenarioTree.of(stored).bind());
+        } catch (InvalidInputException notLoaded) {
+            return stored;
+        }
+    }
+
+    /** The registered metrics of a scenario's runs. */
+    MetricRegistry metrics(String hash) {
+        JsonNode scenario = content(hash);
+        List<Object> kind = List.of(
+                scenario.path("protocol"),
+                scenario.path("clients").asInt() > 0,
+                scenario.path("groups").asInt() > 1,
+                scenario.path("checks"));
+        return registries.computeIfAbsent(
+                kind, first -> MetricRegistry.ofStored(scenario).with(CommonMetrics.OF_HISTORY));
+    }
+
+    /** The metrics of all scenarios, and all that some run has reported. */
+    MetricRegistry metrics() {
+        return contents.keySet().stream()
+                .map(this::metrics)
+                .distinct()
+                .reduce(MetricRegistry.common().with(CommonMetrics.OF_HISTORY), MetricRegistry::and)
+                .withReported(database.query(
+                        row -> row.getString(1),
+                        "SELECT DISTINCT name FROM figures WHERE name <> ? ORDER BY name",
+                        RunLine.METRICS_REVISION));
+    }
+
+    private JsonNode content(String hash) {
+        return LockstepMapper.json().readTree(contents.getOrDefault(hash, "{}"));
+    }
+}

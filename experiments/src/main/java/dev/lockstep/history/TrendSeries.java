@@ -1,0 +1,141 @@
+package dev.lockstep.history;
+
+import com.google.common.collect.Maps;
+import dev.lockstep.metric.CommonMetrics;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.MetricValues;
+import dev.lockstep.protocol.Metric;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The stored runs of one scenario, aggregated into a trend. */
+final class TrendSeries {
+
+    /** Statistics of one metric over some runs. */
+    record Values(long runs, double sum, double min, double max) {
+        Values plus(Values other) {
+            return new Values(runs + other.runs, sum + other.sum, Math.min(min, other.min), Math.max(max, other.max));
+        }
+    }
+
+    /**
+     * Runs of one period that share the definitions of their metrics.
+     *
+     * @param revision see {@link dev.lockstep.recording.RunLine#METRICS_REVISION}; 0 for runs that have none
+     * @param events of the runs whose CPU time is known
+     */
+    record Batch(
+            String period,
+            int revision,
+            long runs,
+            long failed,
+            double cpuSeconds,
+            double events,
+            Map<String, Values> values) {}
+
+    private final boolean isSearch;
+    private final MetricRegistry metrics;
+    private final SortedMap<String, List<Batch>> periods = new TreeMap<>();
+    private final int revision;
+    private final Set<String> redefined = new TreeSet<>();
+
+    /** A series. Of the probes of a search, the best value counts instead of the mean. */
+    TrendSeries(List<Batch> batches, MetricRegistry metrics, boolean isSearch) {
+        this.isSearch = isSearch;
+        this.metrics = metrics.withReported(batches.stream()
+                .flatMap(batch -> batch.values().keySet().stream())
+                .toList());
+        batches.forEach(batch -> periods.computeIfAbsent(batch.period(), first -> new ArrayList<>())
+                .add(batch));
+        revision = Collections.max(batches, Comparator.comparing(Batch::period).thenComparingInt(Batch::revision))
+                .revision();
+    }
+
+    Trend trend(String scenario, SortedMap<String, String> parameters, String clock, List<String> measures) {
+        List<Metric> watched =
+                measures.stream().flatMap(name -> metrics.find(name).stream()).toList();
+        List<TrendPoint> points = periods.values().stream().map(this::point).toList();
+        List<TrendAlert> alerts = isSearch ? TrendRules.changes(points, watched) : TrendRules.alerts(points, watched);
+        List<String> warnings = new ArrayList<>();
+        for (Metric metric : watched) {
+            if (redefined.contains(metric.name())) {
+                warnings.add("values of " + metric.name() + " that were measured by another definition are left out");
+            }
+            if (metric.direction() == Metric.Direction.UNKNOWN) {
+                warnings.add(metric.name() + " has no registered direction, so CHANGED may mean worse");
+            }
+        }
+        return new Trend(scenario, parameters, clock, points, alerts, warnings);
+    }
+
+    private TrendPoint point(List<Batch> batches) {
+        long runs = batches.stream().mapToLong(Batch::runs).sum();
+        Map<String, Values> merged = merged(batches);
+        Map<String, Double> means = derived(batches, merged);
+        Map<String, Long> partial = new TreeMap<>();
+        merged.forEach((name, values) -> {
+            double best = metrics.require(name).direction() == Metric.Direction.HIGHER ? values.max() : values.min();
+            means.put(name, isSearch ? best : values.sum() / values.runs());
+            if (!isSearch && values.runs() < runs) {
+                partial.put(name, values.runs());
+            }
+        });
+        return new TrendPoint(
+                batches.get(0).period(),
+                runs,
+                batches.stream().mapToLong(Batch::failed).sum(),
+                means,
+                partial);
+    }
+
+    private Map<String, Values> merged(List<Batch> batches) {
+        Map<String, Values> merged = new TreeMap<>();
+        for (Batch batch : batches) {
+            batch.values().forEach((name, values) -> {
+                if (isComparable(batch, metrics.require(name), values)) {
+                    merged.merge(name, values, Values::plus);
+                } else {
+                    redefined.add(name);
+                }
+            });
+        }
+        return merged;
+    }
+
+    /** Before runs had a revision, protocols reported 0 for what they had not measured. */
+    private boolean isComparable(Batch batch, Metric metric, Values values) {
+        boolean mayBePlaceholder = batch.revision() == 0
+                && values.min() == 0
+                && !metric.absence().isEmpty()
+                && !CommonMetrics.OF_RUN.contains(metric);
+        return batch.revision() == revision || (metric.revision() == 0 && !mayBePlaceholder);
+    }
+
+    /** The metrics that are quotients of sums over all runs. */
+    private static Map<String, Double> derived(List<Batch> batches, Map<String, Values> merged) {
+        Map<String, Double> derived = new LinkedHashMap<>();
+        double events = batches.stream().mapToDouble(Batch::events).sum();
+        if (events > 0) {
+            derived.put(
+                    TrendRules.CPU_PER_MILLION_EVENTS,
+                    1e6 * batches.stream().mapToDouble(Batch::cpuSeconds).sum() / events);
+        }
+        Map<String, Double> shares = MetricValues.outcomeShares(Maps.transformValues(merged, Values::sum));
+        if (!shares.isEmpty()) {
+            derived.put(
+                    TrendRules.ERROR_SHARE,
+                    shares.getOrDefault("failedShare", 0.0) + shares.getOrDefault("abandonedShare", 0.0));
+            // old runs did not store all shares
+            derived.putAll(shares);
+        }
+        return derived;
+    }
+}

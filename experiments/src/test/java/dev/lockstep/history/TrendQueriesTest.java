@@ -1,0 +1,75 @@
+package dev.lockstep.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.recording.RecordedRuns;
+import dev.lockstep.recording.Recorder;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class TrendQueriesTest {
+
+    private static final String FIRST_RUN = " run LIKE '%/0'";
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void scenariosThatShareANameHaveSeparateTrendsUnlessOnlyTheDescriptionDiffers() {
+        record("nodes: 3", "nodes: 3, description: edited", "nodes: 5");
+
+        assertThat(trends("latency.p99"))
+                .extracting(trend -> trend.parameters().get("nodes") + ": "
+                        + trend.points().get(0).runs())
+                .containsExactly("3: 2", "5: 1");
+        assertThatThrownBy(() -> trends("electons")).hasMessageContaining("did you mean elections?");
+    }
+
+    @Test
+    void aMissingMetricIsAnAlertAndAnOldDefinitionIsNot() {
+        record("nodes: 3", "nodes: 3", "nodes: 3");
+        HistoryStore.open(file()).close();
+        try (Database database = Database.open(file())) {
+            database.execute("UPDATE stored.run SET finished_at = TIMESTAMP '2020-01-01' WHERE" + FIRST_RUN);
+            database.execute("DELETE FROM stored.figure WHERE name = 'metricsRevision' AND" + FIRST_RUN);
+            database.execute("UPDATE stored.figure SET value = 9 WHERE name = 'downtimeSeconds' AND NOT" + FIRST_RUN);
+            database.execute("DELETE FROM stored.figure WHERE name = 'latencyP99Millis' AND run LIKE '%/2'");
+        }
+        Trend trend = trends("downtimeSeconds", "latency.p99").get(0);
+
+        assertThat(trend.alerts())
+                .extracting(alert -> alert.rule() + " " + alert.measure())
+                .containsExactly("MISSING latencyP99Millis");
+        assertThat(trend.points().get(1).partial()).containsEntry("latencyP99Millis", 1L);
+        assertThat(trend.warnings()).singleElement().asString().contains("downtimeSeconds");
+    }
+
+    private void record(String... variants) {
+        try (Recorder recorder = RecordedRuns.begin(file(), variants.length)) {
+            for (String fields : variants) {
+                Scenario scenario = ScenarioTree.parse(
+                                "{protocol: raft, duration: 4s, workload: {openLoop: {rate: 50, start: 3s}}, " + fields
+                                        + "}")
+                        .bind();
+                recorder.add(scenario, Map.of(), Runner.run(scenario, 1));
+            }
+        }
+    }
+
+    private List<Trend> trends(String... measures) {
+        try (HistoryStore store = HistoryStore.open(file())) {
+            return store.trends(HistoryFilter.ALL, Period.MONTH, List.of(measures));
+        }
+    }
+
+    private Path file() {
+        return folder.resolve("history.duckdb");
+    }
+}
