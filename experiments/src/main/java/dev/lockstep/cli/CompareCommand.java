@@ -6,6 +6,7 @@ import dev.lockstep.data.ShareText;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Seeds;
+import dev.lockstep.sweep.StoredFaults;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFailedException;
 import dev.lockstep.sweep.SweepFolder;
@@ -176,8 +177,11 @@ final class CompareCommand implements Callable<Integer> {
         }
         StoredComparison comparison = new StoredComparison(stored.get(0), stored.get(1));
         requireKnown(comparison.metrics());
-        StoredOutput output =
-                new StoredOutput(comparison, SweepMeasures.compared(measures, comparison.measures()), share(smallest));
+        StoredOutput output = new StoredOutput(
+                comparison,
+                SweepMeasures.compared(measures, comparison.measures()),
+                share(smallest),
+                StoredFaults.read(stored));
         output.print(terminal.out(), json.isGiven());
         report.write(output::page, json.messages(terminal));
         return ExitCode.HELD;

@@ -5,6 +5,8 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.page.Page;
 import dev.lockstep.report.ComparisonPage;
 import dev.lockstep.report.ComparisonReport;
+import dev.lockstep.report.FaultNotes;
+import dev.lockstep.scenario.IneffectiveFaults;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -15,8 +17,9 @@ import java.util.Map;
  *
  * @param measures the figures that are looked at
  * @param smallest the smallest relative difference that is a finding
+ * @param faults those that had no effect, by directory
  */
-record StoredOutput(StoredComparison comparison, List<String> measures, double smallest) {
+record StoredOutput(StoredComparison comparison, List<String> measures, double smallest, IneffectiveFaults faults) {
 
     void print(PrintStream out, boolean json) {
         ComparisonReport report = report();
@@ -25,10 +28,11 @@ record StoredOutput(StoredComparison comparison, List<String> measures, double s
             object.put("pairs", comparison.pairs());
             object.put("notes", comparison.notes());
             object.put("undecided", comparison.undecided());
-            out.println(LockstepMapper.json().write(object));
+            out.println(LockstepMapper.json().write(FaultNotes.inJson(object, faults)));
         } else {
             out.println("compare   " + String.join(" | ", report.comparison().arms()) + "   " + comparison.pairs()
                     + " pairs of stored runs");
+            FaultNotes.of(faults).forEach(out::println);
             report.print(out);
             comparison.notes().forEach(out::println);
         }
@@ -41,7 +45,7 @@ record StoredOutput(StoredComparison comparison, List<String> measures, double s
      * @param command what a reader types to have it again
      */
     Page page(String command) {
-        return ComparisonPage.ofStored(report(), command, comparison.notes());
+        return FaultNotes.on(ComparisonPage.ofStored(report(), command, comparison.notes()), faults);
     }
 
     private ComparisonReport report() {

@@ -67,10 +67,24 @@ class FaultNotesTest {
                 .matches("note: \\d+ randomly generated faults had no effect, in 3 runs");
     }
 
+    @Test
+    void storedSweepsRememberIt() throws IOException {
+        output("sweep FILE --seeds 1..2 --out BEFORE");
+        output("sweep FILE --seeds 1..2 --set faults=[] --out AFTER");
+
+        assertThat(output("sweep FILE --seeds 1..2 --out BEFORE --resume")).contains("had no effect in 2 of 2 runs");
+        assertThat(output("compare --stored BEFORE AFTER"))
+                .contains("had no effect in 2 of 2 runs of " + directory.resolve("before") + ": it cuts no link");
+    }
+
     private String output(String command) throws IOException {
         Map<String, Path> files = Map.of(
                 "FILE",
                 Files.writeString(directory.resolve("s.yaml"), SCENARIO),
+                "BEFORE",
+                directory.resolve("before"),
+                "AFTER",
+                directory.resolve("after"),
                 "PAGE",
                 directory.resolve("report.html"));
         String[] args = Stream.of(command.split(" "))

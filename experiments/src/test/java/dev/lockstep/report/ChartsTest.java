@@ -58,12 +58,12 @@ class ChartsTest {
     }
 
     @Test
-    void faultsAreBandsFromTheirBeginningToTheirEnd() {
+    void faultsThatHadAnEffectAreBandsFromTheirBeginningToTheirEnd() {
         RunResult result = run("faults=[{crash: {node: 0, at: 3s, restartAfter: 2s}}, {heal: {at: 8s}}]");
         XYChart chart = ThroughputChart.of(result);
         assertThat(chart.getSeriesCollection())
                 .extracting(XYSeries::getName)
-                .containsExactly("1 " + result.faults().get(0).fault(), "2 heal all at 8s", "throughput");
+                .containsExactly("1 " + result.faults().get(0).fault(), "throughput");
         assertThat(series(chart, "1 " + result.faults().get(0).fault()).getXData())
                 .containsExactly(3, 3, 5, 5);
         assertThat(drawn(chart)).isTrue();
@@ -71,7 +71,9 @@ class ChartsTest {
 
     @Test
     void whatHappensAtOneInstantIsSeenAllTheSame() {
-        double[] band = series(ThroughputChart.of(run("faults=[{heal: {at: 8s}}]")), "1 heal all at 8s")
+        double[] band = series(
+                        ThroughputChart.of(run("faults=[{heal: {at: 8s}}, {crash: {node: 0, at: 7s}}]")),
+                        "1 heal all at 8s")
                 .getXData();
         assertThat(band[0]).isEqualTo(8);
         assertThat(band[2]).isGreaterThan(8).isCloseTo(8, within(0.1));
@@ -79,7 +81,7 @@ class ChartsTest {
 
     @Test
     void theSameFaultTwiceIsTwoBands() {
-        RunResult result = run("faults=[{heal: {at: 8s}}, {heal: {at: 8s}}]");
+        RunResult result = run("faults=[{clock: {node: 0, at: 8s, step: 1s}}, {clock: {node: 0, at: 8s, step: 1s}}]");
         assertThat(ThroughputChart.of(result).getSeriesCollection()).hasSize(3);
     }
 

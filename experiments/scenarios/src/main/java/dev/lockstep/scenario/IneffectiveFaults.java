@@ -47,11 +47,15 @@ public final class IneffectiveFaults {
      * @param cell names the cell, arm or case of the run; empty if there is only one
      */
     public void add(String cell, RunResult result) {
-        if (!result.held()) {
-            return;
+        if (result.held()) {
+            add(cell, result.faults());
         }
+    }
+
+    /** Adds the faults of a run in which no check failed. */
+    public void add(String cell, List<FaultWindow> faults) {
         List<Key> keys = new ArrayList<>();
-        for (FaultWindow fault : result.faults()) {
+        for (FaultWindow fault : faults) {
             FaultWindow.NoEffect why = fault.noEffect();
             if (why != null) {
                 keys.add(why.generated() ? new Key(null, null, cell) : new Key(why.planned(), why.reason(), cell));

@@ -2,6 +2,7 @@ package dev.lockstep.bottleneck;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.protocol.Tunable;
+import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
@@ -52,7 +53,8 @@ record Observed(Scenario scenario, List<RunResult> runs) {
 
     /** Whether anything is broken on purpose. */
     boolean hasFaults() {
-        return !scenario.faults().faults().isEmpty() || scenario.randomFaults() != null;
+        boolean arePlanned = !scenario.faults().faults().isEmpty() || scenario.randomFaults() != null;
+        return arePlanned && runs.stream().flatMap(run -> run.faults().stream()).anyMatch(FaultWindow::hadEffect);
     }
 
     /** The part of the run in which clients invoke operations, above 0. */

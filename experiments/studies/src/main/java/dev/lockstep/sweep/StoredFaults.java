@@ -1,0 +1,67 @@
+package dev.lockstep.sweep;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.IneffectiveFaults;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+
+/** Reads from the directories of sweeps which faults had no effect. */
+@Internal
+public final class StoredFaults {
+
+    private StoredFaults() {}
+
+    /**
+     * Counts each directory as one cell. A directory without {@code runs.jsonl} contributes nothing.
+     *
+     * @throws InvalidInputException naming a file that cannot be read
+     */
+    public static IneffectiveFaults read(List<Path> directories) {
+        IneffectiveFaults faults = new IneffectiveFaults();
+        for (Path directory : new LinkedHashSet<>(directories)) {
+            Path file = directory.resolve(SweepFolder.RUNS_JSONL);
+            if (Files.isRegularFile(file)) {
+                read(file, directory.toString(), faults);
+            }
+        }
+        return faults;
+    }
+
+    private static void read(Path file, String cell, IneffectiveFaults faults) {
+        try (BufferedReader lines =
+                new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                try {
+                    add(LockstepMapper.json().readTree(line).path("result"), cell, faults);
+                } catch (InvalidInputException e) {
+                    // an interrupted sweep may end in a partial line
+                    if (lines.readLine() != null) {
+                        throw e;
+                    }
+                }
+            }
+        } catch (IOException | InvalidInputException e) {
+            throw new InvalidInputException(file + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+
+    private static void add(JsonNode result, String cell, IneffectiveFaults faults) {
+        if (result.path("violations").isEmpty()) {
+            List<FaultWindow> windows = new ArrayList<>();
+            result.path("faults")
+                    .forEach(fault -> windows.add(LockstepMapper.json().bind(fault, FaultWindow.class)));
+            faults.add(cell, windows);
+        }
+    }
+}
