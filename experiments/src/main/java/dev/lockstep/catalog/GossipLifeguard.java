@@ -14,6 +14,7 @@ import dev.lockstep.report.TextTable;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.Trial;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,13 +25,16 @@ import java.util.List;
  * them stall again and again, so that their timers expire while answers wait. Each extension by itself, none and all meet the
  * same stalls with the same seeds.
  *
- * <p>What to expect: most false positives are at the stalled members, whose suspicions nobody can refute in time; the extensions
- * take two thirds of them away, which is far less than was published.
+ * <p>What to expect: most false positives are at the stalled members, whose suspicions nobody can refute in time; dynamic
+ * suspicion removes nearly all of them. {@code docs/validation.md} discusses the differences from the published values.
  */
 public final class GossipLifeguard implements CatalogEntry {
 
-    private static final String PUBLISHED =
-            "published: more than 50 times fewer false positives with all three, so below 2 % (arXiv:1707.00788v1, abstract)";
+    /** False positives in percent of plain SWIM's, as published, in the order of {@link SwimPauses#variants}. */
+    private static final List<Double> PUBLISHED_PERCENT = List.of(100.0, 67.7, 3.0, 94.1, 1.53);
+
+    /** The paper's alpha. Its beta = 6, K = 3 and S = 8 are the defaults of {@link SwimOptions.Lifeguard}. */
+    private static final int SUSPICION_MULTIPLIER = 5;
 
     /** Each is a fault of the plan, and takes memory. */
     private static final long MOST_STALLS = 1_000_000;
@@ -58,7 +62,7 @@ public final class GossipLifeguard implements CatalogEntry {
     @Override
     public Scenario scenario() {
         Scenario swim = new GossipSwim().scenario();
-        return swim.toBuilder()
+        Scenario memberlist = swim.toBuilder()
                 .name(name())
                 .description(description())
                 .nodes(128)
@@ -66,6 +70,9 @@ public final class GossipLifeguard implements CatalogEntry {
                 .network(swim.network().withLoss(0))
                 .duration(Duration.ofMinutes(2))
                 .build();
+        return ScenarioTree.of(memberlist)
+                .with(List.of("options.suspicionMultiplier=" + SUSPICION_MULTIPLIER))
+                .bind();
     }
 
     @Override
@@ -82,7 +89,7 @@ public final class GossipLifeguard implements CatalogEntry {
                             .options(options.withLifeguard(lifeguard))
                             .faults(plans.get(number % plans.size()))
                             .build())));
-            rows.add(Row.of(name, trials));
+            rows.add(Row.of(name, trials, PUBLISHED_PERCENT.get(rows.size())));
         });
         if (session.isJson()) {
             session.printJson(new Report(session.scenario().name(), setup, session.seed(), runs, rows));
@@ -127,6 +134,7 @@ public final class GossipLifeguard implements CatalogEntry {
                 .text("extensions", Row::extensions)
                 .figure("false positives", row -> FigureText.fixed((double) row.falsePositives, 0))
                 .figure("% of SWIM", row -> percent(row.falsePositives, plain.falsePositives))
+                .figure("published, %", row -> String.valueOf(row.publishedPercent))
                 .figure("at healthy members", row -> FigureText.fixed((double) row.falsePositivesAtHealthy, 0))
                 .figure("% of SWIM", row -> percent(row.falsePositivesAtHealthy, plain.falsePositivesAtHealthy))
                 .figure("messages, % of SWIM", row -> percent(row.messages, plain.messages))
@@ -137,7 +145,9 @@ public final class GossipLifeguard implements CatalogEntry {
         session.out()
                 .println("sums of " + runs
                         + " runs each; false: a member takes one for dead that is up and never stalls");
-        session.out().println(PUBLISHED);
+        session.out()
+                .println(
+                        "published: Dadgar, Phillips and Currey, arXiv:1707.00788 (128 members, alpha 5, beta 6, K 3, S 8)");
     }
 
     private static String percent(long part, long whole) {
@@ -145,15 +155,21 @@ public final class GossipLifeguard implements CatalogEntry {
     }
 
     /** One variant, with sums over its runs. */
-    record Row(String extensions, long falsePositives, long falsePositivesAtHealthy, long messages) {
+    record Row(
+            String extensions,
+            long falsePositives,
+            long falsePositivesAtHealthy,
+            long messages,
+            double publishedPercent) {
 
-        static Row of(String extensions, TrialMeans trials) {
+        static Row of(String extensions, TrialMeans trials, double publishedPercent) {
             int runs = trials.results().size();
             return new Row(
                     extensions,
                     Math.round(runs * trials.mean("falsePositives")),
                     Math.round(runs * trials.mean("falsePositivesAtHealthy")),
-                    Math.round(runs * trials.messages()));
+                    Math.round(runs * trials.messages()),
+                    publishedPercent);
         }
     }
 

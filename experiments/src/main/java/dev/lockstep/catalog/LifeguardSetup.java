@@ -16,9 +16,9 @@ import java.util.List;
 public record LifeguardSetup(
         List<Integer> stalled, List<Duration> stallLasts, List<Duration> awakeFor, boolean sendsBlock) {
 
-    /** Up to a quarter of the members; stalls from half a period to four suspicions; awake from a few round trips to periods. */
+    /** Spans the paper's ranges: 1 to 32 members, blocked for 128 ms to 32.8 s. The times between stalls are our choice. */
     public static final LifeguardSetup DEFAULTS = new LifeguardSetup(
-            List.of(1, 8, 32), millis(512, 2_048, 8_192, 16_384, 32_768), millis(4, 256, 4_096), true);
+            List.of(1, 8, 32), millis(128, 512, 2_048, 8_192, 16_384, 32_768), millis(4, 256, 4_096), true);
 
     /** Checks the values. */
     public LifeguardSetup {

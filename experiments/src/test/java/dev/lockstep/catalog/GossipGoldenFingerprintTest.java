@@ -41,7 +41,7 @@ class GossipGoldenFingerprintTest {
 
     @Test
     void swimUnderFaults() {
-        assertThat(fingerprint(new GossipSwimUnderFaults().scenario())).isEqualTo("86a31ea99210d35d");
+        assertThat(fingerprint(new GossipSwimUnderFaults().scenario())).isEqualTo("0873fb5c83221a26");
     }
 
     @Test

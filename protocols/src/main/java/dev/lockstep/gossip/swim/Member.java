@@ -112,7 +112,10 @@ final class Member {
         }
     }
 
-    /** Takes in all that another member believes. That one is dead is doubted: it may be that one that was cut off. */
+    /**
+     * Merges another member's view. A death in it is only a reason to suspect, since the sender may be the one that was
+     * partitioned. Such a suspicion has no witness (see {@link Update#from}), so it confirms nothing.
+     */
     void merge(NodeContext context, News news) {
         for (int i = 0; i < news.size(); i++) {
             long update = news.get(i);
@@ -121,7 +124,7 @@ final class Member {
                     context,
                     update,
                     doubted ? Status.SUSPECT : Update.status(update),
-                    doubted ? self : Update.from(update));
+                    doubted ? Update.member(update) : Update.from(update));
         }
     }
 

@@ -21,7 +21,7 @@ final class Suspicion {
     /**
      * Begins a suspicion.
      *
-     * @param by who suspects
+     * @param by the witness, or the suspect itself if there is none
      * @param shortestNanos its plain length
      * @param members how many there are, with the one that suspects and the one that is suspected
      */
@@ -38,8 +38,16 @@ final class Suspicion {
         return member;
     }
 
-    /** Another member suspects. Returns whether that counts: it is new, and there were too few so far. */
+    /** Adds a witness, and returns whether it is new and still needed. A suspicion without a witness confirms nothing. */
     boolean confirm(int another) {
+        if (another == member) {
+            return false;
+        }
+        if (by[0] == member) {
+            // the first witness may be the source of the second-hand suspicion, so it is not independent of it
+            by[0] = another;
+            return true;
+        }
         if (suspecting == by.length) {
             return false;
         }

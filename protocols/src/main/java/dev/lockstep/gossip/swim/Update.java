@@ -31,7 +31,10 @@ final class Update {
         return (int) update & MEMBER_MASK;
     }
 
-    /** The member that first said so, as far as that matters: the one that suspects. */
+    /**
+     * The origin of the update. For a suspicion this is the witness, whose own probe failed; a second-hand suspicion from a
+     * state sync has none, and names the suspect itself.
+     */
     static int from(long update) {
         return (int) (update >>> FROM_SHIFT) & MEMBER_MASK;
     }

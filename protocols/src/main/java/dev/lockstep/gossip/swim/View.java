@@ -77,7 +77,7 @@ final class View {
         }
     }
 
-    /** All that differs from the beginning, as news from this member. */
+    /** Everything that differs from the initial membership. A view does not record who raised a suspicion, so it names no witness. */
     News toNews() {
         long[] updates = new long[size];
         int count = 0;
@@ -85,7 +85,9 @@ final class View {
             if (slot != 0) {
                 int member = (int) (slot >>> Integer.SIZE) - 1;
                 int entry = (int) slot;
-                updates[count++] = Update.of(member, Status.of(entry & STATUS_MASK), entry >>> STATUS_BITS, self);
+                Status status = Status.of(entry & STATUS_MASK);
+                updates[count++] =
+                        Update.of(member, status, entry >>> STATUS_BITS, status == Status.SUSPECT ? member : self);
             }
         }
         return News.of(updates);

@@ -289,6 +289,22 @@ class SwimNodeTest {
                 .isEqualTo(new BeliefChanged(OTHER, Status.SUSPECT, Status.DEAD, 0, true));
     }
 
+    @Test
+    void onlyWitnessesShortenASuspicionAndStateSyncsDoNot() {
+        start(SwimOptions.DEFAULTS);
+        long unconfirmedNanos = Duration.ofSeconds(24).toNanos();
+        for (int sender = 4; sender < OTHER; sender++) {
+            View view = new View(sender, 10);
+            view.put(OTHER, sender == 5 ? Status.DEAD : Status.SUSPECT, 0);
+            node.receive(context, sender, new Sync(false, view.toNews()));
+            assertThat(context.remainingNanos(SwimTimer.SUSPICION)).isEqualTo(unconfirmedNanos);
+        }
+        hear(Update.of(OTHER, Status.SUSPECT, 0, 1));
+        assertThat(context.remainingNanos(SwimTimer.SUSPICION)).isEqualTo(unconfirmedNanos);
+        hear(Update.of(OTHER, Status.SUSPECT, 0, 2));
+        assertThat(context.remainingNanos(SwimTimer.SUSPICION)).isLessThan(unconfirmedNanos);
+    }
+
     private void start(SwimOptions options) {
         node = new SwimNode(options, new Cluster(10, 1), SELF);
         node.start(context);
