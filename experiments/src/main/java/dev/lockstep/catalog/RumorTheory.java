@@ -177,6 +177,9 @@ final class RumorTheory {
 
     /** Four decimals, or more for what is smaller. */
     static String decimals(double value) {
+        if (Double.isNaN(value)) {
+            return TrialMeans.text(value);
+        }
         return Math.abs(value) < 0.001 && value != 0
                 ? String.format(Locale.ROOT, "%.2e", value)
                 : String.format(Locale.ROOT, "%.4f", value);

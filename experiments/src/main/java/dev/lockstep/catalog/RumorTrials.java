@@ -61,11 +61,16 @@ record RumorTrials(List<RunResult> results, double[] knowing) {
         throw new InvalidInputException("protocol=" + scenario.protocol() + " must be rumor");
     }
 
-    /** A figure over all trials. */
+    /** A metric over the trials that have it; its mean is NaN if none has. */
     Estimate estimate(String measure) {
         SummaryStatistics statistics = new SummaryStatistics();
-        results.forEach(result -> statistics.addValue(value(result, measure)));
-        return Estimate.ofFigure(measure, statistics);
+        results.stream()
+                .mapToDouble(result -> value(result, measure))
+                .filter(value -> !Double.isNaN(value))
+                .forEach(statistics::addValue);
+        return statistics.getN() == 0
+                ? new Estimate(0, Double.NaN, null, null)
+                : Estimate.ofFigure(measure, statistics);
     }
 
     /** The cycles that it took in each trial in which the rumors reached all nodes. */
@@ -82,10 +87,6 @@ record RumorTrials(List<RunResult> results, double[] knowing) {
     }
 
     private static double value(RunResult result, String measure) {
-        Number value = result.measures().get(measure);
-        if (value == null) {
-            throw new IllegalStateException("the run with seed " + result.seed() + " did not report " + measure);
-        }
-        return value.doubleValue();
+        return result.measures().getOrDefault(measure, Double.NaN).doubleValue();
     }
 }

@@ -8,18 +8,13 @@ import java.util.List;
 /** Means over the trials of one row. */
 record TrialMeans(List<RunResult> results) {
 
-    /** Mean of a figure that the protocol reports. */
+    /** Mean of a metric; NaN if any trial lacks it, since the mean of only the trials that finished would look too good. */
     double mean(String measure) {
         return results.stream()
-                .mapToDouble(result -> {
-                    Number value = result.measures().get(measure);
-                    if (value == null) {
-                        throw new IllegalStateException("no run reported " + measure);
-                    }
-                    return value.doubleValue();
-                })
+                .mapToDouble(result ->
+                        result.measures().getOrDefault(measure, Double.NaN).doubleValue())
                 .average()
-                .orElse(0);
+                .orElse(Double.NaN);
     }
 
     /** Messages that were sent in a run, in the mean. */
@@ -47,8 +42,8 @@ record TrialMeans(List<RunResult> results) {
         return results.stream().mapToDouble(RunResult::cpuSeconds).average().orElse(0);
     }
 
-    /** Two digits behind the point. */
+    /** Two decimals, or a dash for an absent value. */
     static String text(double value) {
-        return FigureText.fixed(value, 2);
+        return Double.isNaN(value) ? "–" : FigureText.fixed(value, 2);
     }
 }

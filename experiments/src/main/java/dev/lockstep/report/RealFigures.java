@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.Degradation;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.realtime.ResourceUse;
@@ -66,6 +67,7 @@ final class RealFigures {
         addLatency(table, "p99", LatencySummary::p99Millis);
         addLatency(table, "p99.9", LatencySummary::p999Millis);
         addLatency(table, "max", LatencySummary::maxMillis);
+        add(table, "availability, %", availabilityPercent(real.measures()), availabilityPercent(virtual.measures()));
         add(table, "messages per operation", messagesPerOperation(real.asRunResult()), messagesPerOperation(virtual));
         add(table, "CPU of replicas per operation, us", realCpuMicros(), modeledCpuMicros());
         add(table, "CPU of all per operation, us", perOperation(processMicros(), measured()), simulatorCpuMicros());
@@ -190,6 +192,11 @@ final class RealFigures {
                     + virtual.nodeCpuSeconds().size()
                     + " replicas, their clients and the network. 'lockstep predict' takes that into account.");
         }
+    }
+
+    private static @Nullable Double availabilityPercent(Map<String, Number> metrics) {
+        Number fraction = metrics.get(Availability.FRACTION);
+        return fraction == null ? null : 100 * fraction.doubleValue();
     }
 
     private void addLatency(TextTable table, String name, ToDoubleFunction<LatencySummary> figure) {

@@ -80,8 +80,7 @@ public final class RunPage {
         sections.add(page.nodes());
         sections.add(page.messages());
         if (!result.measures().isEmpty()) {
-            sections.add(Section.of(
-                    "Measures of the protocol", RunTables.measures(result).toTable()));
+            sections.add(Section.of("Metrics", RunTables.measures(result).toTable()));
         }
         sections.add(page.again());
         return new Page(scenario.name(), (scenario.description() + "\nseed " + result.seed()).strip(), sections);
@@ -107,6 +106,12 @@ public final class RunPage {
                 .row("events", Figures.whole(result.events()))
                 .row("fingerprint", result.fingerprint())
                 .row("lockstep", LockstepVersion.current());
+        if (result.operations().invoked() > 0) {
+            LatencySummary latency = result.latency();
+            facts.row("latency p50, ms", RunTables.millis(latency, latency.p50Millis()));
+            facts.row("latency p99, ms", RunTables.millis(latency, latency.p99Millis()));
+        }
+        RunSentences.availability(result).ifPresent(text -> facts.row("availability", text));
         blocks.add(facts.toTable());
         if (result.operations().invoked() > 0) {
             blocks.add(new Prose(String.join("\n", RunSentences.operations(result))));
@@ -154,7 +159,7 @@ public final class RunPage {
 
     private Series byGroup(String name, ToDoubleFunction<LatencySummary> percentile) {
         double[] values = result.latencyByGroup().values().stream()
-                .mapToDouble(percentile)
+                .mapToDouble(latency -> latency.count() == 0 ? Double.NaN : percentile.applyAsDouble(latency))
                 .toArray();
         return Series.overCategories(name, Form.BARS, values);
     }

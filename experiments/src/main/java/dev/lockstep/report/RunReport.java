@@ -50,6 +50,7 @@ public final class RunReport {
     private void printOperations() {
         table(RunTables.latency(result));
         RunSentences.operations(result).forEach(this::line);
+        RunSentences.availability(result).ifPresent(text -> line("availability " + text));
         if (!result.phases().isEmpty()) {
             table(RunTables.phases(result));
         }

@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.Degradation;
 import dev.lockstep.measure.HeldThroughput;
 import dev.lockstep.measure.LatencySummary;
@@ -13,6 +14,7 @@ import dev.lockstep.sweep.Estimate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 
 /** What a run says in words rather than in tables, for terminals and pages alike. */
 final class RunSentences {
@@ -43,6 +45,28 @@ final class RunSentences {
         return lines;
     }
 
+    /** Availability and the outages behind it; empty if the result has no such metrics. */
+    static Optional<String> availability(RunResult result) {
+        Number fraction = result.measures().get(Availability.FRACTION);
+        Number outages = result.measures().get(Availability.OUTAGES);
+        if (fraction == null || outages == null) {
+            return Optional.empty();
+        }
+        // rounded down, so that a run with an outage never shows 100 %
+        String percent = Figures.thousandths(Math.floor(fraction.doubleValue() * 100_000) / 1_000) + " %: ";
+        if (outages.longValue() == 0) {
+            return Optional.of(percent + "no outage longer than " + seconds(result, Availability.THRESHOLD));
+        }
+        return Optional.of(percent + "down " + seconds(result, Availability.DOWNTIME) + "; " + Figures.of(outages)
+                + (outages.longValue() == 1 ? " outage" : " outages") + ", longest "
+                + seconds(result, Availability.LONGEST));
+    }
+
+    private static String seconds(RunResult result, String metric) {
+        Number value = result.measures().get(metric);
+        return value == null ? Figures.NONE : Figures.thousandths(value.doubleValue()) + " s";
+    }
+
     private static void addSpread(RunResult result, List<String> lines) {
         LatencySummary all = result.latency();
         if (all.count() == 0) {
@@ -62,8 +86,8 @@ final class RunSentences {
         if (oneByOne != null && oneByOne.p99Millis() < NOTABLE * all.p99Millis()) {
             lines.add(String.format(
                     Locale.ROOT,
-                    "clients that ask for nothing while they wait would have seen a p99 of %,.2f ms (coordinated"
-                            + " omission)",
+                    "p99 is %,.2f ms; with coordinated omission (one request at a time) it would appear as %,.2f ms",
+                    all.p99Millis(),
                     oneByOne.p99Millis()));
         }
     }

@@ -12,12 +12,9 @@ import dev.lockstep.scenario.TrafficByKind;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 /** The tables of a run, for terminals and pages alike. */
 final class RunTables {
-
-    private static final Pattern DURATION_OF_SEVERAL = Pattern.compile("Seconds(Mean|Max|P50|P95)$|(Mean|Max)Seconds$");
 
     private static final int FAULT_WIDTH = 34;
 
@@ -34,15 +31,20 @@ final class RunTables {
         return table;
     }
 
+    /** A dash if no operation succeeded. */
+    static String millis(LatencySummary latency, double millis) {
+        return latency.count() == 0 ? Figures.NONE : Figures.hundredths(millis);
+    }
+
     private static void addLatency(TextTable table, String group, LatencySummary latency) {
         table.row(
                 group,
                 Figures.whole(latency.count()),
-                Figures.hundredths(latency.p50Millis()),
-                Figures.hundredths(latency.p90Millis()),
-                Figures.hundredths(latency.p99Millis()),
-                Figures.hundredths(latency.p999Millis()),
-                Figures.hundredths(latency.maxMillis()));
+                millis(latency, latency.p50Millis()),
+                millis(latency, latency.p90Millis()),
+                millis(latency, latency.p99Millis()),
+                millis(latency, latency.p999Millis()),
+                millis(latency, latency.maxMillis()));
     }
 
     /** What clients got on each step of a load in stairs. */
@@ -57,9 +59,9 @@ final class RunTables {
                     Figures.of(step.fromSeconds()),
                     FigureText.fixed(step.askedPerSecond(), 1),
                     FigureText.fixed(step.donePerSecond(), 1),
-                    Figures.hundredths(latency.p50Millis()),
-                    Figures.hundredths(latency.p95Millis()),
-                    Figures.hundredths(latency.p99Millis()),
+                    millis(latency, latency.p50Millis()),
+                    millis(latency, latency.p95Millis()),
+                    millis(latency, latency.p99Millis()),
                     Figures.whole(step.notDone()));
         }
         return table;
@@ -93,10 +95,10 @@ final class RunTables {
                 Figures.whole(latency.count()),
                 failed,
                 givenUp,
-                Figures.hundredths(latency.p50Millis()),
-                Figures.hundredths(latency.p95Millis()),
-                Figures.hundredths(latency.p99Millis()),
-                Figures.hundredths(latency.maxMillis()));
+                millis(latency, latency.p50Millis()),
+                millis(latency, latency.p95Millis()),
+                millis(latency, latency.p99Millis()),
+                millis(latency, latency.maxMillis()));
     }
 
     /** The operations that took longest. */
@@ -150,7 +152,7 @@ final class RunTables {
     static TextTable faultImpacts(RunResult result) {
         TextTable table = new TextTable()
                 .text("after a fault began")
-                .figures("nobody answered for, s")
+                .figures("longest outage, s")
                 .figures("throughput back after, s");
         List<FaultImpact> impacts = result.faultImpacts();
         List<FaultImpact> worst = impacts.size() <= Timeline.MOST_FAULTS
@@ -173,7 +175,7 @@ final class RunTables {
         return table;
     }
 
-    /** None of a fault that began when clients had asked their last: without a success, any other has one. */
+    /** A dash if the fault caused no outage. */
     private static String outage(FaultImpact impact) {
         return impact.outageSeconds() == 0 ? Figures.NONE : Figures.thousandths(impact.outageSeconds());
     }
@@ -186,20 +188,11 @@ final class RunTables {
         return impact.throughputLost() ? "not in this run" : Figures.NONE;
     }
 
-    /** What the protocol measured of itself. */
+    /** Availability and the protocol's own metrics. */
     static TextTable measures(RunResult result) {
         TextTable table = new TextTable().text("measure").figures("value");
-        result.measures().forEach((name, value) -> table.row(name, measure(name, value)));
+        result.measures().forEach((name, value) -> table.row(name, Figures.of(value)));
         return table;
-    }
-
-    /**
-     * What takes time is never over at once: a mean or longest duration of 0 is that of nothing, such as of view changes in a
-     * run without any.
-     */
-    static String measure(String name, Number value) {
-        boolean isOverSeveral = DURATION_OF_SEVERAL.matcher(name).find();
-        return isOverSeveral && value.doubleValue() == 0 ? Figures.NONE : Figures.of(value);
     }
 
     /** What was sent, by type, and what became of it where it did not arrive. */

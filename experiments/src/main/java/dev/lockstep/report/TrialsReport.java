@@ -291,7 +291,9 @@ public record TrialsReport(
         measures.forEach((name, spread) -> {
             if (OF_OPERATIONS.contains(name) == ofOperations) {
                 table.row(
-                        name,
+                        spread.count() < trials - failedTrials
+                                ? name + " (in " + Figures.whole(spread.count()) + " trials)"
+                                : name,
                         Figures.of(spread.mean()),
                         Figures.of(spread.min()),
                         Figures.of(spread.p50()),

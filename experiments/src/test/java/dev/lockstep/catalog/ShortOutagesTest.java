@@ -46,7 +46,8 @@ class ShortOutagesTest {
                 .toList();
         for (int seed = 1; seed <= SEEDS; seed++) {
             RunResult result = run(new LinkFault.Partition(AT, LASTS, eachAlone), seed);
-            assertThat(outageSeconds(result)).isBetween(0.09, LONGEST_SECONDS);
+            // the outage starts with the first request into the partition
+            assertThat(outageSeconds(result)).isPositive().isLessThan(LONGEST_SECONDS);
             assertThat(result.drops()).containsEntry(DropReason.PARTITION.name(), 0L);
         }
     }

@@ -2,20 +2,21 @@ package dev.lockstep.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import org.junit.jupiter.api.Test;
 
 class RunTablesTest {
 
-    @ParameterizedTest
-    @CsvSource({
-        "viewChangeSecondsMean, 0, –",
-        "firstDetectionMeanSeconds, 0, –",
-        "viewChangeSecondsMean, 0.25, 0.250",
-        "downtimeSeconds, 0, 0",
-        "cutsPerBatchMean, 0, 0"
-    })
-    void theMeanDurationOfNothingIsADash(String measure, double value, String text) {
-        assertThat(RunTables.measure(measure, value)).isEqualTo(text);
+    @Test
+    void aClusterThatNeverRespondsHasNoLatencyAndNoAvailability() {
+        RunResult result = Runner.run(
+                Scenario.fromYaml(
+                        "{protocol: raft, nodes: 2, clients: 1, faults: [crash: {node: 1, at: 1ms}], duration: 3s}"),
+                1);
+
+        assertThat(RunTables.latency(result).toString()).contains(Figures.NONE).doesNotContain("0.00");
+        assertThat(RunSentences.availability(result).orElseThrow()).startsWith("0.000 %: down ");
     }
 }

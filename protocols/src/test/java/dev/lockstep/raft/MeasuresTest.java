@@ -25,7 +25,7 @@ class MeasuresTest {
     private final LeadershipMeasure leadership = new LeadershipMeasure();
 
     @Test
-    void downtimeBeginsWithTheCrashOfALeaderAndEndsWithTheFirstCommitOfTheNext() {
+    void leaderlessTimeBeginsWithTheCrashOfALeaderAndEndsWithTheFirstCommitOfTheNext() {
         commit(1, 0, 1);
         commit(5, 0, 1);
         leadership.observe(6 * SECOND, 0, new NodeLifecycle.Crashed(DiskFate.KEEP));
@@ -34,12 +34,12 @@ class MeasuresTest {
 
         assertThat(reported(leadership, 20))
                 .containsEntry("firstCommitSeconds", 1.0)
-                .containsEntry("downtimeSeconds", 3.0)
-                .containsEntry("longestDowntimeSeconds", 3.0);
+                .containsEntry("leaderlessSeconds", 3.0)
+                .containsEntry("longestLeaderlessSeconds", 3.0);
     }
 
     @Test
-    void downtimeOfALeaderThatWasCutOffBeginsWithItsLastCommit() {
+    void leaderlessTimeOfALeaderThatWasCutOffBeginsWithItsLastCommit() {
         commit(1, 0, 1);
         commit(5, 0, 1);
         commit(9, 1, 2);
@@ -49,7 +49,7 @@ class MeasuresTest {
                 0,
                 new RaftEvent.RoleChanged(2, RoleName.LEADER, RoleName.FOLLOWER, RoleChange.HIGHER_TERM));
 
-        assertThat(reported(leadership, 20)).containsEntry("downtimeSeconds", 4.0);
+        assertThat(reported(leadership, 20)).containsEntry("leaderlessSeconds", 4.0);
     }
 
     @Test
@@ -60,15 +60,15 @@ class MeasuresTest {
                 0,
                 new RaftEvent.RoleChanged(1, RoleName.LEADER, RoleName.FOLLOWER, RoleChange.QUORUM_LOST));
 
-        assertThat(reported(leadership, 20)).containsEntry("quorumsLost", 1L).containsEntry("downtimeSeconds", 14.0);
+        assertThat(reported(leadership, 20)).containsEntry("quorumsLost", 1L).containsEntry("leaderlessSeconds", 14.0);
     }
 
     @Test
-    void downtimeLastsToTheEndIfNobodyFollows() {
+    void leaderlessTimeLastsToTheEndIfNobodyFollows() {
         commit(1, 0, 1);
         leadership.observe(6 * SECOND, 0, new NodeLifecycle.Crashed(DiskFate.KEEP));
 
-        assertThat(reported(leadership, 20)).containsEntry("downtimeSeconds", 14.0);
+        assertThat(reported(leadership, 20)).containsEntry("leaderlessSeconds", 14.0);
     }
 
     @Test

@@ -41,9 +41,9 @@ public final class DurationSpread {
         return sorted[Math.max(0, rank - 1)] / NANOS_PER_SECOND;
     }
 
-    /** Reports median and 95th percentile, as {@code nameP50} and {@code nameP95}. */
+    /** Reports median and 95th percentile, as {@code nameP50} and {@code nameP95}; both are absent without a duration. */
     public void report(String name, Measure.Report report) {
-        report.put(name + "P50", percentileSeconds(50));
-        report.put(name + "P95", percentileSeconds(95));
+        report.putIf(count > 0, name + "P50", percentileSeconds(50));
+        report.putIf(count > 0, name + "P95", percentileSeconds(95));
     }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.measure;
 
 import dev.lockstep.host.Observer;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import java.util.Arrays;
@@ -9,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * When operations succeeded, by tenths of a second with the first and the last success of each and the longest time between two,
- * to see how long nobody was answered and when throughput was back. 24 bytes for each tenth.
+ * to see when throughput was back. 24 bytes for each tenth.
  */
 public final class SuccessTimeline implements Observer {
 
@@ -74,7 +75,9 @@ public final class SuccessTimeline implements Observer {
      *
      * @param fromNanos a time without success counts from here on
      * @param untilNanos and up to here
+     * @deprecated counts idle time; use the availability metrics of the result
      */
+    @Deprecated
     public double longestOutageSeconds(long fromNanos, long untilNanos) {
         long last = fromNanos;
         long longest = 0;
@@ -106,14 +109,23 @@ public final class SuccessTimeline implements Observer {
      * @return seconds; null if it did not come back, or there was none before
      */
     public @Nullable Double recoverySeconds(long fromNanos, long startNanos, long untilNanos) {
+        return recoverySeconds(fromNanos, fromNanos, startNanos, untilNanos);
+    }
+
+    /** The same after an outage: throughput is not back before {@code resumedNanos}, the first success that follows it. */
+    @Internal
+    public @Nullable Double recoverySeconds(long fromNanos, long resumedNanos, long startNanos, long untilNanos) {
         Before before = before(fromNanos, startNanos);
         int end = (int) (untilNanos / BIN_NANOS);
-        if (before == null) {
+        if (before == null || resumedNanos > untilNanos) {
             return null;
         }
-        for (int bin = before.end; bin + STEPS * before.binsInStep <= end; bin++) {
+        int last = end - STEPS * before.binsInStep;
+        int first = Math.max(before.end, Math.min(last, (int) (resumedNanos / BIN_NANOS)));
+        for (int bin = first; bin <= last; bin++) {
             if (isBack(bin, before.binsInStep, before.perStep)) {
-                return bin == before.end ? 0 : (bin * BIN_NANOS - fromNanos) / NANOS_PER_SECOND;
+                long backNanos = bin == before.end ? fromNanos : firstSuccessNanos(bin);
+                return (Math.max(backNanos, resumedNanos) - fromNanos) / NANOS_PER_SECOND;
             }
         }
         return null;
@@ -124,9 +136,18 @@ public final class SuccessTimeline implements Observer {
      * if too little time is left after it to tell, or if clients are still served, but so few that chance decides.
      */
     public boolean isLost(long fromNanos, long startNanos, long untilNanos) {
+        return isLost(fromNanos, fromNanos, startNanos, untilNanos);
+    }
+
+    /** The same after an outage. Throughput is always lost if the outage outlasts the workload. */
+    @Internal
+    public boolean isLost(long fromNanos, long resumedNanos, long startNanos, long untilNanos) {
         Before before = before(fromNanos, startNanos);
-        if (before == null || recoverySeconds(fromNanos, startNanos, untilNanos) != null) {
+        if (before == null || recoverySeconds(fromNanos, resumedNanos, startNanos, untilNanos) != null) {
             return false;
+        }
+        if (resumedNanos > Math.max(fromNanos, untilNanos)) {
+            return true;
         }
         int end = (int) (untilNanos / BIN_NANOS);
         int lastSteps = end - STEPS * before.binsInStep;
@@ -154,6 +175,15 @@ public final class SuccessTimeline implements Observer {
             credited += Math.min(expected, sum(start, start + binsInStep));
         }
         return credited >= RECOVERED_SHARE * STEPS * expected;
+    }
+
+    /** The first success in or after a bin; there must be one. */
+    private long firstSuccessNanos(int from) {
+        int bin = from;
+        while (counts[bin] == 0) {
+            bin++;
+        }
+        return bin * BIN_NANOS + firstNanos[bin];
     }
 
     private long sum(int from, int until) {

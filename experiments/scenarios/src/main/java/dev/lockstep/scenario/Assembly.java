@@ -13,6 +13,7 @@ import dev.lockstep.host.NodeFailures;
 import dev.lockstep.host.Observer;
 import dev.lockstep.measure.ActionOutcome;
 import dev.lockstep.measure.AdministrationLog;
+import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.ClientMeasure;
 import dev.lockstep.measure.LoadStep;
 import dev.lockstep.measure.NodeFailureMeasure;
@@ -20,6 +21,7 @@ import dev.lockstep.measure.PeakRecovery;
 import dev.lockstep.measure.StairsMeasure;
 import dev.lockstep.measure.SuccessTimeline;
 import dev.lockstep.network.ModeledNetwork;
+import dev.lockstep.network.Topology;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Measure;
@@ -62,6 +64,7 @@ final class Assembly {
 
     private final @Nullable StairsMeasure stairs;
 
+    private final Availability availability;
     private final List<Measure> measures;
     private final ModeledNetwork network;
     private final Adversary adversary;
@@ -99,6 +102,7 @@ final class Assembly {
         this.successes = plannedFaults.faults().isEmpty() ? null : new SuccessTimeline();
         List<Long> steps = Stairs.bounds(scenario.workload(), scenario.duration());
         this.stairs = steps.isEmpty() || cluster.clients() == 0 ? null : new StairsMeasure(steps);
+        this.availability = new Availability(cluster, scenario.groups(), this::regionOf, measureFrom);
         this.measures = withOurs(deployment.measures());
         this.network = new ModeledNetwork(scenario.network(), cluster, seed);
         this.cores = scenario.process() == null ? null : new SharedCores(scenario.process(), scenario.nodes(), seed);
@@ -116,9 +120,14 @@ final class Assembly {
         return stop == null || stop.compareTo(scenario.duration()) > 0 ? scenario.duration() : stop;
     }
 
-    /** The protocol's measures, and those of peaks of the load and of failed nodes if there can be any. */
+    private String regionOf(int node) {
+        return scenario.network().topology() instanceof Topology.Regions regions ? regions.regionOf(node, cluster) : "";
+    }
+
+    /** The protocol's measures, availability, and those of peaks of the load and of failed nodes if there can be any. */
     private List<Measure> withOurs(List<Measure> measures) {
         List<Measure> all = new ArrayList<>(measures);
+        all.add(availability);
         List<Peak> peaks = Peak.of(scenario.workload(), scenario.duration());
         if (!peaks.isEmpty() && cluster.clients() > 0) {
             all.add(new PeakRecovery(peaks));
@@ -151,6 +160,10 @@ final class Assembly {
 
     ModeledNetwork network() {
         return network;
+    }
+
+    Availability availability() {
+        return availability;
     }
 
     ClientMeasure clientMeasure() {

@@ -3,6 +3,7 @@ package dev.lockstep.scenario;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.data.NameOrder;
+import dev.lockstep.measure.Availability;
 import dev.lockstep.protocol.Measure;
 import java.util.List;
 import java.util.SortedMap;
@@ -28,6 +29,17 @@ record MeasuredFigures(
                 failure = failure != null ? failure : FailedCode.ofObserver(measure, thrown);
             }
         }
+        if (!figures.containsKey(Availability.FRACTION)) {
+            forwardDowntimeNames(figures);
+        }
         return new MeasuredFigures(figures, failure);
+    }
+
+    /** Without clients there is no availability. Released command lines use its names for the leaderless time of such runs. */
+    private static void forwardDowntimeNames(SortedMap<String, Number> figures) {
+        figures.computeIfAbsent(Availability.LONGEST, name -> figures.get("longestLeaderlessSeconds"));
+        for (String suffix : List.of("", "P50", "P95")) {
+            figures.computeIfAbsent(Availability.DOWNTIME + suffix, name -> figures.get("leaderlessSeconds" + suffix));
+        }
     }
 }

@@ -182,7 +182,8 @@ final class ResultCollector {
         long startNanos = workload.start().toNanos();
         long stopNanos = Math.min(
                 endNanos, workload.stop() == null ? endNanos : workload.stop().toNanos());
-        return FaultImpacts.of(faultOutcomes.effective(), successes, startNanos, stopNanos);
+        return new FaultImpacts(assembly.availability(), successes, startNanos, stopNanos, endNanos)
+                .of(faultOutcomes.effective());
     }
 
     private SortedMap<String, TrafficByKind> messages() {

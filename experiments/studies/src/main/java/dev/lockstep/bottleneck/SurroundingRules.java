@@ -3,9 +3,9 @@ package dev.lockstep.bottleneck;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.FigureText;
+import dev.lockstep.measure.Availability;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.Topology;
-import dev.lockstep.scenario.FaultImpact;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.ClosedLoop;
@@ -89,11 +89,8 @@ final class SurroundingRules {
         if (!observed.hasFaults()) {
             return Optional.empty();
         }
-        double outage = observed.mean(run -> run.faultImpacts().stream()
-                .mapToDouble(FaultImpact::outageSeconds)
-                .sum());
-        String evidence = String.format(
-                Locale.ROOT, "nobody was answered for %,.2f s in all after faults began, in the mean", outage);
+        double outage = observed.measure(Availability.DOWNTIME);
+        String evidence = String.format(Locale.ROOT, "clients saw %,.2f s of downtime on average", outage);
         return Optional.of(new Finding(
                 "faults",
                 true,

@@ -28,6 +28,6 @@ final class ConvergenceMeasure implements Measure {
     @Override
     public void report(long endNanos, Report report) {
         report.put("differentMapsAtEnd", replicas.maps());
-        report.put("lastDifferentSeconds", (replicas.holds() ? lastDifferentNanos : endNanos) / NANOS_PER_SECOND);
+        report.putIf(replicas.holds(), "lastDifferentSeconds", lastDifferentNanos / NANOS_PER_SECOND);
     }
 }

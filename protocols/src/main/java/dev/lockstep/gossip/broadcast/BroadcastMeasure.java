@@ -83,20 +83,22 @@ final class BroadcastMeasure implements Measure {
         double lastSeconds = 0;
         long complete = 0;
         long needed = 0;
+        long travelled = 0;
         for (Spread spread : messages.values()) {
             reliability += Math.min(1, spread.delivered / (double) spread.audience);
             complete += spread.delivered >= spread.audience ? 1 : 0;
             lastHops += spread.lastHops;
             lastSeconds += (spread.lastNanos - spread.beganNanos) / NANOS_PER_SECOND;
             needed += spread.delivered - 1;
+            travelled += spread.delivered > 1 || spread.audience == 1 ? 1 : 0;
         }
-        double divisor = Math.max(1, messages.size());
         report.put("messagesBroadcast", messages.size());
-        report.put("deliveredToAll", complete / divisor);
-        report.put("reliability", reliability / divisor);
-        report.put("relativeMessageRedundancy", redundant / (double) Math.max(1, needed));
-        report.put("lastDeliveryHops", lastHops / divisor);
-        report.put("lastDeliverySeconds", lastSeconds / divisor);
+        report.putRatio("deliveredToAll", (double) complete, messages.size());
+        report.putRatio("reliability", reliability, messages.size());
+        report.putRatio("relativeMessageRedundancy", (double) redundant, needed);
+        // a message that never left its origin has no delay
+        report.putRatio("lastDeliveryHops", lastHops, travelled);
+        report.putRatio("lastDeliverySeconds", lastSeconds, travelled);
         report.put("grafts", grafts);
         long links = 0;
         long alone = 0;
@@ -104,7 +106,7 @@ final class BroadcastMeasure implements Measure {
             links += isUp[node] ? neighbours[node] : 0;
             alone += isUp[node] && neighbours[node] == 0 ? 1 : 0;
         }
-        report.put("neighboursMean", links / (double) Math.max(1, up));
+        report.putRatio("neighboursMean", (double) links, up);
         report.put("nodesAlone", alone);
     }
 }

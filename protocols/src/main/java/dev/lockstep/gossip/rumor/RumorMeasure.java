@@ -60,23 +60,25 @@ final class RumorMeasure implements Measure {
         double last = 0;
         double lastSeconds = 0;
         int everywhere = 0;
+        int travelled = 0;
         for (Spread spread : rumors.values()) {
             residue += Math.max(0, members - spread.deliveries) / (double) members;
             average += spread.averageCycles();
             last += spread.lastCycles();
             lastSeconds += (spread.lastNanos - spread.firstNanos) / NANOS_PER_SECOND;
             everywhere += spread.deliveries >= members ? 1 : 0;
+            travelled += spread.deliveries > 1 || members == 1 ? 1 : 0;
         }
-        double divisor = Math.max(1, count);
         report.put("rumors", count);
-        report.put("residue", residue / divisor);
-        report.put("deliveryRatio", count == 0 ? 0 : 1 - residue / divisor);
-        report.put("reachedAll", everywhere / divisor);
-        report.put("trafficPerNode", told / (divisor * members));
-        report.put("redundancy", told == 0 ? 0 : Math.max(0, told - (deliveries - count)) / (double) told);
-        report.put("tAveCycles", average / divisor);
-        report.put("tLastCycles", last / divisor);
-        report.put("tLastSeconds", lastSeconds / divisor);
+        report.putRatio("residue", residue, count);
+        report.putIf(count > 0, "deliveryRatio", 1 - residue / count);
+        report.putRatio("reachedAll", everywhere, count);
+        report.putRatio("trafficPerNode", (double) told, (long) count * members);
+        report.putRatio("redundancy", (double) Math.max(0, told - (deliveries - count)), told);
+        // a rumor that never left its origin has no delay
+        report.putRatio("tAveCycles", average, travelled);
+        report.putRatio("tLastCycles", last, travelled);
+        report.putRatio("tLastSeconds", lastSeconds, travelled);
         report.put("stillInterested", interested);
         report.put("turnedAway", turnedAway);
     }

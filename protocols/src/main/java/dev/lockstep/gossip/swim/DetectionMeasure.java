@@ -6,6 +6,7 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Measure;
 import java.util.Arrays;
 import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How soon crashes are detected, and how often members are declared dead that are not.
@@ -35,10 +36,20 @@ final class DetectionMeasure implements Measure {
     private long falseDeclarations;
     private long falseSuspicions;
     private long refutations;
+    private long undetected;
+    private long partlyDetected;
+
+    /** By replica: when it became a member, or NEVER. */
+    private final long[] joined;
+
+    /** By replica: the members that consider it dead or departed; null until there is one. */
+    private final @Nullable BitSet[] goneAt;
 
     DetectionMeasure(Cluster cluster) {
         replicas = cluster.replicas();
         crashed = never();
+        joined = never();
+        goneAt = new BitSet[replicas];
         firstProbe = never();
         firstDead = never();
         lastDead = never();
@@ -54,6 +65,10 @@ final class DetectionMeasure implements Measure {
             }
         } else if (event instanceof SwimEvent.Refuted) {
             refutations++;
+        } else if (event instanceof SwimEvent.Joined) {
+            joined[node] = timeNanos;
+        } else if (event instanceof SwimEvent.Departed) {
+            joined[node] = NEVER;
         } else if (event instanceof NodeLifecycle && node >= 0 && node < replicas) {
             lived(timeNanos, node, event);
         }
@@ -67,6 +82,7 @@ final class DetectionMeasure implements Measure {
         } else if (event instanceof NodeLifecycle.Started && down.get(node)) {
             close(node);
             down.clear(node);
+            joined[node] = NEVER;
         } else if (event instanceof NodeLifecycle.Paused
                 || event instanceof NodeLifecycle.Stalled
                 || event instanceof NodeLifecycle.Compromised) {
@@ -76,6 +92,9 @@ final class DetectionMeasure implements Measure {
 
     private void believed(long timeNanos, int node, SwimEvent.BeliefChanged changed) {
         int member = changed.member();
+        if (changed.now().isPresent() != changed.before().isPresent()) {
+            goneAt(member).set(node, !changed.now().isPresent());
+        }
         if (changed.now() == Status.SUSPECT) {
             falseSuspicions += changed.isOwnFinding() && isHealthy(member) ? 1 : 0;
         } else if (changed.now() == Status.DEAD && down.get(member)) {
@@ -88,6 +107,29 @@ final class DetectionMeasure implements Measure {
         }
     }
 
+    private BitSet goneAt(int member) {
+        BitSet known = goneAt[member];
+        if (known == null) {
+            known = new BitSet();
+            goneAt[member] = known;
+        }
+        return known;
+    }
+
+    /** Whether some member that has been up since before the crash still considers the crashed one present. */
+    private boolean isMissedBySome(int node) {
+        if (joined[node] == NEVER) {
+            return false;
+        }
+        BitSet aware = goneAt(node);
+        for (int other = aware.nextClearBit(0); other < replicas; other = aware.nextClearBit(other + 1)) {
+            if (!down.get(other) && joined[other] != NEVER && joined[other] <= crashed[node]) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     private boolean isHealthy(int member) {
         return !down.get(member) && !unhealthy.get(member);
     }
@@ -96,7 +138,13 @@ final class DetectionMeasure implements Measure {
     private void close(int node) {
         probe.add(crashed[node], firstProbe[node]);
         first.add(crashed[node], firstDead[node]);
-        last.add(crashed[node], lastDead[node]);
+        if (!isMissedBySome(node)) {
+            last.add(crashed[node], lastDead[node]);
+        } else if (firstDead[node] == NEVER) {
+            undetected++;
+        } else {
+            partlyDetected++;
+        }
         firstProbe[node] = NEVER;
         firstDead[node] = NEVER;
         lastDead[node] = NEVER;
@@ -109,11 +157,13 @@ final class DetectionMeasure implements Measure {
         }
         report.put("crashes", crashes);
         report.put("crashesDetected", first.count);
-        report.put("firstProbeFailedMeanSeconds", probe.seconds());
-        report.put("firstDetectionMeanSeconds", first.seconds());
-        report.put("firstDetectionMaxSeconds", first.maxSeconds());
-        report.put("lastDetectionMeanSeconds", last.seconds());
-        report.put("lastDetectionMaxSeconds", last.maxSeconds());
+        report.put("crashesUndetected", undetected);
+        report.put("crashesPartlyDetected", partlyDetected);
+        report.putIf(probe.count > 0, "firstProbeFailedMeanSeconds", probe.seconds());
+        report.putIf(first.count > 0, "firstDetectionMeanSeconds", first.seconds());
+        report.putIf(first.count > 0, "firstDetectionMaxSeconds", first.maxSeconds());
+        report.putIf(last.count > 0, "lastDetectionMeanSeconds", last.seconds());
+        report.putIf(last.count > 0, "lastDetectionMaxSeconds", last.maxSeconds());
         report.put("falsePositives", falsePositives);
         report.put("falsePositivesAtHealthy", falsePositivesAtHealthy);
         report.put("falseDeclarations", falseDeclarations);
@@ -142,7 +192,7 @@ final class DetectionMeasure implements Measure {
         }
 
         double seconds() {
-            return sumNanos / Math.max(1, count) / NANOS_PER_SECOND;
+            return sumNanos / count / NANOS_PER_SECOND;
         }
 
         double maxSeconds() {

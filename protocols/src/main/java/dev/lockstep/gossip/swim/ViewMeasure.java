@@ -29,6 +29,6 @@ final class ViewMeasure implements Measure {
     public void report(long endNanos, Report report) {
         report.put("membersAtEnd", views.members());
         report.put("wrongViewsAtEnd", views.wrong());
-        report.put("lastWrongViewSeconds", (views.holds() ? lastWrongNanos : endNanos) / NANOS_PER_SECOND);
+        report.putIf(views.holds(), "lastWrongViewSeconds", lastWrongNanos / NANOS_PER_SECOND);
     }
 }

@@ -9,7 +9,7 @@ import java.util.BitSet;
 import java.util.List;
 
 /**
- * Measures how long nothing could be ordered: from the crash of the primary, or else from the moment at which f + 1 replicas
+ * Measures the time without a working primary: from the crash of the primary, or else from the moment at which f + 1 replicas
  * have given up its view, until a batch is committed in a later view, or in the same one by a primary that is back. That a
  * primary is silent shows first in what clients see.
  */
@@ -84,7 +84,7 @@ public final class DowntimeMeasure implements Measure {
         if (downSinceNanos != NONE) {
             end(endNanos);
         }
-        report.put("downtimeSeconds", nanos / NANOS_PER_SECOND);
-        report.put("longestDowntimeSeconds", longestNanos / NANOS_PER_SECOND);
+        report.put("leaderlessSeconds", nanos / NANOS_PER_SECOND);
+        report.put("longestLeaderlessSeconds", longestNanos / NANOS_PER_SECOND);
     }
 }

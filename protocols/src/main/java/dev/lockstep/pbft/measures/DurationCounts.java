@@ -25,6 +25,10 @@ final class DurationCounts {
         sumNanos += nanos;
     }
 
+    boolean isEmpty() {
+        return count == 0;
+    }
+
     /** Their mean, exactly; 0 if there are none. */
     double meanNanos() {
         return count == 0 ? 0 : sumNanos / count;

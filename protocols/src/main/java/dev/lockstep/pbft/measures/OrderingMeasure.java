@@ -115,21 +115,21 @@ public final class OrderingMeasure implements Measure {
         int others = quorums.replicas() - 1;
         report.put("committedBatches", committed);
         report.put("batches", batches);
-        report.put("requestsPerBatchMean", batches == 0 ? 0 : (double) requests / batches);
-        report.put("requestsPerBatchMax", largestBatch);
+        report.putRatio("requestsPerBatchMean", (double) requests, batches);
+        report.putIf(batches > 0, "requestsPerBatchMax", largestBatch);
         put(report, "prePrepares", PbftEvent.MessageKind.PRE_PREPARE, others);
         put(report, "prepares", PbftEvent.MessageKind.PREPARE, (long) others * others);
         put(report, "commits", PbftEvent.MessageKind.COMMIT, (long) quorums.replicas() * others);
-        report.put("commitLatencyMillisMean", latencies.meanNanos() / NANOS_PER_MILLI);
-        report.put("commitLatencyMillisP50", latencies.percentileNanos(0.5) / NANOS_PER_MILLI);
-        report.put("commitLatencyMillisP99", latencies.percentileNanos(0.99) / NANOS_PER_MILLI);
+        report.putIf(!latencies.isEmpty(), "commitLatencyMillisMean", latencies.meanNanos() / NANOS_PER_MILLI);
+        report.putIf(!latencies.isEmpty(), "commitLatencyMillisP50", latencies.percentileNanos(0.5) / NANOS_PER_MILLI);
+        report.putIf(!latencies.isEmpty(), "commitLatencyMillisP99", latencies.percentileNanos(0.99) / NANOS_PER_MILLI);
         report.put(ASKED_AGAIN, repeatedAsks);
-        report.put(BATCHES_CUT, batches == 0 ? 0 : (double) cuts / batches);
-        report.put(WINDOW_FULL, batches == 0 ? 0 : (double) withheld / batches);
+        report.putRatio(BATCHES_CUT, (double) cuts, batches);
+        report.putRatio(WINDOW_FULL, (double) withheld, batches);
     }
 
     private void put(Report report, String name, PbftEvent.MessageKind kind, long expected) {
-        report.put(name + "PerBatch", batches == 0 ? 0 : (double) copies[kind.ordinal()] / batches);
+        report.putRatio(name + "PerBatch", (double) copies[kind.ordinal()], batches);
         report.put(name + "PerBatchExpected", expected);
     }
 }

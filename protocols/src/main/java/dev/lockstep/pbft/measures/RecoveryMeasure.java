@@ -62,11 +62,15 @@ public final class RecoveryMeasure implements Measure {
     public void report(long endNanos, Report report) {
         report.put("recoveriesBegun", begun);
         report.put("recoveriesCompleted", completed);
-        report.put("recoverySecondsMean", completed == 0 ? 0 : nanos / NANOS_PER_SECOND / completed);
-        report.put("recoverySecondsMax", longestNanos / NANOS_PER_SECOND);
+        report.put("recoveriesUnfinished", begun - completed);
+        report.putRatio("recoverySecondsMean", nanos / NANOS_PER_SECOND, completed);
+        report.putIf(completed > 0, "recoverySecondsMax", longestNanos / NANOS_PER_SECOND);
         spread.report("recoverySeconds", report);
         report.put("memoriesRefuted", refuted);
         report.put("faultyReplicasAtOnceMax", faultyAtOnce);
-        report.put("windowOfVulnerabilitySeconds", (options.period().toNanos() + longestNanos) / NANOS_PER_SECOND);
+        report.putIf(
+                completed > 0,
+                "windowOfVulnerabilitySeconds",
+                (options.period().toNanos() + longestNanos) / NANOS_PER_SECOND);
     }
 }

@@ -111,10 +111,11 @@ public final class ViewChangeMeasure implements Measure {
     public void report(long endNanos, Report report) {
         report.put("viewChangesStarted", started);
         report.put(VIEWS_ENTERED, entered);
+        report.put("viewChangesUnfinished", underWaySince == NOT_UNDER_WAY ? 0L : 1L);
         report.put("highestView", enteredView);
         report.put("newViewsRefused", refused);
-        report.put("viewChangeSecondsMean", measured == 0 ? 0 : nanos / NANOS_PER_SECOND / measured);
-        report.put("viewChangeSecondsMax", longestNanos / NANOS_PER_SECOND);
+        report.putRatio("viewChangeSecondsMean", nanos / NANOS_PER_SECOND, measured);
+        report.putIf(measured > 0, "viewChangeSecondsMax", longestNanos / NANOS_PER_SECOND);
         spread.report("viewChangeSeconds", report);
         report.put("stableSequence", stableSequence);
         report.put("stateTransfers", transfers);

@@ -16,7 +16,8 @@ import java.util.List;
  *
  * <p>A leader is able to commit from the first time on at which it commits an entry of its own term. It stops to be so
  * when it crashes or steps down; a leader that is cut off does neither, so the gap that its successor ends is counted
- * from the last commit of the old one.
+ * from the start of the election, or from the old leader's last commit if that is later. This is the servers' view: clients
+ * of an isolated leader wait longer.
  */
 public final class LeadershipMeasure implements Measure {
 
@@ -41,11 +42,12 @@ public final class LeadershipMeasure implements Measure {
     private long firstCommitNanos = -1;
     private long lastCommitNanos;
     private long gapStartNanos;
-    private long downtimeNanos;
+    private long leaderlessNanos;
     private long longestGapNanos;
     private final DurationSpread gaps = new DurationSpread();
     private final DurationSpread campaigns = new DurationSpread();
     private long campaignBeganNanos = -1;
+    private long wonCampaignBeganNanos = -1;
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
@@ -92,6 +94,7 @@ public final class LeadershipMeasure implements Measure {
             beginCampaign(timeNanos);
         } else if (event instanceof RaftEvent.LeaderElected) {
             elections++;
+            wonCampaignBeganNanos = campaignBeganNanos;
             campaigns.add(timeNanos - (campaignBeganNanos < 0 ? timeNanos : campaignBeganNanos));
             campaignBeganNanos = -1;
             leaderChanges += lastLeader != NOBODY && lastLeader != node ? 1 : 0;
@@ -115,7 +118,7 @@ public final class LeadershipMeasure implements Measure {
         } else if (committer == NOBODY) {
             addGap(timeNanos - gapStartNanos);
         } else if (term > committerTerm) {
-            addGap(timeNanos - lastCommitNanos);
+            addGap(timeNanos - Math.max(lastCommitNanos, wonCampaignBeganNanos));
         }
         committer = node;
         committerTerm = term;
@@ -130,7 +133,7 @@ public final class LeadershipMeasure implements Measure {
     }
 
     private void addGap(long nanos) {
-        downtimeNanos += nanos;
+        leaderlessNanos += nanos;
         longestGapNanos = Math.max(longestGapNanos, nanos);
         gaps.add(nanos);
     }
@@ -148,10 +151,12 @@ public final class LeadershipMeasure implements Measure {
         report.put("transfersGivenUp", transfersGivenUp);
         report.put(LEADER_CHANGES, leaderChanges);
         report.put("highestTerm", highestTerm);
-        report.put("firstCommitSeconds", (firstCommitNanos < 0 ? endNanos : firstCommitNanos) / NANOS_PER_SECOND);
-        report.put("downtimeSeconds", downtimeNanos / NANOS_PER_SECOND);
-        report.put("longestDowntimeSeconds", longestGapNanos / NANOS_PER_SECOND);
-        gaps.report("downtimeSeconds", report);
+        boolean hadLeader = firstCommitNanos >= 0;
+        report.put("electionsUnfinished", committer == NOBODY && campaignBeganNanos >= 0 ? 1L : 0L);
+        report.putIf(hadLeader, "firstCommitSeconds", firstCommitNanos / NANOS_PER_SECOND);
+        report.putIf(hadLeader, "leaderlessSeconds", leaderlessNanos / NANOS_PER_SECOND);
+        report.putIf(hadLeader, "longestLeaderlessSeconds", longestGapNanos / NANOS_PER_SECOND);
+        gaps.report("leaderlessSeconds", report);
         campaigns.report("electionSeconds", report);
     }
 }

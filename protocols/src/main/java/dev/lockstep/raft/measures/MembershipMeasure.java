@@ -69,8 +69,9 @@ public final class MembershipMeasure implements Measure {
     @Override
     public void report(long endNanos, Report report) {
         report.put("membershipChanges", changes);
-        report.put("membershipChangeSecondsMean", changes == 0 ? 0 : totalNanos / NANOS_PER_SECOND / changes);
-        report.put("membershipChangeSecondsMax", longestNanos / NANOS_PER_SECOND);
+        report.put("membershipChangesUnfinished", beganNanos == NONE ? 0L : 1L);
+        report.putRatio("membershipChangeSecondsMean", totalNanos / NANOS_PER_SECOND, changes);
+        report.putIf(changes > 0, "membershipChangeSecondsMax", longestNanos / NANOS_PER_SECOND);
         spread.report("membershipChangeSeconds", report);
         report.put("catchUpRounds", catchUpRounds);
     }

@@ -73,10 +73,10 @@ public final class ReplicationMeasure implements Measure {
     public void report(long endNanos, Report report) {
         report.put("committedEntries", committedIndex);
         report.put("batches", batches);
-        report.put("entriesPerBatchMean", batches == 0 ? 0 : (double) batchedEntries / batches);
-        report.put("entriesPerBatchMax", largestBatch);
-        report.put(BATCHES_CUT, batches == 0 ? 0 : (double) cuts / batches);
-        report.put(WINDOW_FULL, batches == 0 ? 0 : (double) withheld / batches);
+        report.putRatio("entriesPerBatchMean", (double) batchedEntries, batches);
+        report.putIf(batches > 0, "entriesPerBatchMax", largestBatch);
+        report.putRatio(BATCHES_CUT, (double) cuts, batches);
+        report.putRatio(WINDOW_FULL, (double) withheld, batches);
         report.put(REPEATED, repeatedOperations);
         report.put("logTruncations", truncations);
         report.put("leaderSearches", leaderSearches);

@@ -36,7 +36,7 @@ public final class SnapshotMeasure implements Measure {
     public void report(long endNanos, Report report) {
         report.put("snapshotsTaken", taken);
         report.put("snapshotsInstalled", installed);
-        report.put("snapshotBytesMax", largestBytes);
+        report.putIf(taken > 0, "snapshotBytesMax", largestBytes);
         returns.report("stateTransferSeconds", report);
     }
 }

@@ -40,7 +40,7 @@ class DowntimeMeasureTest {
         at(4, 1, new PbftEvent.ViewChangeStarted(1));
         at(5, 2, new PbftEvent.ViewChangeStarted(1));
         at(7, 1, committed(1, 3));
-        assertThat(report(20)).containsEntry("downtimeSeconds", 5.0).containsEntry("longestDowntimeSeconds", 5.0);
+        assertThat(report(20)).containsEntry("leaderlessSeconds", 5.0).containsEntry("longestLeaderlessSeconds", 5.0);
     }
 
     @Test
@@ -48,7 +48,7 @@ class DowntimeMeasureTest {
         at(1, 1, new PbftEvent.ViewChangeStarted(1));
         at(4, 2, new PbftEvent.ViewChangeStarted(1));
         at(5, 1, committed(1, 1));
-        assertThat(report(20)).containsEntry("downtimeSeconds", 1.0);
+        assertThat(report(20)).containsEntry("leaderlessSeconds", 1.0);
     }
 
     @Test
@@ -56,20 +56,20 @@ class DowntimeMeasureTest {
         at(2, 0, new NodeLifecycle.Crashed(DiskFate.LOSE_UNSYNCED));
         at(4, 0, new NodeLifecycle.Started(true));
         at(5, 0, committed(0, 1));
-        assertThat(report(20)).containsEntry("downtimeSeconds", 3.0);
+        assertThat(report(20)).containsEntry("leaderlessSeconds", 3.0);
     }
 
     @Test
     void whoIsNoPrimaryMayCrashAndOneReplicaMayWantAnotherView() {
         at(1, 3, new NodeLifecycle.Crashed(DiskFate.LOSE_UNSYNCED));
         at(2, 2, new PbftEvent.ViewChangeStarted(1));
-        assertThat(report(20)).containsEntry("downtimeSeconds", 0.0);
+        assertThat(report(20)).containsEntry("leaderlessSeconds", 0.0);
     }
 
     @Test
     void whatDoesNotEndCountsToTheEndOfTheRun() {
         at(1, 1, committed(0, 1));
         at(2, 0, new NodeLifecycle.Crashed(DiskFate.LOSE_UNSYNCED));
-        assertThat(report(20)).containsEntry("downtimeSeconds", 18.0);
+        assertThat(report(20)).containsEntry("leaderlessSeconds", 18.0);
     }
 }

@@ -1,0 +1,55 @@
+package dev.lockstep.catalog;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What never happened has no duration. */
+class AbsentMetricsTest {
+
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "pbft", "swim", "rumor", "broadcast"})
+    void aRunInWhichNothingHappensHasNoStatisticsOfIt(String protocol) {
+        assertThat(metrics("protocol: " + protocol + ", nodes: 4, duration: 10us")
+                        .keySet())
+                .isNotEmpty()
+                .filteredOn(name -> !name.matches("(?i).*(lastWrongView|leaderless|downtime)Seconds")) // truly 0
+                .noneMatch(name -> name.matches(".*(Seconds|Millis|Cycles|Hops|PerBatchM).*"));
+    }
+
+    @Test
+    void aCrashHasADetectionTimeOnlyOnceItIsDetected() {
+        String swim = "protocol: swim, nodes: 20, faults: [crash: {node: 3, at: 5s}], duration: ";
+        Map<String, Number> complete = metrics(swim + "60s");
+        assertThat(complete)
+                .containsEntry("crashesUndetected", 0L)
+                .containsEntry("crashesPartlyDetected", 0L)
+                .containsKeys("lastDetectionMaxSeconds", "lastWrongViewSeconds");
+        assertThat(metrics(swim + "6s"))
+                .containsEntry("crashesUndetected", 1L)
+                .doesNotContainKeys("firstDetectionMeanSeconds", "lastDetectionMaxSeconds", "lastWrongViewSeconds");
+        long justDetectedMillis = 5_001
+                + (long) (1_000
+                        * complete.getOrDefault("firstDetectionMaxSeconds", 0).doubleValue());
+        assertThat(metrics(swim + justDetectedMillis + "ms"))
+                .containsEntry("crashesPartlyDetected", 1L)
+                .containsKey("firstDetectionMeanSeconds")
+                .doesNotContainKey("lastDetectionMaxSeconds");
+    }
+
+    @Test
+    void anElectionThatNoServerWinsIsCounted() {
+        assertThat(metrics("protocol: raft, nodes: 2, faults: [crash: {node: 1, at: 1ms}], duration: 9s"))
+                .containsEntry("electionsUnfinished", 1L)
+                .doesNotContainKeys("firstCommitSeconds", "electionSecondsP50", "downtimeSeconds");
+    }
+
+    private static Map<String, Number> metrics(String fields) {
+        return Runner.run(Scenario.fromYaml("{clients: 0, " + fields + "}"), 1).measures();
+    }
+}
