@@ -36,7 +36,7 @@ record BaselineOutput(Baseline baseline, BaselineComparison comparison, SweepExe
     @Override
     public void print(PrintStream out, SweepResult result, double wallSeconds) {
         costs.measure(execution.plan(), result);
-        SweepLines.printChecks(result, out);
+        SweepLines.printFindings(result, out);
         report().print(out);
     }
 

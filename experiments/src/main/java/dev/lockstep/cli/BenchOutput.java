@@ -80,7 +80,7 @@ final class BenchOutput implements SweepOutput {
         report(result).print(out);
         cost(result, wallSeconds).forEach(out::println);
         Origin.lines().forEach(out::println);
-        SweepLines.printChecks(result, out);
+        SweepLines.printFindings(result, out);
     }
 
     private List<String> cost(SweepResult result, double wallSeconds) {

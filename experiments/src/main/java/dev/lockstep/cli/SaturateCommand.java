@@ -36,6 +36,8 @@ import picocli.CommandLine.Parameters;
         sortOptions = false,
         footer = {
             "",
+            "Exit code 1 if a check fails, or if no rate meets the bounds with some seed.",
+            "",
             "Example:",
             "  lockstep saturate raft-across-regions --set faults=[] --set duration=20s --threshold 'steady.p99<1s'",
             "",
@@ -117,8 +119,9 @@ final class SaturateCommand implements Callable<Integer> {
     private int carryOut(SaturationPlan plan, int runsAtOnce, Recorder recorder) {
         try {
             UndecidedRuns undecided = new UndecidedRuns(recorder);
-            print(search(plan, runsAtOnce, undecided), undecided);
-            return ExitCode.HELD;
+            Saturation result = search(plan, runsAtOnce, undecided);
+            print(result, undecided);
+            return result.seeds().stream().anyMatch(seed -> seed.keptRate() == null) ? ExitCode.FAILED : ExitCode.HELD;
         } catch (SaturationFailedException e) {
             return fail(e);
         }

@@ -48,10 +48,22 @@ public final class SweepLines {
 
     /** Prints the outcome of each check, the runs that failed or are undecided, and the verdict. */
     public static void printChecks(SweepResult result, PrintStream out) {
+        printFindings(result, out);
+        if (Verdicts.of(result).tone() == Tone.GOOD) {
+            out.println(Verdicts.of(result).text());
+        }
+    }
+
+    /** The same for a command with a verdict of its own, which "all checks held" would seem to overrule. */
+    @Internal
+    public static void printFindings(SweepResult result, PrintStream out) {
         CheckText.lines(result.checks()).forEach(out::println);
         failures(result).forEach(out::println);
         undecided(result).forEach(out::println);
-        out.println(Verdicts.of(result).text());
+        Verdict verdict = Verdicts.of(result);
+        if (verdict.tone() != Tone.GOOD) {
+            out.println(verdict.text());
+        }
     }
 
     /** The runs in which a check failed, as far as they are known one by one. */

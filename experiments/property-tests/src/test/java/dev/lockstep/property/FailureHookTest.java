@@ -152,11 +152,11 @@ class FailureHookTest {
     }
 
     @Test
-    void nothingIsPrintedForWhatHolds() throws IOException {
+    void aPassingPropertyPrintsWhatItCheckedAndWritesNoFile() throws IOException {
         PropertyRun run = run(Broken.Holds.class);
 
         assertThat(run.failure()).isEmpty();
-        assertThat(run.printed()).isEmpty();
+        assertThat(run.printed()).containsPattern("linearizability +not run").doesNotContain("capsule");
         assertThat(files()).isEmpty();
     }
 

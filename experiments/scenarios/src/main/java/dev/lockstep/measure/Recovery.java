@@ -6,6 +6,7 @@ import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.Queue;
 public final class Recovery implements Invariant {
 
     /** Its name as a check. */
+    @Internal
     public static final String NAME = "recovery";
 
     private final long healedNanos;

@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
 public final class Watchdog implements Invariant {
 
     /** Its name as a check. */
+    @Internal
     public static final String NAME = "progress";
 
     /** A stall at the end of a run lasts at least this long, and this many mean intervals between successes. */

@@ -21,10 +21,15 @@ import org.jspecify.annotations.Nullable;
  * The outcome of every check of a finished run. All verdicts derive from it.
  *
  * @param checks one item per check, including those that did not run
+ * @param observing names of the checks that observed the run, whether or not they found anything to examine
  * @param violation what ended the run, or null
  * @param undecided the parts of the run that checks could not decide; empty if a violation cut the run short
  */
-record CheckLedger(List<CheckResult> checks, @Nullable InvariantViolation violation, List<Undecided> undecided) {
+record CheckLedger(
+        List<CheckResult> checks,
+        List<String> observing,
+        @Nullable InvariantViolation violation,
+        List<Undecided> undecided) {
 
     private static final String CUT_SHORT = "a violation ended the run";
 
@@ -41,7 +46,11 @@ record CheckLedger(List<CheckResult> checks, @Nullable InvariantViolation violat
         for (Undecided part : undecided) {
             checks.add(CheckResult.uncounted(part.check(), CheckStatus.UNDECIDED, part.reason()));
         }
-        return new CheckLedger(merged(checks), null, undecided);
+        List<String> observing = invariants.stream()
+                .filter(invariant -> !invariant.interests().isEmpty())
+                .map(Invariant::name)
+                .toList();
+        return new CheckLedger(merged(checks), observing, null, undecided);
     }
 
     /** The ledger of a run that a violation cut short. The other checks saw only a part of the run, so none has passed. */
@@ -57,17 +66,17 @@ record CheckLedger(List<CheckResult> checks, @Nullable InvariantViolation violat
                 checks.add(CheckResult.uncounted(invariant.name(), CheckStatus.FAILED, violation.detail()));
             }
         }
-        return new CheckLedger(checks, null, List.of()).failing(violation);
+        return new CheckLedger(checks, List.of(), null, List.of()).failing(violation);
     }
 
     /** This ledger with a violation. */
     CheckLedger failing(InvariantViolation failure) {
         List<CheckResult> all = new ArrayList<>(checks);
         all.add(CheckResult.uncounted(failure.invariant(), CheckStatus.FAILED, failure.detail()));
-        return new CheckLedger(merged(all), failure, undecided);
+        return new CheckLedger(merged(all), observing, failure, undecided);
     }
 
-    /** The ledger in the form of {@link RunResult#verdicts}. */
+    /** The ledger in the form of {@link RunResult#verdicts}, where a check with nothing to examine counts as undecided. */
     SortedMap<String, CheckVerdict> verdicts() {
         SortedMap<String, CheckVerdict> verdicts = new TreeMap<>();
         if (violation != null) {
@@ -75,7 +84,7 @@ record CheckLedger(List<CheckResult> checks, @Nullable InvariantViolation violat
             return verdicts;
         }
         for (CheckResult check : checks) {
-            if (check.status() != CheckStatus.NOT_RUN) {
+            if (check.status() != CheckStatus.NOT_RUN || observing.contains(check.name())) {
                 verdicts.put(
                         check.name(),
                         check.status() == CheckStatus.PASSED ? CheckVerdict.HELD : CheckVerdict.UNDECIDED);

@@ -40,7 +40,7 @@ class CheckLedgerTest {
         RunResult idle = Runner.run(Scenario.fromYaml("{protocol: echo, nodes: 3, clients: 0, duration: 2s}"), 1);
 
         assertThat(check(idle, "answer-limit").reason()).isEqualTo("there were no events to examine");
-        assertThat(idle.verdicts()).isEmpty();
+        assertThat(idle.verdicts()).containsOnlyKeys("answer-limit", "progress").doesNotContainValue(CheckVerdict.HELD);
         assertThat(CheckText.verdict(idle.checks())).isEqualTo("nothing was checked");
     }
 
