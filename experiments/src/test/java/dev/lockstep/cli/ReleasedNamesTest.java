@@ -2,11 +2,16 @@ package dev.lockstep.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.pbft.PbftProtocol;
+import dev.lockstep.raft.RaftProtocol;
 import dev.lockstep.released.ReleasedList;
 import java.io.IOException;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
 class ReleasedNamesTest {
@@ -23,7 +28,21 @@ class ReleasedNamesTest {
 
     @Test
     void fieldsOfPrintedResultsStay() throws IOException {
-        ReleasedList.read("result-fields").compareWith(resultFields());
+        ReleasedList released = ReleasedList.read("result-fields");
+        SortedSet<String> fields = resultFields();
+        released.lines().stream().filter(ReleasedNamesTest::isOfOptionalMetric).forEach(fields::add);
+        released.compareWith(fields);
+    }
+
+    /** A result omits a metric without a value, such as the duration of no view change. Its name must stay registered. */
+    private static boolean isOfOptionalMetric(String field) {
+        Matcher metric = Pattern.compile("\\.measures\\.(\\w+)").matcher(field);
+        MetricRegistry registry =
+                MetricRegistry.of(field.startsWith("run pbft") ? new PbftProtocol() : new RaftProtocol());
+        return metric.find()
+                && registry.find(metric.group(1))
+                        .filter(found -> !found.absence().isEmpty())
+                        .isPresent();
     }
 
     @Test
