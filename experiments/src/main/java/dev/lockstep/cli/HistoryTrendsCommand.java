@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
             "Runs are compared that have the same scenario, the same parameters and the same kind of clock. OUTLIERS says",
             "that the 95th percentile of latency is more than twice the mean, ERRORS that more than 1 %% of the operations",
             "failed, WORSE that a measure is worse than in the period before by more than 20 %%; CHANGED that one which has",
-            "no better and worse differs by as much; MISSING, which counts as worse, that as many fewer runs have it.",
+            "no better and worse differs by as much; MISSING that 20 %% fewer runs have it, which counts as worse.",
             "The exit code is 0 unless --fail-on asks for another."
         })
 final class HistoryTrendsCommand implements Callable<Integer> {

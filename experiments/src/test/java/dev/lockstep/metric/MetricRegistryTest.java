@@ -46,6 +46,18 @@ class MetricRegistryTest {
                 .isEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "pbft", "rumor", "broadcast", "anti-entropy", "swim"})
+    void everyMetricThatAnIdleRunLacksSaysWhenItIsAbsent(String protocol) {
+        Scenario scenario = scenario("protocol: " + protocol + ", nodes: 4, clients: 0, duration: 1ms");
+        Set<String> reported = MetricValues.of(Runner.run(scenario, 1)).keySet();
+
+        assertThat(MetricRegistry.of(scenario).all())
+                .filteredOn(metric -> metric.absence().isEmpty())
+                .extracting(Metric::name)
+                .isSubsetOf(reported);
+    }
+
     @Test
     void theExampleProtocolRegistersWhatItReports() {
         PrimaryBackupProtocol protocol = new PrimaryBackupProtocol();

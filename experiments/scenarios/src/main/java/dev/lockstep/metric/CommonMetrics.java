@@ -160,7 +160,10 @@ public final class CommonMetrics {
                     .neutral()
                     .absentWhen("no operation was invoked")
                     .alsoNamed("pending"),
-            Metric.fraction("availability", "Fraction of the time under load without an outage, in the worst group.")
+            Metric.fraction(
+                            "availability",
+                            "Fraction of the time under load without an outage, in the worst group;"
+                                    + " 0 if nothing succeeded.")
                     .higherIsBetter()
                     .absentWhen("no operation was invoked"),
             Metric.seconds("downtimeSeconds", "Total length of the outages that clients saw, in the worst group.")

@@ -46,9 +46,9 @@ class MetricChangesTest {
 
     @Test
     void aMetricThatDisappearsWithOneSeedIsWorseAndANewOneIsNot() {
-        expect(compare("tLastSeconds", List.of(3.0, 3.0), List.of(3.0, ABSENT)), true, Kind.MISSING);
+        expect(compare("trafficPerNode", List.of(3.0, 3.0), List.of(3.0, ABSENT)), true, Kind.MISSING);
         expect(compare("residue", List.of(0.0), List.of(ABSENT)), true, Kind.MISSING);
-        expect(compare("tLastSeconds", List.of(ABSENT), List.of(3.0)), false, Kind.NEW);
+        expect(compare("trafficPerNode", List.of(ABSENT), List.of(3.0)), false, Kind.NEW);
     }
 
     @Test
@@ -60,16 +60,16 @@ class MetricChangesTest {
 
     @Test
     void aWideIntervalHidesNoChange() {
-        expect(compare("tLastSeconds", List.of(1.0, 1.0), List.of(5.0, 15.0)), true);
-        expect(compare("tLastSeconds", List.of(1.0, 1.0), List.of(0.9, 1.5)), false, Kind.INCONCLUSIVE);
+        expect(compare("trafficPerNode", List.of(1.0, 1.0), List.of(5.0, 15.0)), true);
+        expect(compare("trafficPerNode", List.of(1.0, 1.0), List.of(0.9, 1.5)), false, Kind.INCONCLUSIVE);
     }
 
     @Test
     void placeholdersAndOldDefinitionsInAnOldBaselineAreNoRegression() {
         isOldFormat = true;
-        expect(compare("tLastSeconds", List.of(0.0), List.of(ABSENT)), false);
+        expect(compare("trafficPerNode", List.of(0.0), List.of(ABSENT)), false);
         expect(compare("downtimeSeconds", List.of(0.17), List.of(1.2)), false, Kind.REDEFINED);
-        expect(compare("tLastSeconds", List.of(3.0), List.of(ABSENT)), true, Kind.MISSING);
+        expect(compare("trafficPerNode", List.of(3.0), List.of(ABSENT)), true, Kind.MISSING);
     }
 
     private static SweepExecution execution(ScenarioTree tree) {

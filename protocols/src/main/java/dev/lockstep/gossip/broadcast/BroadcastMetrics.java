@@ -19,12 +19,18 @@ final class BroadcastMetrics {
             Metric.number("relativeMessageRedundancy", "Redundant copies per necessary copy.")
                     .lowerIsBetter()
                     .absentWhen("no message reached another node"),
-            Metric.number("lastDeliveryHops", "Hops to the last delivery of a message, averaged over the messages.")
+            Metric.number(
+                            "lastDeliveryHops",
+                            "Hops to the last delivery of a message, averaged over those that spread.")
                     .lowerIsBetter()
-                    .absentWhen("nothing was broadcast"),
-            Metric.seconds("lastDeliverySeconds", "Time to the last delivery of a message, averaged over the messages.")
+                    .absentWhen("no message reached another node")
+                    .revised(1),
+            Metric.seconds(
+                            "lastDeliverySeconds",
+                            "Time to the last delivery of a message, averaged over those that spread.")
                     .lowerIsBetter()
-                    .absentWhen("nothing was broadcast"),
+                    .absentWhen("no message reached another node")
+                    .revised(1),
             Metric.count("grafts", "Graft requests that repaired the broadcast tree.")
                     .neutral(),
             Metric.number("neighboursMean", "Mean size of the active view of live nodes at the end.")

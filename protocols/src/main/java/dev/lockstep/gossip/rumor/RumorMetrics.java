@@ -27,16 +27,19 @@ final class RumorMetrics {
                             "tAveCycles",
                             "Mean cycles (periods, if unsynchronized) from the origin of a rumor to a " + "delivery.")
                     .lowerIsBetter()
-                    .absentWhen("there was no rumor"),
+                    .absentWhen("no rumor left its origin")
+                    .revised(1),
             Metric.number(
                             "tLastCycles",
                             "Cycles from the origin of a rumor to its last delivery, averaged over the "
                                     + "rumors. Nodes that it never reached do not count.")
                     .lowerIsBetter()
-                    .absentWhen("there was no rumor"),
+                    .absentWhen("no rumor left its origin")
+                    .revised(1),
             Metric.seconds("tLastSeconds", "The interval of tLastCycles in seconds.")
                     .lowerIsBetter()
-                    .absentWhen("there was no rumor"),
+                    .absentWhen("no rumor left its origin")
+                    .revised(1),
             Metric.count("stillInterested", "Pairs of node and rumor that were still spreading at the end.")
                     .neutral(),
             Metric.count("turnedAway", "Contacts rejected by the connection limit.")
