@@ -43,6 +43,18 @@ class AbsentMetricsTest {
     }
 
     @Test
+    void aCrashThatStaysUndetectedForLongerLeavesNoMaximum() {
+        String swim = "protocol: swim, nodes: 3, duration: 90s, faults: [crash: {node: 1, at: 3s}, ";
+        assertThat(metrics(swim + "pause: {node: 0, at: 30s, lasts: 60s}, crash: {node: 2, at: 30s}]"))
+                .containsEntry("crashesDetected", 1L)
+                .containsEntry("crashesUndetected", 1L)
+                .doesNotContainKeys("firstDetectionMaxSeconds", "lastDetectionMaxSeconds");
+        assertThat(metrics(swim + "crash: {node: 2, at: 89s}]"))
+                .containsEntry("crashesUndetected", 1L)
+                .containsKeys("firstDetectionMaxSeconds", "lastDetectionMaxSeconds");
+    }
+
+    @Test
     void anElectionThatNoServerWinsIsCounted() {
         assertThat(metrics("protocol: raft, nodes: 2, faults: [crash: {node: 1, at: 1ms}], duration: 9s"))
                 .containsEntry("electionsUnfinished", 1L)

@@ -80,7 +80,7 @@ final class DetectionMeasure implements Measure {
             down.set(node);
             crashed[node] = timeNanos;
         } else if (event instanceof NodeLifecycle.Started && down.get(node)) {
-            close(node);
+            close(node, timeNanos);
             down.clear(node);
             joined[node] = NEVER;
         } else if (event instanceof NodeLifecycle.Paused
@@ -135,15 +135,18 @@ final class DetectionMeasure implements Measure {
     }
 
     /** Sums up a crash that is over, or with which the run ends. */
-    private void close(int node) {
+    private void close(int node, long endNanos) {
         probe.add(crashed[node], firstProbe[node]);
         first.add(crashed[node], firstDead[node]);
         if (!isMissedBySome(node)) {
             last.add(crashed[node], lastDead[node]);
         } else if (firstDead[node] == NEVER) {
             undetected++;
+            first.miss(endNanos - crashed[node]);
+            last.miss(endNanos - crashed[node]);
         } else {
             partlyDetected++;
+            last.miss(endNanos - crashed[node]);
         }
         firstProbe[node] = NEVER;
         firstDead[node] = NEVER;
@@ -153,7 +156,7 @@ final class DetectionMeasure implements Measure {
     @Override
     public void report(long endNanos, Report report) {
         for (int node = down.nextSetBit(0); node >= 0; node = down.nextSetBit(node + 1)) {
-            close(node);
+            close(node, endNanos);
         }
         report.put("crashes", crashes);
         report.put("crashesDetected", first.count);
@@ -161,9 +164,9 @@ final class DetectionMeasure implements Measure {
         report.put("crashesPartlyDetected", partlyDetected);
         report.putIf(probe.count > 0, "firstProbeFailedMeanSeconds", probe.seconds());
         report.putIf(first.count > 0, "firstDetectionMeanSeconds", first.seconds());
-        report.putIf(first.count > 0, "firstDetectionMaxSeconds", first.maxSeconds());
+        report.putIf(first.hasMax(), "firstDetectionMaxSeconds", first.maxSeconds());
         report.putIf(last.count > 0, "lastDetectionMeanSeconds", last.seconds());
-        report.putIf(last.count > 0, "lastDetectionMaxSeconds", last.maxSeconds());
+        report.putIf(last.hasMax(), "lastDetectionMaxSeconds", last.maxSeconds());
         report.put("falsePositives", falsePositives);
         report.put("falsePositivesAtHealthy", falsePositivesAtHealthy);
         report.put("falseDeclarations", falseDeclarations);
@@ -182,6 +185,7 @@ final class DetectionMeasure implements Measure {
         private long count;
         private double sumNanos;
         private long maxNanos;
+        private long longestMissNanos;
 
         void add(long fromNanos, long toNanos) {
             if (toNanos != NEVER) {
@@ -189,6 +193,16 @@ final class DetectionMeasure implements Measure {
                 sumNanos += toNanos - fromNanos;
                 maxNanos = Math.max(maxNanos, toNanos - fromNanos);
             }
+        }
+
+        /** Records a crash that was still undetected after this time. */
+        void miss(long nanos) {
+            longestMissNanos = Math.max(longestMissNanos, nanos);
+        }
+
+        /** The slowest detection is not the maximum if another crash stayed undetected for longer. */
+        boolean hasMax() {
+            return count > 0 && maxNanos >= longestMissNanos;
         }
 
         double seconds() {

@@ -28,7 +28,8 @@ final class SwimMetrics {
                             "firstDetectionMaxSeconds",
                             "Longest time from a crash until the first member considers it dead.")
                     .lowerIsBetter()
-                    .absentWhen("no crash was detected")
+                    .absentWhen("no crash was detected, or one stayed undetected for longer")
+                    .revised(1)
                     .acrossGroups(Metric.Aggregation.MAX),
             Metric.seconds(
                             "lastDetectionMeanSeconds",
@@ -40,7 +41,7 @@ final class SwimMetrics {
                             "lastDetectionMaxSeconds",
                             "Longest time from a crash until all live members consider it dead.")
                     .lowerIsBetter()
-                    .absentWhen("no crash was detected by all")
+                    .absentWhen("no crash was detected by all, or one stayed undetected for longer")
                     .revised(1)
                     .acrossGroups(Metric.Aggregation.MAX),
             Metric.count(
