@@ -61,6 +61,15 @@ class AbsentMetricsTest {
                 .doesNotContainKeys("firstCommitSeconds", "electionSecondsP50", "downtimeSeconds");
     }
 
+    @Test
+    void aGroupThatDetectsItsCrashDoesNotHideOneThatDoesNot() {
+        assertThat(metrics(
+                        "protocol: swim, nodes: 6, groups: 2, duration: 40s, faults: [{crash: {node: 1, at: 3s}}, {crash: {node: 4, at: 3s}},"
+                                + " {crash: {node: 5, at: 3s}}, {pause: {node: 3, at: 3s, lasts: 60s}}]"))
+                .containsEntry("crashesDetected", 1L)
+                .doesNotContainKey("lastDetectionMaxSeconds");
+    }
+
     private static Map<String, Number> metrics(String fields) {
         return Runner.run(Scenario.fromYaml("{clients: 0, " + fields + "}"), 1).measures();
     }

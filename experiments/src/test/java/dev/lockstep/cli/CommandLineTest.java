@@ -157,7 +157,7 @@ class CommandLineTest {
         assertThat(output.exitCode).isEqualTo(1);
         assertThat(output.out)
                 .contains("NOT reproduced")
-                .contains("detail of the violation: answer number 100 in the capsule, answer number 90 in the new run");
+                .contains("event of the violation: 408 in the capsule, 368 in the new run");
     }
 
     @Test

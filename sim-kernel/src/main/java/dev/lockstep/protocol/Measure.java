@@ -17,7 +17,7 @@ public interface Measure extends Observer {
     @FunctionalInterface
     interface Report {
 
-        /** Takes one figure. */
+        /** Reports one value. NaN makes the metric absent, even if other groups have a value. */
         void put(String name, Number value);
 
         /** Reports the value if it is defined, and leaves the metric absent otherwise. */

@@ -187,7 +187,8 @@ public final class Availability implements Measure {
         report.put(LONGEST, longestNanos / NANOS_PER_SECOND);
         report.put(OUTAGES, (long) outages.size());
         report.put(THRESHOLD, threshold.nanos() / NANOS_PER_SECOND);
-        spread.report(DOWNTIME, report);
+        report.put(DOWNTIME + "P50", spread.percentileSeconds(50));
+        report.put(DOWNTIME + "P95", spread.percentileSeconds(95));
     }
 
     private long measured(long timeNanos) {

@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
  * time in which faults keep every client from reaching a quorum.
  *
  * <p>A run may end before the timeout expires, and replicas may make progress without serving any client. So the check is
- * undecided if no operation succeeded, or if the run ends in a stall.
+ * undecided if no operation succeeded, or if the run ends in a stall of all operations, of reads or of writes.
  */
 public final class Watchdog implements Invariant {
 
@@ -30,11 +30,8 @@ public final class Watchdog implements Invariant {
     @Internal
     public static final String NAME = "progress";
 
-    /** A stall at the end of a run lasts at least this long, and this many mean intervals between successes. */
-    private static final long MIN_STALL_NANOS = 1_000_000_000;
-
-    private static final int MIN_STALL_INTERVALS = 10;
-    private static final long NEVER = Long.MAX_VALUE;
+    /** Fewer unserved reads or writes than this may be single lost requests. */
+    private static final int MIN_STARVED = 5;
 
     private final Cluster cluster;
     private final long timeoutNanos;
@@ -48,14 +45,13 @@ public final class Watchdog implements Invariant {
     private boolean isReachable = true;
     private long reachChangedNanos;
 
-    private long invoked;
-    private long succeeded;
-    private long firstInvokedNanos = NEVER;
-    private long lastSuccessNanos;
+    private final ServedOperations all = new ServedOperations();
+    private final ServedOperations reads = new ServedOperations();
+    private final ServedOperations writes = new ServedOperations();
+    private final PendingOperations pendingReads = new PendingOperations();
+    private boolean rejectsReads;
 
-    /** The span since the last success in which clients wanted a response. */
-    private long unservedFromNanos = NEVER;
-
+    /** The last time at which a client wanted a response and had none. */
     private long unservedUntilNanos;
 
     /** A check for a protocol that needs no quorum, or does not state its size. */
@@ -116,28 +112,38 @@ public final class Watchdog implements Invariant {
 
     @Override
     public Examined examined() {
-        return Examined.of(invoked, "operations");
+        return Examined.of(all.invoked(), "operations");
     }
 
     @Override
     public List<Undecided> undecided() {
-        if (invoked == 0 || (succeeded > 0 && !endsInStall())) {
-            return List.of();
+        if (all.invoked() > 0 && all.succeeded() == 0) {
+            return stall(all, "no operation succeeded");
         }
-        String since = DurationText.formatNanos(isReachable ? unservedFromNanos : reachChangedNanos);
-        return List.of(new Undecided(NAME, "the time from " + since + " on", totalInFlight, whyUnserved()));
+        if (all.isStalled(unservedUntilNanos, timeoutNanos)) {
+            return stall(all, "operations stopped succeeding before the run ended");
+        }
+        if (isStarved(writes)) {
+            return stall(writes, "only reads succeeded at the end of the run");
+        }
+        // a protocol that serves no reads rejects each of them
+        boolean servesReads = reads.succeeded() > 0 || !rejectsReads;
+        return servesReads && isStarved(reads)
+                ? stall(reads, "only writes succeeded at the end of the run")
+                : List.of();
     }
 
-    private boolean endsInStall() {
-        long meanIntervalNanos = (lastSuccessNanos - firstInvokedNanos) / succeeded;
-        long stallNanos = Math.max(MIN_STALL_NANOS, MIN_STALL_INTERVALS * meanIntervalNanos);
-        return unservedUntilNanos - unservedFromNanos > Math.min(stallNanos, timeoutNanos);
+    private boolean isStarved(ServedOperations kind) {
+        return kind.unserved() >= MIN_STARVED && kind.isStalled(unservedUntilNanos, timeoutNanos);
     }
 
-    private String whyUnserved() {
-        if (isReachable) {
-            return succeeded == 0 ? "no operation succeeded" : "operations stopped succeeding before the run ended";
-        }
+    private List<Undecided> stall(ServedOperations operations, String symptom) {
+        String since = DurationText.formatNanos(isReachable ? operations.unservedFromNanos() : reachChangedNanos);
+        return List.of(new Undecided(
+                NAME, "the time from " + since + " on", totalInFlight, isReachable ? symptom : whyUnreachable()));
+    }
+
+    private String whyUnreachable() {
         int connected = reach.most();
         return "no progress was possible: "
                 + (connected >= quorum
@@ -148,20 +154,24 @@ public final class Watchdog implements Invariant {
 
     private void followClient(long timeNanos, int node, ProtocolEvent event) {
         int client = node - cluster.replicas();
-        if (event instanceof ClientEvent.Invoked) {
+        if (event instanceof ClientEvent.Invoked invoked) {
             if (totalInFlight == 0) {
                 waitingSinceNanos = timeNanos;
             }
-            invoked++;
-            firstInvokedNanos = Math.min(firstInvokedNanos, timeNanos);
-            unservedFromNanos = Math.min(unservedFromNanos, timeNanos);
+            all.invoke(timeNanos);
+            if (invoked.operation().isReadOnly()) {
+                pendingReads.add(invoked.operationId(), timeNanos);
+                reads.invoke(timeNanos);
+            } else {
+                writes.invoke(timeNanos);
+            }
             change(client, 1);
-        } else if (event instanceof ClientEvent.Succeeded) {
+        } else if (event instanceof ClientEvent.Succeeded success) {
             change(client, -1);
-            succeeded++;
-            lastSuccessNanos = timeNanos;
-            unservedFromNanos = totalInFlight > 0 ? timeNanos : NEVER;
-        } else if (event instanceof ClientEvent) {
+            all.succeed(timeNanos, totalInFlight > 0);
+            (completesRead(success) ? reads : writes).succeed(timeNanos, false);
+        } else if (event instanceof ClientEvent failure) {
+            rejectsReads |= completesRead(failure) && failure instanceof ClientEvent.Failed;
             change(client, -1);
             unservedUntilNanos = timeNanos;
         } else if (event instanceof NodeLifecycle.Crashed) {
@@ -170,6 +180,10 @@ public final class Watchdog implements Invariant {
             change(client, -inFlight[client]);
             byzantine.set(node);
         }
+    }
+
+    private boolean completesRead(ClientEvent completion) {
+        return pendingReads.remove(completion.operationId()) != PendingOperations.ABSENT;
     }
 
     private void followFault(long timeNanos, FaultEvent event) {

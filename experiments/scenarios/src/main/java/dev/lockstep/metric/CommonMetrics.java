@@ -174,13 +174,13 @@ public final class CommonMetrics {
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
                     .revised(1),
-            Metric.seconds("downtimeSecondsP50", "Median length of an outage.")
+            Metric.seconds("downtimeSecondsP50", "Median length of an outage; 0 if there was none.")
                     .lowerIsBetter()
-                    .absentWhen("there was no outage")
+                    .absentWhen("no operation was invoked")
                     .revised(1),
-            Metric.seconds("downtimeSecondsP95", "95th percentile of the length of an outage.")
+            Metric.seconds("downtimeSecondsP95", "95th percentile of the length of an outage; 0 if there was none.")
                     .lowerIsBetter()
-                    .absentWhen("there was no outage")
+                    .absentWhen("no operation was invoked")
                     .revised(1),
             Metric.count("outages", "Outages that clients saw.").lowerIsBetter().absentWhen("no operation was invoked"),
             Metric.seconds(

@@ -127,7 +127,8 @@ final class Assembly {
     /** The protocol's measures, availability, and those of peaks of the load and of failed nodes if there can be any. */
     private List<Measure> withOurs(List<Measure> measures) {
         List<Measure> all = new ArrayList<>(measures);
-        all.add(availability);
+        // first, so that a protocol that reports one of these names keeps its own value
+        all.add(0, availability);
         List<Peak> peaks = Peak.of(scenario.workload(), scenario.duration());
         if (!peaks.isEmpty() && cluster.clients() > 0) {
             all.add(new PeakRecovery(peaks));

@@ -29,6 +29,7 @@ record MeasuredFigures(
                 failure = failure != null ? failure : FailedCode.ofObserver(measure, thrown);
             }
         }
+        figures.values().removeIf(value -> Double.isNaN(value.doubleValue()));
         if (!figures.containsKey(Availability.FRACTION)) {
             forwardDowntimeNames(figures);
         }

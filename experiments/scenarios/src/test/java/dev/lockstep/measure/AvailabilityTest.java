@@ -54,7 +54,7 @@ class AvailabilityTest {
     void oneLostOperationDoesNotTurnIdleTimeIntoDowntime() {
         invoke(0);
         serve(1, 5_000);
-        assertThat(report(60_000)).containsEntry("availability", 1.0).doesNotContainKey("downtimeSecondsP50");
+        assertThat(report(60_000)).containsEntry("availability", 1.0).containsEntry("downtimeSecondsP50", 0.0);
     }
 
     @Test

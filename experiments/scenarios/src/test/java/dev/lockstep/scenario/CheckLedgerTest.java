@@ -70,6 +70,15 @@ class CheckLedgerTest {
     }
 
     @Test
+    void readsThatSucceedDoNotHideWritesThatHang() {
+        RunResult result = raft(
+                "options.reads.mode=LOCAL_STALE",
+                "faults=[{degrade: {at: 4s, from: [0, 1, 2], to: [0, 1, 2], delay: 1m}}]");
+
+        assertThat(check(result, "progress").reason()).isEqualTo("only reads succeeded at the end of the run");
+    }
+
+    @Test
     void aSingleServerThatIsDownIsNotBlamed() {
         RunResult result =
                 raft("nodes=1", "faults=[{crash: {node: 0, at: 2s}}]", "checks={watchdog: 2s, recovery: 2s}");

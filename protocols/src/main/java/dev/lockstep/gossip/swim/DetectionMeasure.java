@@ -164,9 +164,9 @@ final class DetectionMeasure implements Measure {
         report.put("crashesPartlyDetected", partlyDetected);
         report.putIf(probe.count > 0, "firstProbeFailedMeanSeconds", probe.seconds());
         report.putIf(first.count > 0, "firstDetectionMeanSeconds", first.seconds());
-        report.putIf(first.hasMax(), "firstDetectionMaxSeconds", first.maxSeconds());
+        first.reportMax("firstDetectionMaxSeconds", report);
         report.putIf(last.count > 0, "lastDetectionMeanSeconds", last.seconds());
-        report.putIf(last.hasMax(), "lastDetectionMaxSeconds", last.maxSeconds());
+        last.reportMax("lastDetectionMaxSeconds", report);
         report.put("falsePositives", falsePositives);
         report.put("falsePositivesAtHealthy", falsePositivesAtHealthy);
         report.put("falseDeclarations", falseDeclarations);
@@ -200,9 +200,10 @@ final class DetectionMeasure implements Measure {
             longestMissNanos = Math.max(longestMissNanos, nanos);
         }
 
-        /** The slowest detection is not the maximum if another crash stayed undetected for longer. */
-        boolean hasMax() {
-            return count > 0 && maxNanos >= longestMissNanos;
+        /** The maximum is unknown if a crash stayed undetected for longer. NaN keeps other groups from supplying one. */
+        void reportMax(String name, Report report) {
+            report.putIf(
+                    count > 0 || longestMissNanos > 0, name, longestMissNanos > maxNanos ? Double.NaN : maxSeconds());
         }
 
         double seconds() {
