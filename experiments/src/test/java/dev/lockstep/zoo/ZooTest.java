@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.Violation;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -79,6 +81,17 @@ class ZooTest {
         Hunt.Budget budget = new Hunt.Budget(12, 0, 0);
         assertThat(new Hunt(Strategies.named("swarm"), trees(species(protocol)), budget).alarms())
                 .isEmpty();
+    }
+
+    @Test
+    void aShrunkCapsuleThatFailsWithoutTheMutationIsReported() throws Exception {
+        JsonNode broken = ScenarioTree.parse("{protocol: echo, options: {breakAfter: 1}, duration: 2s}")
+                .toJson();
+        Hunt hunt = new Hunt(Strategies.named("seeds"), List.of(broken), new Hunt.Budget(1, 60, 3));
+
+        assertThat(hunt.hunt(Map.of()).falseAlarm())
+                .extracting(Violation::invariant)
+                .isEqualTo("answer-limit");
     }
 
     private static Species species(String protocol) {

@@ -3,6 +3,7 @@ package dev.lockstep.gossip;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.AdministrationEvent;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
 import java.util.List;
@@ -44,7 +45,8 @@ public final class ConvergesWithin implements Invariant {
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         check(timeNanos);
-        if (agreement.observe(node, event)) {
+        // others learn of a join or leave before it completes, so the request already disturbs
+        if (agreement.observe(node, event) || event instanceof AdministrationEvent.Requested) {
             undisturbedSinceNanos = Math.max(undisturbedSinceNanos, timeNanos);
         }
     }

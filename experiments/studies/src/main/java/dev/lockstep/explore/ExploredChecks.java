@@ -91,9 +91,12 @@ final class ExploredChecks {
         if (synchronousHop != null) {
             horizon =
                     guarantee(deployment, new Synchrony(healed, synchronousHop)).orElse(horizon);
-        } else if (recovery == null && !guaranteesOnlyConvergence(deployment)) {
+        }
+        boolean isBounded = synchronousHop != null && hasLivenessBound(deployment);
+        if (recovery == null && !isBounded && !guaranteesOnlyConvergence(deployment)) {
             Synchrony lossless = new Synchrony(healed, model.environment().hop());
-            recovery = horizon.plus(guarantee(deployment, lossless).orElse(Duration.ZERO));
+            recovery = model.recoveryBound(healed)
+                    .plus(guarantee(deployment, lossless).orElse(Duration.ZERO));
         }
         // no progress is owed during generated faults, nor while the protocol recovers from them
         Duration limit =
@@ -120,12 +123,16 @@ final class ExploredChecks {
         }
     }
 
+    private static <O extends Record> boolean hasLivenessBound(Deployment<O> deployment) {
+        return deployment.protocol().livenessBound(deployment.options(), deployment.cluster(), INSTANT) != null;
+    }
+
     /** Clients of such a protocol need not retry a lost request. */
-    private static <O extends Record> boolean guaranteesOnlyConvergence(Deployment<O> deployment) {
+    private static boolean guaranteesOnlyConvergence(Deployment<?> deployment) {
 
         try {
             return !deployment.isLinearizable()
-                    && deployment.protocol().livenessBound(deployment.options(), deployment.cluster(), INSTANT) == null
+                    && !hasLivenessBound(deployment)
                     && deployment.patience(INSTANT) != null;
         } catch (IllegalArgumentException noBoundWithTheseOptions) {
             return true;

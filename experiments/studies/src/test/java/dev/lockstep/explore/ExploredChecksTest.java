@@ -2,6 +2,7 @@ package dev.lockstep.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.scenario.CheckVerdict;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -98,5 +99,15 @@ class ExploredChecksTest {
         String yaml =
                 "{protocol: rumor, nodes: 2, clients: 0, checks: {synchronousHop: 10ms}, faults: [{crash: {node: 1, at: 0s}}], duration: 20m}";
         assertThat(Runner.run(Scenario.fromYaml(yaml), 1).violations()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"join: {node: 4, contact: 0}", "leave: {node: 1}"})
+    void viewsGetTimeToConvergeAfterALateMembershipChange(String action) {
+        String yaml =
+                "{protocol: swim, nodes: 5, options: {initialMembers: 4}, checks: {synchronousHop: 10ms}, duration: 6m, workload: {openLoop: {rate: 0.001}}, administration: [{at: 5m, action: {"
+                        + action + "}}]}";
+        assertThat(Runner.run(Scenario.fromYaml(yaml), 1).verdicts())
+                .containsEntry("views-converge", CheckVerdict.HELD);
     }
 }
