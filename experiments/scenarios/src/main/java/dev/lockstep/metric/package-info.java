@@ -3,6 +3,8 @@
  * results; {@link dev.lockstep.metric.Grader} decides whether a value meets a bound and whether a change is a regression.
  *
  * <p>The registry is for users; the other types are internal.
+ *
+ * <p>Its types are for users.
  */
 @NullMarked
 package dev.lockstep.metric;
