@@ -20,12 +20,16 @@
 
   <modules>
     <module>sim-kernel</module>
+    <module>network-models/values</module>
     <module>network-models</module>
     <module>protocols</module>
     <module>experiments/version</module>
     <module>experiments/scenarios</module>
     <module>experiments/studies</module>
     <module>experiments/property-tests</module>
+    <module>experiments/real</module>
+    <module>experiments/reports</module>
+    <module>experiments/lab</module>
     <module>experiments</module>
     <module>experiments/bom</module>
     <module>experiments/distribution</module>
@@ -160,6 +164,11 @@
       </dependency>
       <dependency>
         <groupId>dev.lockstep</groupId>
+        <artifactId>values</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lockstep</groupId>
         <artifactId>network-models</artifactId>
         <version>${project.version}</version>
       </dependency>
@@ -186,6 +195,21 @@
       <dependency>
         <groupId>dev.lockstep</groupId>
         <artifactId>property-tests</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lockstep</groupId>
+        <artifactId>real</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lockstep</groupId>
+        <artifactId>reports</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>dev.lockstep</groupId>
+        <artifactId>lab</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

@@ -41,6 +41,18 @@
       <artifactId>property-tests</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>real</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>reports</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.lockstep</groupId>
+      <artifactId>lab</artifactId>
+    </dependency>
+    <dependency>
       <groupId>com.google.guava</groupId>
       <artifactId>guava</artifactId>
     </dependency>
@@ -57,10 +69,6 @@
       <artifactId>commons-math3</artifactId>
     </dependency>
     <dependency>
-      <groupId>com.github.freva</groupId>
-      <artifactId>ascii-table</artifactId>
-    </dependency>
-    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
     </dependency>
@@ -69,40 +77,8 @@
       <artifactId>progressbar</artifactId>
     </dependency>
     <dependency>
-      <groupId>org.duckdb</groupId>
-      <artifactId>duckdb_jdbc</artifactId>
-      <classifier>${duckdb.classifier}</classifier>
-    </dependency>
-    <dependency>
-      <!-- Reads and changes the class files of libraries, to find out what makes their runs differ. -->
-      <groupId>org.ow2.asm</groupId>
-      <artifactId>asm</artifactId>
-    </dependency>
-    <dependency>
-      <!-- The sockets of runs on real threads, and what goes through them. -->
-      <groupId>io.netty</groupId>
-      <artifactId>netty-transport</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-base</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.esotericsoftware.kryo</groupId>
-      <artifactId>kryo5</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>tools.profiler</groupId>
-      <artifactId>jfr-converter</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.knowm.xchart</groupId>
       <artifactId>xchart</artifactId>
-    </dependency>
-    <dependency>
-      <!-- One script in a jar: what draws the charts of a report in the browser. -->
-      <groupId>org.webjars</groupId>
-      <artifactId>echarts</artifactId>
     </dependency>
     <dependency>
       <!-- For those who write property tests; whoever wants it brings it along. -->
@@ -169,6 +145,7 @@
               <sources combine.children="append">
                 <source>${maven.multiModuleProjectDirectory}/experiments/studies/src/fixtures/java</source>
                 <source>${maven.multiModuleProjectDirectory}/experiments/property-tests/src/fixtures/java</source>
+                <source>${maven.multiModuleProjectDirectory}/experiments/reports/src/fixtures/java</source>
                 <!-- A project of its own, which no module of this one depends on: here it goes through each door of Lockstep. -->
                 <source>${project.basedir}/own-protocol/src/main/java</source>
                 <source>${project.basedir}/own-protocol/src/test/java</source>

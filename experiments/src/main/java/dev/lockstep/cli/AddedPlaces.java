@@ -1,6 +1,7 @@
 package dev.lockstep.cli;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.node.Internal;
 import dev.lockstep.probe.Probed;
 import dev.lockstep.probe.Probes;
 import dev.lockstep.protocol.Protocol;
@@ -34,7 +35,8 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /** The classes in places that somebody named. What Lockstep has itself is never taken from there. */
-final class AddedPlaces extends URLClassLoader implements Probed {
+@Internal
+public final class AddedPlaces extends URLClassLoader implements Probed {
 
     private static final Pattern CLASS_NAME = Pattern.compile("\\w+(?:[./]\\w+)+(?:\\$\\w+)*");
 
@@ -53,7 +55,7 @@ final class AddedPlaces extends URLClassLoader implements Probed {
      * @param probes where the classes count their suspicious calls; null if they stay as they are
      * @throws InvalidInputException if one is nothing of these
      */
-    static AddedPlaces open(List<String> places, ClassLoader parent, @Nullable Probes probes) {
+    public static AddedPlaces open(List<String> places, ClassLoader parent, @Nullable Probes probes) {
         URL[] urls = places.stream()
                 .flatMap(place -> files(place).stream())
                 .map(AddedPlaces::url)

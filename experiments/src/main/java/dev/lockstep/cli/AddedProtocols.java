@@ -3,6 +3,7 @@ package dev.lockstep.cli;
 import com.google.common.base.Throwables;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.doctor.WitnessProcess;
+import dev.lockstep.node.Internal;
 import dev.lockstep.probe.Probes;
 import dev.lockstep.store.LockstepVersion;
 import java.nio.file.Path;
@@ -20,13 +21,14 @@ import picocli.CommandLine.ScopeType;
  * {@code --with}: protocols and experiments of somebody else, for the time of one command. They are found through the class
  * loader of the thread, which threads that it starts take over.
  */
-final class AddedProtocols implements IExecutionStrategy {
+@Internal
+public final class AddedProtocols implements IExecutionStrategy {
 
     /** The option. */
-    static final String OPTION = "--with";
+    public static final String OPTION = "--with";
 
     /** The system property that does the same for one place. Maven puts it on the class path by itself. */
-    static final String PROPERTY = "protocol.jar";
+    public static final String PROPERTY = "protocol.jar";
 
     private final List<String> places = new ArrayList<>();
 
@@ -43,12 +45,12 @@ final class AddedProtocols implements IExecutionStrategy {
     }
 
     /** The places that the current command was given, as typed. */
-    static List<String> inUse() {
+    public static List<String> inUse() {
         return Thread.currentThread().getContextClassLoader() instanceof AddedPlaces added ? added.typed() : List.of();
     }
 
     /** The jars and folders of classes that these places have. */
-    static List<Path> filesInUse() {
+    public static List<Path> filesInUse() {
         return Thread.currentThread().getContextClassLoader() instanceof AddedPlaces added ? added.files() : List.of();
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.node.Internal;
 import java.io.IOException;
 import java.net.URISyntaxException;
 import java.nio.file.Files;
@@ -9,7 +10,8 @@ import java.security.CodeSource;
 import java.util.List;
 
 /** How the program is started: what a command that it prints begins with, and how its words are quoted. */
-sealed interface CommandForm permits MavenForm, ShellForm {
+@Internal
+public sealed interface CommandForm permits MavenForm, ShellForm {
 
     /** The system property in which a launcher says how it was called, as typed: {@code ./lockstep}. */
     String PROPERTY = "lockstep.command";

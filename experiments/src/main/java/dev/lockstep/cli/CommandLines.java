@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.node.Internal;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +21,8 @@ public final class CommandLines {
     }
 
     /** The command that tells what led to the failure of a capsule, and draws it beside the capsule. */
-    static String explain(Path capsule) {
+    @Internal
+    public static String explain(Path capsule) {
         String picture = capsule.toString().replaceFirst("\\.json$", "") + ".html";
         return withProtocols(List.of("explain", capsule.toString(), "--picture", picture));
     }
@@ -32,12 +34,14 @@ public final class CommandLines {
     }
 
     /** The command of these words, which are all that was typed. */
-    static String of(List<String> words) {
+    @Internal
+    public static String of(List<String> words) {
         return CommandForm.current().command(words);
     }
 
     /** The command that carries out one run alone. */
-    static String run(String scenario, List<String> assignments, long seed) {
+    @Internal
+    public static String run(String scenario, List<String> assignments, long seed) {
         List<String> words = new ArrayList<>(List.of("run", scenario));
         assignments.forEach(assignment -> words.addAll(List.of("--set", assignment)));
         words.addAll(List.of("--seed", String.valueOf(seed)));
@@ -45,7 +49,8 @@ public final class CommandLines {
     }
 
     /** A command as a sentence mentions it: short, and with the name under which the program was started, if it has one. */
-    static String mention(String words) {
+    @Internal
+    public static String mention(String words) {
         return CommandForm.current().program() + " " + words;
     }
 

@@ -3,6 +3,7 @@ package dev.lockstep.cli;
 import com.google.common.base.Throwables;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.InvalidSweepException;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -12,7 +13,8 @@ import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.ParseResult;
 
 /** Tells of input that cannot be used in one line, and of defects with all that helps to find them. */
-final class Failures implements IExecutionExceptionHandler {
+@Internal
+public final class Failures implements IExecutionExceptionHandler {
 
     private static final long BYTES_PER_MEGABYTE = 1_000_000;
 
@@ -47,7 +49,7 @@ final class Failures implements IExecutionExceptionHandler {
     }
 
     /** Tells where the capsule of a run lies in which a check failed, how to replay it, and what tells and draws it. */
-    static void printReplay(PrintStream stream, Path capsule) {
+    public static void printReplay(PrintStream stream, Path capsule) {
         stream.println("capsule  " + capsule);
         stream.println("explain  " + CommandLines.explain(capsule));
         stream.println("replay   " + CommandLines.replay(capsule));
@@ -58,7 +60,7 @@ final class Failures implements IExecutionExceptionHandler {
     }
 
     /** Tells of a defect, or of too little memory, and returns the exit code for both. */
-    static int defect(Throwable failure, Terminal terminal) {
+    public static int defect(Throwable failure, Terminal terminal) {
         terminal.out().flush();
         if (Throwables.getRootCause(failure) instanceof LinkageError misfit
                 && !AddedProtocols.inUse().isEmpty()

@@ -2,6 +2,7 @@ package dev.lockstep.cli;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.history.HistoryStore;
+import dev.lockstep.node.Internal;
 import dev.lockstep.recording.HistoryFiles;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.recording.SessionPlan;
@@ -13,7 +14,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The option of all commands that record or ask: where the history is. */
-final class HistoryOption {
+@Internal
+public final class HistoryOption {
 
     private static final String ROOT = "lockstep ";
 
@@ -34,7 +36,7 @@ final class HistoryOption {
      * @param subject name of the scenario or suite
      * @param runs number of runs, or null if that is not known
      */
-    Recorder begin(Terminal terminal, String subject, @Nullable Integer runs) {
+    public Recorder begin(Terminal terminal, String subject, @Nullable Integer runs) {
         SessionPlan plan = new SessionPlan(
                 command.qualifiedName().replaceFirst("^" + ROOT, ""),
                 command.root().commandLine().getParseResult().originalArgs(),
@@ -50,7 +52,7 @@ final class HistoryOption {
      *
      * @throws InvalidInputException if there is none, or it cannot be used
      */
-    HistoryStore open(Terminal terminal) {
+    public HistoryStore open(Terminal terminal) {
         return HistoryStore.open(files(), tellingOn(terminal));
     }
 
@@ -59,18 +61,18 @@ final class HistoryOption {
      *
      * @throws InvalidInputException if there is none, or it cannot be used
      */
-    HistoryStore openReadOnly(Terminal terminal) {
+    public HistoryStore openReadOnly(Terminal terminal) {
         return HistoryStore.openReadOnly(files(), tellingOn(terminal));
     }
 
     /** The files of the history; null if none is kept. */
     @Nullable
-    HistoryFiles filesIfKept() {
+    public HistoryFiles filesIfKept() {
         return HistoryFiles.named(file).orElse(null);
     }
 
     /** Whether there is a history to ask. */
-    boolean hasStore() {
+    public boolean hasStore() {
         return HistoryFiles.named(file)
                 .filter(files -> Files.exists(files.store()) || Files.exists(files.spool()))
                 .isPresent();

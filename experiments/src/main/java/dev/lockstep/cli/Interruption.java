@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.node.Internal;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
@@ -7,7 +8,8 @@ import java.util.concurrent.TimeUnit;
  * Lets a command end in good order when the process is told to end, by Ctrl-C or otherwise: asks it to stop, and holds the
  * process until it is closed.
  */
-final class Interruption implements AutoCloseable {
+@Internal
+public final class Interruption implements AutoCloseable {
 
     /** A command that does not end by then is cut off. */
     private static final long PATIENCE_SECONDS = 30;
@@ -21,13 +23,13 @@ final class Interruption implements AutoCloseable {
      *
      * @param stop asks the command to stop; called on a thread of its own
      */
-    Interruption(Runnable stop) {
+    public Interruption(Runnable stop) {
         hook = new Thread(() -> happen(stop), "interruption");
         Runtime.getRuntime().addShutdownHook(hook);
     }
 
     /** Whether the process was told to end. */
-    boolean hasHappened() {
+    public boolean hasHappened() {
         return hasHappened;
     }
 

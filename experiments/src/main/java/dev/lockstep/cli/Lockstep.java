@@ -1,5 +1,36 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.cli.failure.CheckCommand;
+import dev.lockstep.cli.failure.DebugCommand;
+import dev.lockstep.cli.failure.DiffCommand;
+import dev.lockstep.cli.failure.DoctorCommand;
+import dev.lockstep.cli.failure.ExplainCommand;
+import dev.lockstep.cli.failure.ExploreCommand;
+import dev.lockstep.cli.failure.ReplayCommand;
+import dev.lockstep.cli.failure.ShrinkCommand;
+import dev.lockstep.cli.history.HistoryCommand;
+import dev.lockstep.cli.history.HistoryExportCommand;
+import dev.lockstep.cli.history.HistoryPruneCommand;
+import dev.lockstep.cli.history.HistoryShowCommand;
+import dev.lockstep.cli.history.HistorySqlCommand;
+import dev.lockstep.cli.history.HistoryTrendsCommand;
+import dev.lockstep.cli.history.ServeCommand;
+import dev.lockstep.cli.run.CalibrateCommand;
+import dev.lockstep.cli.run.PredictCommand;
+import dev.lockstep.cli.run.RealCommand;
+import dev.lockstep.cli.run.RunCommand;
+import dev.lockstep.cli.study.BaselineCommand;
+import dev.lockstep.cli.study.BaselineCompareCommand;
+import dev.lockstep.cli.study.BaselineListCommand;
+import dev.lockstep.cli.study.BaselineSaveCommand;
+import dev.lockstep.cli.study.BenchCommand;
+import dev.lockstep.cli.study.CompareCommand;
+import dev.lockstep.cli.study.DiagnoseCommand;
+import dev.lockstep.cli.study.MergeCommand;
+import dev.lockstep.cli.study.SaturateCommand;
+import dev.lockstep.cli.study.SweepCommand;
+import dev.lockstep.cli.study.TuneCommand;
+import dev.lockstep.node.Internal;
 import dev.lockstep.store.LockstepVersion;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -133,7 +164,8 @@ public final class Lockstep {
     }
 
     /** The version for {@code --version}. */
-    static final class Version implements IVersionProvider {
+    @Internal
+    public static final class Version implements IVersionProvider {
 
         @Override
         public String[] getVersion() {

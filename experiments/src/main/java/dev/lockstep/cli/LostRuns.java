@@ -1,15 +1,17 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.LostRunException;
 import dev.lockstep.store.Capsule;
 import java.nio.file.Path;
 
 /** Ends the process when a node keeps a thread for ever, and keeps the capsule of that run. */
-final class LostRuns implements Thread.UncaughtExceptionHandler {
+@Internal
+public final class LostRuns implements Thread.UncaughtExceptionHandler {
 
     private final Terminal terminal;
 
-    LostRuns(Terminal terminal) {
+    public LostRuns(Terminal terminal) {
         this.terminal = terminal;
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.node.Internal;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -10,7 +11,8 @@ import java.util.stream.Collectors;
  *
  * @param goals what Maven is to do, up to starting the program
  */
-record MavenForm(String goals) implements CommandForm {
+@Internal
+public record MavenForm(String goals) implements CommandForm {
 
     private static final Pattern PLAIN = Pattern.compile("[\\w.,:;=+*/@%{}\\[\\]-]+");
 

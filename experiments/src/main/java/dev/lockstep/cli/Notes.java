@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
 import java.io.PrintStream;
 import java.util.LinkedHashSet;
@@ -7,7 +8,8 @@ import java.util.List;
 import java.util.Set;
 
 /** Tells what users should know of scenarios before they run. */
-final class Notes {
+@Internal
+public final class Notes {
 
     /** Cells of a sweep may each have a trace of their own. */
     private static final int MOST = 10;
@@ -15,7 +17,7 @@ final class Notes {
     private Notes() {}
 
     /** Prints each note once, however many scenarios have it. */
-    static void print(List<Scenario> scenarios, PrintStream out) {
+    public static void print(List<Scenario> scenarios, PrintStream out) {
         Set<String> notes = new LinkedHashSet<>();
         scenarios.forEach(scenario -> notes.addAll(scenario.notes()));
         notes.stream().limit(MOST).forEach(note -> out.println("note: " + note));

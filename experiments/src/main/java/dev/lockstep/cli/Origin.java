@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Section;
@@ -13,12 +14,13 @@ import java.util.List;
 import java.util.Map;
 
 /** Where figures come from: when they were measured, on which machine, and by which build. */
-final class Origin {
+@Internal
+public final class Origin {
 
     private Origin() {}
 
     /** By name: date, machine, JDK and version, which names the commit. */
-    static Map<String, String> fields() {
+    public static Map<String, String> fields() {
         Machine machine = Machine.current();
         Map<String, String> fields = new LinkedHashMap<>();
         fields.put("date", Instant.now().truncatedTo(ChronoUnit.SECONDS).toString());
@@ -32,7 +34,7 @@ final class Origin {
     }
 
     /** A line for each. */
-    static List<String> lines() {
+    public static List<String> lines() {
         List<String> lines = new ArrayList<>();
         fields().forEach((name, value) -> lines.add(name + " ".repeat(13 - name.length()) + value));
         return lines;

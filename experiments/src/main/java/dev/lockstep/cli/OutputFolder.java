@@ -1,12 +1,14 @@
 package dev.lockstep.cli;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.node.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
 /** The folder of {@code --out}. */
-final class OutputFolder {
+@Internal
+public final class OutputFolder {
 
     private OutputFolder() {}
 
@@ -15,7 +17,7 @@ final class OutputFolder {
      *
      * @throws InvalidInputException if it cannot be made or written to
      */
-    static void prepare(Path folder) {
+    public static void prepare(Path folder) {
         if (folder.toString().isBlank()) {
             throw new InvalidInputException("--out " + folder + " must name a folder");
         }

@@ -1,6 +1,7 @@
 package dev.lockstep.cli;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.story.Recording;
@@ -17,7 +18,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
 
 /** {@code --picture}, for each command that has a run to show: a mixin. The run is carried out again to be recorded. */
-final class PictureOption {
+@Internal
+public final class PictureOption {
 
     @Option(
             names = "--picture",
@@ -32,17 +34,17 @@ final class PictureOption {
     private int events = Recording.USUAL_EVENTS;
 
     /** Whether a picture was asked for. */
-    boolean isWanted() {
+    public boolean isWanted() {
         return !files.isEmpty();
     }
 
     /** How many of the latest events are to be drawn. */
-    int events() {
+    public int events() {
         return events;
     }
 
     /** Refuses a number of events that cannot be kept, before anything is run. */
-    void requireRoom() {
+    public void requireRoom() {
         if (isWanted()) {
             Recording.requireRoom("--picture-events", events);
         }
@@ -55,7 +57,8 @@ final class PictureOption {
      * @param stream where the names of the files are printed
      * @throws InvalidInputException if a file cannot be written
      */
-    void write(Scenario scenario, long seed, @Nullable Violation violation, Terminal terminal, PrintStream stream) {
+    public void write(
+            Scenario scenario, long seed, @Nullable Violation violation, Terminal terminal, PrintStream stream) {
         if (!isWanted()) {
             return;
         }
@@ -67,7 +70,7 @@ final class PictureOption {
     }
 
     /** Writes what was recorded to each file that was asked for, and says so. */
-    void write(Recording recording, PrintStream stream) {
+    public void write(Recording recording, PrintStream stream) {
         for (Path file : new LinkedHashSet<>(files)) {
             recording.write(file, events);
             stream.println("picture      " + file);

@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ProgressListener;
 import java.util.Locale;
 import me.tongfei.progressbar.ConsoleProgressBarConsumer;
@@ -9,7 +10,8 @@ import me.tongfei.progressbar.ProgressBarStyle;
 import org.jspecify.annotations.Nullable;
 
 /** Shows how far a run has come, if a person watches and it takes longer than a moment. */
-final class ProgressDisplay implements ProgressListener, AutoCloseable {
+@Internal
+public final class ProgressDisplay implements ProgressListener, AutoCloseable {
 
     private static final long MOMENT_NANOS = 1_000_000_000L;
     private static final long NANOS_PER_MILLI = 1_000_000L;
@@ -39,40 +41,40 @@ final class ProgressDisplay implements ProgressListener, AutoCloseable {
     }
 
     /** Shows the virtual seconds of one run. */
-    static ProgressDisplay ofRun(Terminal terminal, boolean isWanted) {
+    public static ProgressDisplay ofRun(Terminal terminal, boolean isWanted) {
         return ofRun(terminal, isWanted, RUNNING);
     }
 
     /** Shows the virtual seconds of one run of many, which has a name. */
-    static ProgressDisplay ofRun(Terminal terminal, boolean isWanted, String name) {
+    public static ProgressDisplay ofRun(Terminal terminal, boolean isWanted, String name) {
         return new ProgressDisplay(
                 terminal, isWanted && terminal.isInteractive(), name, " virtual s", NANOS_PER_MILLI, MILLIS_PER_SECOND);
     }
 
     /** Shows the seconds of a run on real threads. */
-    static ProgressDisplay ofRealRun(Terminal terminal, boolean isWanted) {
+    public static ProgressDisplay ofRealRun(Terminal terminal, boolean isWanted) {
         return new ProgressDisplay(
                 terminal, isWanted && terminal.isInteractive(), RUNNING, " s", NANOS_PER_MILLI, MILLIS_PER_SECOND);
     }
 
     /** Shows the seconds of a run that warms up the JVM. */
-    static ProgressDisplay ofWarmUp(Terminal terminal, boolean isWanted) {
+    public static ProgressDisplay ofWarmUp(Terminal terminal, boolean isWanted) {
         return new ProgressDisplay(
                 terminal, isWanted && terminal.isInteractive(), "warming up", " s", NANOS_PER_MILLI, MILLIS_PER_SECOND);
     }
 
     /** Shows the number of trials. */
-    static ProgressDisplay ofTrials(Terminal terminal, boolean isWanted) {
+    public static ProgressDisplay ofTrials(Terminal terminal, boolean isWanted) {
         return new ProgressDisplay(terminal, isWanted && terminal.isInteractive(), RUNNING, " trials", 1, 1);
     }
 
     /** Shows the number of runs of a sweep that have ended. */
-    static ProgressDisplay ofSweep(Terminal terminal, boolean isWanted) {
+    public static ProgressDisplay ofSweep(Terminal terminal, boolean isWanted) {
         return new ProgressDisplay(terminal, isWanted && terminal.isInteractive(), RUNNING, " runs", 1, 1);
     }
 
     /** Shows the number of JVMs that have measured costs. */
-    static ProgressDisplay ofProcesses(Terminal terminal, boolean isWanted) {
+    public static ProgressDisplay ofProcesses(Terminal terminal, boolean isWanted) {
         return new ProgressDisplay(terminal, isWanted && terminal.isInteractive(), RUNNING, " JVMs", 1, 1);
     }
 
@@ -89,7 +91,7 @@ final class ProgressDisplay implements ProgressListener, AutoCloseable {
     }
 
     /** Shows how far it has come, and a few words beside. */
-    void reached(long nowNanos, long endNanos, String message) {
+    public void reached(long nowNanos, long endNanos, String message) {
         if (!isShown || System.nanoTime() - startNanos < MOMENT_NANOS) {
             return;
         }

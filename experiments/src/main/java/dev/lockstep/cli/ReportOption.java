@@ -1,6 +1,7 @@
 package dev.lockstep.cli;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.PageFile;
 import java.io.PrintStream;
@@ -20,7 +21,8 @@ import picocli.CommandLine.Spec;
 import picocli.CommandLine.TypeConversionException;
 
 /** {@code --report}, for each command that has something to keep: a mixin, and {@link #write} once there is a result. */
-final class ReportOption {
+@Internal
+public final class ReportOption {
 
     private static final String NAME = "--report";
 
@@ -47,7 +49,7 @@ final class ReportOption {
      * @param stream where the names of the files are printed
      * @throws InvalidInputException if a file cannot be written
      */
-    void write(Function<String, Page> report, PrintStream stream) {
+    public void write(Function<String, Page> report, PrintStream stream) {
         if (!isWanted()) {
             return;
         }
@@ -77,7 +79,7 @@ final class ReportOption {
     }
 
     /** Refuses a file that could not be written. */
-    static void requireWritable(Path file) {
+    public static void requireWritable(Path file) {
         if (Files.isDirectory(file)) {
             throw new InvalidInputException("file=" + file + " must be a file, but is a folder");
         }

@@ -4,6 +4,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.SourceLines;
 import dev.lockstep.data.TextFiles;
 import dev.lockstep.data.TextLimits;
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
@@ -17,12 +18,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what {@code SCENARIO} on the command line stands for. */
-final class ScenarioSource {
+@Internal
+public final class ScenarioSource {
 
     private ScenarioSource() {}
 
     /** The experiment of a name, or one made of a YAML file. */
-    static CatalogEntry find(String nameOrFile) {
+    public static CatalogEntry find(String nameOrFile) {
         Optional<CatalogEntry> named = Catalog.named(nameOrFile);
         if (named.isPresent()) {
             return named.get();
@@ -62,7 +64,7 @@ final class ScenarioSource {
      *
      * @throws InvalidInputException naming the file that the scenario comes from, if it does, and what is wrong
      */
-    static Scenario changed(CatalogEntry entry, List<String> assignments) {
+    public static Scenario changed(CatalogEntry entry, List<String> assignments) {
         if (!(entry instanceof FileEntry file)) {
             return ScenarioTree.of(entry.scenario()).with(assignments).bind();
         }
@@ -75,7 +77,7 @@ final class ScenarioSource {
     }
 
     /** The scenario of an experiment as a tree. One out of a file has only what the file says. */
-    static ScenarioTree tree(CatalogEntry entry) {
+    public static ScenarioTree tree(CatalogEntry entry) {
         return entry instanceof FileEntry file ? file.tree : ScenarioTree.of(entry.scenario());
     }
 

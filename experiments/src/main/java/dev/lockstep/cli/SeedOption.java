@@ -1,15 +1,17 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.node.Internal;
 import picocli.CommandLine.Option;
 
 /** The option of all commands that run a scenario with one seed, or from one on. */
-final class SeedOption {
+@Internal
+public final class SeedOption {
 
     @Option(names = "--seed", paramLabel = "N", description = "Decides every random draw; 1 if not given.")
     private long seed = 1;
 
     /** The seed. */
-    long value() {
+    public long value() {
         return seed;
     }
 }

@@ -1,12 +1,14 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
 /** The option of commands that change a few fields of a scenario before they run it. */
-final class SetOption {
+@Internal
+public final class SetOption {
 
     @Option(
             names = "--set",
@@ -15,12 +17,12 @@ final class SetOption {
     private List<String> assignments = new ArrayList<>();
 
     /** The changes as they were typed. */
-    List<String> assignments() {
+    public List<String> assignments() {
         return List.copyOf(assignments);
     }
 
     /** The scenario of this name or file, with the changes. */
-    Scenario changed(String scenario) {
+    public Scenario changed(String scenario) {
         return ScenarioSource.changed(ScenarioSource.find(scenario), assignments);
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.shrink.ShrinkLimits;
 import dev.lockstep.store.Capsule;
 import java.io.PrintStream;
@@ -8,7 +9,8 @@ import java.util.Objects;
 import picocli.CommandLine.Option;
 
 /** The option of commands in whose runs checks may fail: a mixin. */
-final class ShrinkOption {
+@Internal
+public final class ShrinkOption {
 
     @Option(
             names = "--shrink",
@@ -17,7 +19,7 @@ final class ShrinkOption {
     private boolean given;
 
     /** Shrinks the run of a capsule if that is wanted, and leaves the files beside it. */
-    void shrink(Path capsule, Terminal terminal, PrintStream messages) {
+    public void shrink(Path capsule, Terminal terminal, PrintStream messages) {
         if (given) {
             messages.println();
             new ShrinkSession(new Terminal(messages, terminal.err()), ShrinkLimits.defaults(), false)

@@ -1,6 +1,7 @@
 package dev.lockstep.cli;
 
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.node.Internal;
 import dev.lockstep.shrink.NotReproducedException;
 import dev.lockstep.shrink.ScenarioText;
 import dev.lockstep.shrink.ShrinkLimits;
@@ -15,7 +16,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /** Shrinks failures for the command line: shows how it gets on, keeps what was found, and tells of it. */
-final class ShrinkSession {
+@Internal
+public final class ShrinkSession {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -23,14 +25,14 @@ final class ShrinkSession {
     private final ShrinkLimits limits;
     private final boolean json;
 
-    ShrinkSession(Terminal terminal, ShrinkLimits limits, boolean json) {
+    public ShrinkSession(Terminal terminal, ShrinkLimits limits, boolean json) {
         this.terminal = terminal;
         this.limits = limits;
         this.json = json;
     }
 
     /** Shrinks the run of a capsule up to the end, or to Ctrl-C, writes the files into a folder, and returns the exit code. */
-    int shrink(Path file, Capsule capsule, Path folder) {
+    public int shrink(Path file, Capsule capsule, Path folder) {
         if (!json) {
             terminal.out()
                     .println("seed " + capsule.seed() + "   scenario "

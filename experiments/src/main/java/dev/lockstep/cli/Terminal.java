@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.node.Internal;
 import java.io.Console;
 import java.io.PrintStream;
 
@@ -9,10 +10,11 @@ import java.io.PrintStream;
  * @param out results
  * @param err progress and errors
  */
-record Terminal(PrintStream out, PrintStream err) {
+@Internal
+public record Terminal(PrintStream out, PrintStream err) {
 
     /** Whether a person watches. */
-    boolean isInteractive() {
+    public boolean isInteractive() {
         return isConsole();
     }
 

@@ -1,11 +1,13 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.node.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import picocli.CommandLine.Option;
 
 /** The option of commands that fail if a run breaks a bound. */
-final class ThresholdOption {
+@Internal
+public final class ThresholdOption {
 
     @Option(
             names = "--threshold",
@@ -15,7 +17,7 @@ final class ThresholdOption {
     private List<String> thresholds = new ArrayList<>();
 
     /** What was given, one after the other. */
-    List<String> texts() {
+    public List<String> texts() {
         return thresholds;
     }
 }

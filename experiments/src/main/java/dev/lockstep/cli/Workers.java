@@ -1,11 +1,13 @@
 package dev.lockstep.cli;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.Sweep;
 import picocli.CommandLine.Option;
 
 /** The option of all commands that run many scenarios: how many at the same time. */
-final class Workers {
+@Internal
+public final class Workers {
 
     @Option(
             names = "--parallel",
@@ -18,7 +20,7 @@ final class Workers {
      *
      * @throws InvalidInputException if there cannot be so many
      */
-    int count() {
+    public int count() {
         return Sweep.requireWorkers(parallel);
     }
 }

@@ -17,11 +17,15 @@ class ReleasedSignaturesTest {
     @ValueSource(
             strings = {
                 "sim-kernel",
+                "network-models/values",
                 "network-models",
                 "protocols",
                 "experiments/scenarios",
                 "experiments/studies",
                 "experiments/property-tests",
+                "experiments/real",
+                "experiments/reports",
+                "experiments/lab",
                 "experiments"
             })
     void publicSignaturesStay(String module) throws IOException {

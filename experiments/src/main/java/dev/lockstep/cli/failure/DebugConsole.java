@@ -1,0 +1,227 @@
+package dev.lockstep.cli.failure;
+
+import dev.lockstep.cli.ProgressDisplay;
+import dev.lockstep.cli.Terminal;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.Suggestions;
+import dev.lockstep.debug.Debugger;
+import dev.lockstep.debug.RunState;
+import dev.lockstep.debug.Step;
+import dev.lockstep.scenario.Violation;
+import dev.lockstep.story.Futures;
+import dev.lockstep.story.Sentence;
+import java.io.PrintStream;
+import java.util.List;
+import java.util.Locale;
+
+/** Obeys the lines that are typed into {@code lockstep debug}. What cannot be obeyed is told, and changes nothing. */
+final class DebugConsole {
+
+    private static final List<String> COMMANDS = List.of(
+            "step", "back", "event", "time", "node", "end", "state", "show", "faults", "without", "help", "quit");
+
+    private static final int MOST_MESSAGES = 20;
+
+    private final Debugger debugger;
+    private final Violation failure;
+    private final Terminal terminal;
+    private final PrintStream out;
+    private String last = "help";
+
+    DebugConsole(Debugger debugger, Violation failure, Terminal terminal) {
+        this.debugger = debugger;
+        this.failure = failure;
+        this.terminal = terminal;
+        this.out = terminal.out();
+    }
+
+    /** Obeys a line; an empty one means the last again. Returns false if that was to quit. */
+    boolean obey(String line) {
+        String typed = line.isBlank() ? last : line.strip();
+        last = typed;
+        String[] words = typed.split("\\s+");
+        if (words[0].equals("quit") || words[0].equals("exit")) {
+            return false;
+        }
+        try {
+            obey(words);
+        } catch (IllegalArgumentException e) {
+            out.println(e.getMessage());
+        }
+        return true;
+    }
+
+    private void obey(String[] words) {
+        switch (words[0]) {
+            case "step", "s" -> move(words, true);
+            case "back", "b" -> move(words, false);
+            case "event", "e" -> {
+                debugger.toEvent(number(words, 1));
+                printHere();
+            }
+            case "time", "t" -> {
+                debugger.toTime(DurationText.parse(word(words, 1, "a time, as in: time 1.5s")));
+                printHere();
+            }
+            case "node", "n" -> {
+                if (!debugger.toNodesNextEvent((int) Math.min(Integer.MAX_VALUE, number(words, 1)))) {
+                    out.println("it has no further event");
+                }
+                printHere();
+            }
+            case "end" -> {
+                debugger.toEvent(failure.event());
+                printHere();
+            }
+            case "state" -> printState();
+            case "show" -> printNode((int) Math.min(Integer.MAX_VALUE, number(words, 1)));
+            case "faults" -> printFaults();
+            case "without", "w" -> printWithout(words);
+            case "help", "h", "?" -> printHelp();
+            default -> out.println("command=" + Suggestions.unknown(words[0], COMMANDS));
+        }
+    }
+
+    private void move(String[] words, boolean isForward) {
+        long count = words.length > 1 ? number(words, 1) : 1;
+        for (long i = 0; i < count; i++) {
+            if (!(isForward ? debugger.step() : debugger.back())) {
+                break;
+            }
+            if (count <= MOST_MESSAGES && isForward) {
+                printHere();
+            }
+        }
+        if (!isForward || count > MOST_MESSAGES || debugger.event() == 0) {
+            printHere();
+        } else if (debugger.isAtEnd()) {
+            out.println("the run ends here");
+        }
+    }
+
+    private static String word(String[] words, int place, String wanted) {
+        if (words.length <= place) {
+            throw new InvalidInputException(words[0] + " needs " + wanted);
+        }
+        return words[place];
+    }
+
+    private static long number(String[] words, int place) {
+        String text = word(words, place, "a number, as in: " + words[0] + " 3");
+        try {
+            long number = Long.parseLong(text.replace(",", ""));
+            if (number >= 0) {
+                return number;
+            }
+        } catch (NumberFormatException e) {
+            // told below, as is a negative one
+        }
+        throw new InvalidInputException(words[0] + " " + text + " must have a whole number from 0 on");
+    }
+
+    private void printHere() {
+        Step here = debugger.here();
+        if (here == null) {
+            out.println("at the beginning, before event 1");
+            return;
+        }
+        out.println(EventText.of(here.dispatch()));
+        here.told().forEach(told -> out.println("    " + told));
+        if (here.dispatch().event() == failure.event()) {
+            out.println("  ✗ " + failure.invariant() + ": " + failure.detail());
+        }
+    }
+
+    private void printState() {
+        RunState state = debugger.state();
+        out.println("behind event " + state.event() + ", " + DurationText.formatNanos(state.timeNanos()));
+        for (RunState.NodeState node : state.nodes()) {
+            StringBuilder line = new StringBuilder(String.format(Locale.ROOT, "  %-10s", node.name()));
+            line.append(node.isUp() ? "up  " : "DOWN").append(' ').append(String.join(", ", node.roles()));
+            node.timers()
+                    .forEach((name, expires) -> line.append("  ")
+                            .append(name)
+                            .append(" in ")
+                            .append(DurationText.formatNanos(expires - state.timeNanos())));
+            out.println(line.toString().stripTrailing());
+        }
+        out.println("messages on their way: " + state.underWay().size());
+        state.underWay().stream()
+                .limit(MOST_MESSAGES)
+                .forEach(message -> out.println("  " + message.from() + " → " + message.to() + " in "
+                        + DurationText.formatNanos(message.arrivesNanos() - state.timeNanos()) + "  "
+                        + EventText.shortened(message.message())));
+    }
+
+    private void printNode(int node) {
+        if (node >= debugger.state().nodes().size()) {
+            throw new InvalidInputException("node=" + node + " must be from 0 to "
+                    + (debugger.state().nodes().size() - 1));
+        }
+        Object object = debugger.node(node);
+        if (object == null) {
+            out.println("node " + node + " is down");
+            return;
+        }
+        NodeFields.of(object).forEach(line -> out.println("  " + line));
+    }
+
+    private void printFaults() {
+        if (debugger.faults().size() == 0) {
+            out.println("this run has no faults");
+        }
+        for (int i = 0; i < debugger.faults().size(); i++) {
+            out.println("  " + i + "  " + debugger.faults().faults().get(i).text());
+        }
+    }
+
+    private void printWithout(String[] words) {
+        String what = word(words, 1, "what to leave out, as in: without fault 0, or: without event 120");
+        long number = number(words, 2);
+        if (!what.equals("fault") && !what.equals("event")) {
+            throw new InvalidInputException("without=" + Suggestions.unknown(what, List.of("fault", "event")));
+        }
+        Futures futures;
+        try (ProgressDisplay progress = ProgressDisplay.ofRun(terminal, true)) {
+            futures = what.equals("fault")
+                    ? debugger.withoutFault((int) Math.min(Integer.MAX_VALUE, number), progress)
+                    : debugger.withoutEvent(number, progress);
+        }
+        if (futures.partNanos() < 0) {
+            out.println("nothing changes: " + futures.asItWas().end());
+            return;
+        }
+        out.println("the two futures part at " + DurationText.formatNanos(futures.partNanos()));
+        print("as it was", futures.asItWas());
+        print("without " + what + " " + number, futures.instead());
+    }
+
+    private void print(String name, Futures.Future future) {
+        out.println(name + ":");
+        Sentence first = future.first();
+        if (first != null) {
+            out.println("  " + first.seconds() + "  " + first.text());
+        }
+        future.turns().forEach(turn -> out.println("  " + turn.seconds() + "  " + turn.text()));
+        out.println("  in the end: " + future.end());
+    }
+
+    private void printHelp() {
+        out.println("""
+              step [N]          the next event, or the next N
+              back [N]          the event before
+              event N           to event N, before or behind this one
+              time 1.5s         to the last event up to this time
+              node N            to the next event of node N
+              end               to the event at which the check failed
+              state             nodes, their roles and timers, and messages on their way
+              show N            what node N knows: the fields of its object
+              faults            the faults of this run, with their numbers
+              without fault N   what would have been without this fault
+              without event N   what would have been if its node had heard nothing of event N
+              quit
+            an empty line does the last again\
+            """.stripTrailing());
+    }
+}

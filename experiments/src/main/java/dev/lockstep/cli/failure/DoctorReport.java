@@ -1,0 +1,216 @@
+package dev.lockstep.cli.failure;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.doctor.Examination;
+import dev.lockstep.doctor.Machine;
+import dev.lockstep.doctor.Testimony;
+import dev.lockstep.doctor.Testimony.Call;
+import dev.lockstep.probe.Leak;
+import dev.lockstep.probe.Place;
+import dev.lockstep.report.TextTable;
+import dev.lockstep.story.ContentText;
+import java.io.PrintStream;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** What {@code lockstep doctor} has found out, for people at a terminal. */
+final class DoctorReport {
+
+    private static final int MOST_CALLS = 12;
+    private static final int LONGEST_VALUE = 60;
+    private static final int REMEDY_WIDTH = 80;
+
+    private final PrintStream out;
+    private final boolean hasForeign;
+    private final List<Place> suspects;
+    private final boolean all;
+
+    /**
+     * A report.
+     *
+     * @param hasForeign whether there are classes that are not of Lockstep
+     * @param suspects suspicious calls of these, whether or not they were made
+     * @param all whether all of them are to be listed
+     */
+    DoctorReport(PrintStream out, boolean hasForeign, List<Place> suspects, boolean all) {
+        this.out = out;
+        this.hasForeign = hasForeign;
+        this.suspects = suspects;
+        this.all = all;
+    }
+
+    void print(Examination.Finding finding) {
+        for (Machine machine : Machine.values()) {
+            out.println("JVM " + (machine.ordinal() + 1) + "  " + machine.description());
+        }
+        out.println();
+        if (finding.agrees()) {
+            printAgreement(finding);
+        } else if (finding.ending() != null && finding.otherEnding() != null) {
+            printResults(finding, finding.ending(), finding.otherEnding());
+        } else {
+            printEvent(finding);
+        }
+        if (hasForeign) {
+            printCalls(finding);
+        } else {
+            out.println(
+                    "The protocol is part of Lockstep, so none of its calls are suspicious: the build sees to that.");
+        }
+    }
+
+    private void printAgreement(Examination.Finding finding) {
+        JsonNode result = LockstepMapper.json().readTree(String.valueOf(finding.ending()));
+        out.println(String.format(
+                Locale.ROOT,
+                "The runs are the same: %,d events, fingerprint %s.",
+                finding.events(),
+                result.path("fingerprint").asText()));
+        for (JsonNode violation : result.path("violations")) {
+            out.println("In all of them " + violation.path("invariant").asText() + " is broken: "
+                    + violation.path("detail").asText());
+        }
+    }
+
+    private void printEvent(Examination.Finding finding) {
+        Testimony first = finding.first();
+        Testimony second = finding.second();
+        long timeNanos = first.event() == null && second != null ? second.timeNanos() : first.timeNanos();
+        out.println(String.format(
+                Locale.ROOT,
+                "The runs differ from event %,d on, at %s of virtual time:",
+                finding.events() + 1,
+                DurationText.formatNanos(timeNanos)));
+        printEvent(1, first);
+        if (second != null) {
+            printEvent(finding.other() + 1, second);
+        }
+        if (first.event() == null && second != null) {
+            printStory(finding.other() + 1, second);
+        } else {
+            printStory(1, first);
+        }
+    }
+
+    private void printStory(int jvm, Testimony testimony) {
+        if (!testimony.story().isEmpty()) {
+            out.println();
+            out.println("What led to it, in JVM " + jvm + ":");
+            testimony.story().forEach(sentence -> out.println("  " + sentence));
+        }
+    }
+
+    private void printEvent(int jvm, Testimony testimony) {
+        out.println("  JVM " + jvm + "  " + (testimony.event() == null ? "has ended" : testimony.event()));
+        if (testimony.cause() != null) {
+            out.println("         because " + testimony.cause());
+        }
+    }
+
+    /** All events are the same, so what differs was never sent, and only told to clients, checks or measures. */
+    private void printResults(Examination.Finding finding, String ending, String otherEnding) {
+        out.println(String.format(
+                Locale.ROOT, "All %,d events are the same, but not what came of them:", finding.events()));
+        JsonNode first = LockstepMapper.json().readTree(ending);
+        JsonNode second = LockstepMapper.json().readTree(otherEnding);
+        for (Iterator<String> names = first.fieldNames(); names.hasNext(); ) {
+            String name = names.next();
+            if (!first.get(name).equals(second.get(name))) {
+                out.println("  " + name + "  JVM 1: " + shortened(first.get(name)) + "   JVM " + (finding.other() + 1)
+                        + ": " + shortened(second.get(name)));
+            }
+        }
+    }
+
+    private static String shortened(@Nullable JsonNode value) {
+        return ContentText.of(value == null ? "nothing" : value, LONGEST_VALUE);
+    }
+
+    private void printCalls(Examination.Finding finding) {
+        List<Call> calls = finding.first().calls().stream()
+                .sorted(Comparator.comparing(Call::suspicion).thenComparing(Call::leak))
+                .toList();
+        out.println();
+        if (calls.isEmpty()) {
+            out.println("The protocol and its libraries made no suspicious call.");
+        } else {
+            out.println("Suspicious calls that the protocol and its libraries made in JVM 1"
+                    + (finding.agrees() ? ", harmless in this run:" : ":"));
+            List<Call> listed = calls.subList(0, all ? calls.size() : Math.min(calls.size(), MOST_CALLS));
+            out.println(table(listed, finding.agrees()));
+            if (!all && calls.size() > MOST_CALLS) {
+                out.println("and " + (calls.size() - MOST_CALLS) + " more: --all lists them");
+            }
+            printRemedies(listed);
+        }
+        printOthers(calls);
+    }
+
+    private static TextTable table(List<Call> calls, boolean agrees) {
+        TextTable table = new TextTable().text("where").text("call").figures("times");
+        if (!agrees) {
+            table.text("made");
+        }
+        for (Call call : calls) {
+            String times = String.format(Locale.ROOT, "%,d", call.times());
+            if (agrees) {
+                table.row(call.where(), call.call(), times);
+            } else {
+                table.row(call.where(), call.call(), times, made(call));
+            }
+        }
+        return table;
+    }
+
+    private static String made(Call call) {
+        return switch (call.suspicion()) {
+            case IN_CAUSE -> "just before";
+            case BY_NODE -> "by that node, before";
+            case ELSEWHERE -> "elsewhere";
+        };
+    }
+
+    private void printRemedies(List<Call> calls) {
+        Set<Leak> leaks = EnumSet.noneOf(Leak.class);
+        calls.forEach(call -> leaks.add(call.leak()));
+        out.println();
+        TextTable table = new TextTable().text("what may get in").text("what to do", REMEDY_WIDTH);
+        leaks.forEach(leak -> table.row(leak.cause(), leak.remedy()));
+        out.println(table);
+    }
+
+    private void printOthers(List<Call> made) {
+        Set<String> known = new TreeSet<>();
+        made.forEach(call -> known.add(call.where() + call.call()));
+        List<Place> others = suspects.stream()
+                .filter(place -> !known.contains(place.where() + place.call()))
+                .toList();
+        if (others.isEmpty()) {
+            return;
+        }
+        out.println();
+        if (all) {
+            out.println("Not called in this run:");
+            TextTable table = new TextTable().text("where").text("call");
+            others.forEach(place -> table.row(place.where(), place.call()));
+            out.println(table);
+            return;
+        }
+        Map<Leak, Integer> counts = new EnumMap<>(Leak.class);
+        others.forEach(place -> counts.merge(place.leak(), 1, Integer::sum));
+        StringBuilder text = new StringBuilder("Not called in this run, and listed by --all: ");
+        counts.forEach((leak, count) ->
+                text.append(count).append(" of ").append(leak.cause()).append(", "));
+        out.println(text.substring(0, text.length() - 2));
+    }
+}

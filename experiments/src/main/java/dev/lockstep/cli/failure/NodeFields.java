@@ -1,0 +1,76 @@
+package dev.lockstep.cli.failure;
+
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Lists what an object knows: its fields, and those of the objects that it is made of. */
+final class NodeFields {
+
+    private static final int DEEPEST = 2;
+    private static final int MOST_LINES = 60;
+
+    private final List<String> lines = new ArrayList<>();
+
+    private NodeFields() {}
+
+    static List<String> of(Object object) {
+        NodeFields fields = new NodeFields();
+        fields.add(object, "", 0);
+        return fields.lines;
+    }
+
+    private void add(Object object, String indent, int depth) {
+        for (Class<?> type = object.getClass(); type != null && type != Object.class; type = type.getSuperclass()) {
+            for (Field field : type.getDeclaredFields()) {
+                if (!Modifier.isStatic(field.getModifiers()) && lines.size() < MOST_LINES) {
+                    add(field.getName(), valueOf(field, object), indent, depth);
+                }
+            }
+        }
+    }
+
+    private void add(String name, @Nullable Object value, String indent, int depth) {
+        if (value == null || !isMadeOfFields(value) || depth == DEEPEST) {
+            lines.add(indent + name + " = " + EventText.shortened(text(value)));
+            return;
+        }
+        lines.add(indent + name + ": " + value.getClass().getSimpleName());
+        add(value, indent + "  ", depth + 1);
+    }
+
+    /** Whether an object says nothing of itself in words: neither a value nor a collection of the JDK. */
+    private static boolean isMadeOfFields(Object value) {
+        Class<?> type = value.getClass();
+        try {
+            return !type.isArray()
+                    && !type.isEnum()
+                    && !type.getName().startsWith("java.")
+                    && type.getMethod("toString").getDeclaringClass() == Object.class;
+        } catch (NoSuchMethodException e) {
+            return false;
+        }
+    }
+
+    private static String text(@Nullable Object value) {
+        if (value == null || !value.getClass().isArray()) {
+            return String.valueOf(value);
+        }
+        Object[] items = new Object[Math.min(Array.getLength(value), 32)];
+        Arrays.setAll(items, place -> Array.get(value, place));
+        return Arrays.toString(items);
+    }
+
+    private static @Nullable Object valueOf(Field field, Object object) {
+        try {
+            field.setAccessible(true);
+            return field.get(object);
+        } catch (ReflectiveOperationException | RuntimeException unreadable) {
+            return "?";
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package dev.lockstep.cli.failure;
+
+import dev.lockstep.cli.ExitCode;
+import dev.lockstep.cli.Terminal;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.shrink.LastingReplay;
+import dev.lockstep.store.Capsule;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Replays all capsules of a folder, so that what was mended stays mended. */
+final class ReplaySuite {
+
+    private final Terminal terminal;
+    private final boolean json;
+
+    ReplaySuite(Terminal terminal, boolean json) {
+        this.terminal = terminal;
+        this.json = json;
+    }
+
+    /**
+     * What came of one capsule.
+     *
+     * @param file the capsule
+     * @param fails whether some check is still broken
+     * @param check that was broken when it was written, or null if it cannot be read
+     * @param reproducedBy {@link LastingReplay.Outcome} in small letters, or null if it could not be replayed
+     * @param problem why not, or null
+     */
+    record Line(
+            String file,
+            boolean fails,
+            @Nullable String check,
+            @Nullable String reproducedBy,
+            @Nullable String problem) {
+
+        static Line of(Path file) {
+            try {
+                Capsule capsule = Capsule.read(file);
+                LastingReplay.Outcome outcome =
+                        LastingReplay.of(capsule, ProgressListener.NONE).outcome();
+                return new Line(
+                        file.toString(),
+                        outcome.isFailure(),
+                        capsule.violation().invariant(),
+                        outcome.words(),
+                        null);
+            } catch (InvalidInputException e) {
+                return new Line(file.toString(), false, null, null, e.getMessage());
+            }
+        }
+
+        int exitCode() {
+            return fails ? ExitCode.FAILED : problem == null ? ExitCode.HELD : ExitCode.BAD_INPUT;
+        }
+
+        private String text() {
+            return problem != null
+                    ? "UNREADABLE  " + problem.replaceAll("\\s*\\R\\s*", " ")
+                    : (fails ? "FAILS       " : "holds       ") + file + "   " + check + ": " + reproducedBy;
+        }
+    }
+
+    /** Prints what came of one capsule as JSON, and returns the exit code. */
+    static int print(Path file, PrintStream out) {
+        Line line = Line.of(file);
+        if (line.problem() != null) {
+            throw new InvalidInputException(line.problem());
+        }
+        out.println(LockstepMapper.json().write(line));
+        return line.exitCode();
+    }
+
+    /**
+     * Replays the capsules of a folder in the order of their names.
+     *
+     * @return 1 if any fails, else 2 if one cannot be read, else 0
+     * @throws InvalidInputException if there is none
+     */
+    int run(Path folder) {
+        List<Line> lines = new ArrayList<>();
+        for (Path file : capsules(folder)) {
+            Line line = Line.of(file);
+            lines.add(line);
+            if (!json) {
+                terminal.out().println(line.text());
+                terminal.out().flush();
+            }
+        }
+        long failing = lines.stream().filter(Line::fails).count();
+        long unreadable = lines.stream().filter(line -> line.problem() != null).count();
+        if (json) {
+            terminal.out().println(LockstepMapper.json().write(lines));
+        } else {
+            terminal.out()
+                    .println(failing + " of " + lines.size() + " capsules fail"
+                            + (unreadable == 0 ? "" : ", " + unreadable + " cannot be read"));
+        }
+        return failing > 0 ? ExitCode.FAILED : unreadable > 0 ? ExitCode.BAD_INPUT : ExitCode.HELD;
+    }
+
+    private static List<Path> capsules(Path folder) {
+        if (!Files.isDirectory(folder)) {
+            throw new InvalidInputException("--all " + folder + " must be a folder");
+        }
+        try (Stream<Path> files = Files.list(folder)) {
+            List<Path> capsules = files.filter(
+                            file -> file.getFileName().toString().matches("capsule-.*\\.json"))
+                    .sorted()
+                    .toList();
+            if (capsules.isEmpty()) {
+                throw new InvalidInputException("--all " + folder + " must have a file capsule-*.json");
+            }
+            return capsules;
+        } catch (IOException e) {
+            throw new InvalidInputException("--all " + folder + " cannot be read: " + e.getMessage(), e);
+        }
+    }
+}

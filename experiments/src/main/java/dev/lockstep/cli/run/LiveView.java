@@ -1,0 +1,55 @@
+package dev.lockstep.cli.run;
+
+import dev.lockstep.measure.LatencySummary;
+import dev.lockstep.measure.OperationCounts;
+import dev.lockstep.realtime.ResourceSample;
+import dev.lockstep.report.LiveTable;
+import java.io.PrintStream;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+
+/** Shows a person how a run on real threads goes: the same lines anew each second, and none when it is over. */
+final class LiveView implements AutoCloseable {
+
+    private final PrintStream screen;
+    private final Duration duration;
+    private final LiveTable table = new LiveTable();
+    private int shownLines;
+
+    LiveView(PrintStream screen, Duration duration) {
+        this.screen = screen;
+        this.duration = duration;
+    }
+
+    void show(ResourceSample sample, LatencySummary latency, OperationCounts operations) {
+        List<String> lines = new ArrayList<>(table.with(sample, latency));
+        lines.add(
+                0,
+                String.format(
+                        Locale.ROOT,
+                        "%d of %d s   %,d ok, %,d failed or abandoned, %,d under way",
+                        TimeUnit.NANOSECONDS.toSeconds(sample.atNanos()),
+                        duration.toSeconds(),
+                        operations.succeeded(),
+                        operations.failed() + operations.abandoned(),
+                        operations.pending()));
+        // lines are cut off and not wrapped in a narrow window, or their number would not be known
+        screen.print(erasure() + "\033[?7l" + String.join("\n", lines) + "\n\033[?7h");
+        screen.flush();
+        shownLines = lines.size();
+    }
+
+    @Override
+    public void close() {
+        screen.print(erasure());
+        screen.flush();
+        shownLines = 0;
+    }
+
+    private String erasure() {
+        return shownLines == 0 ? "" : "\033[" + shownLines + "F\033[J";
+    }
+}

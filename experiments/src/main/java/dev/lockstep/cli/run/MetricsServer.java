@@ -1,0 +1,103 @@
+package dev.lockstep.cli.run;
+
+import com.google.common.net.InetAddresses;
+import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpServer;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.measure.LatencySummary;
+import dev.lockstep.measure.OperationCounts;
+import dev.lockstep.realtime.ResourceFigure;
+import dev.lockstep.realtime.ResourceSample;
+import dev.lockstep.scenario.RealRun;
+import dev.lockstep.serve.PrometheusText;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Tells other programs how a run goes, while it does, in the text format of Prometheus. */
+final class MetricsServer implements AutoCloseable {
+
+    private static final int OK = 200;
+
+    private final HttpServer server;
+    private volatile Supplier<OperationCounts> counts = () -> new OperationCounts(0, 0, 0, 0, 0);
+    private volatile Map<ResourceFigure, Double> figures = Map.of();
+    private volatile @Nullable LatencySummary latency;
+
+    /**
+     * Begins to answer at {@code /metrics}.
+     *
+     * @param port 0 for any that is free
+     * @throws InvalidInputException if it is in use
+     */
+    MetricsServer(InetAddress address, int port) {
+        try {
+            server = HttpServer.create(new InetSocketAddress(address, port), 0);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new InvalidInputException("--metrics-port " + port + " cannot be used: " + e.getMessage(), e);
+        }
+        server.createContext("/metrics", this::answer);
+
+        server.start();
+    }
+
+    /** Tells of the operations of this run from now on. */
+    void follow(RealRun run) {
+        counts = run::operations;
+    }
+
+    /** Tells of this second from now on. */
+    void show(ResourceSample sample, LatencySummary ofSecond) {
+        Map<ResourceFigure, Double> latest = new EnumMap<>(ResourceFigure.class);
+        // only a second with a collection has it, and Prometheus asks in few seconds
+        latest.computeIfAbsent(ResourceFigure.HEAP_AFTER_COLLECTION, figures::get);
+        latest.putAll(sample.figures());
+        figures = latest;
+        latency = ofSecond;
+    }
+
+    String url() {
+        return "http://" + InetAddresses.toUriString(server.getAddress().getAddress()) + ":" + port() + "/metrics";
+    }
+
+    int port() {
+        return server.getAddress().getPort();
+    }
+
+    @Override
+    public void close() {
+        server.stop(0);
+    }
+
+    private void answer(HttpExchange exchange) throws IOException {
+        byte[] text = text().getBytes(StandardCharsets.UTF_8);
+        exchange.getResponseHeaders().set("Content-Type", PrometheusText.TYPE);
+        exchange.sendResponseHeaders(OK, text.length);
+        try (OutputStream out = exchange.getResponseBody()) {
+            out.write(text);
+        }
+    }
+
+    String text() {
+        PrometheusText text = new PrometheusText();
+        OperationCounts operations = counts.get();
+        text.add("operations_invoked_total", "counter", "operations that clients asked for", operations.invoked());
+        text.add("operations_succeeded_total", "counter", "operations that took place", operations.succeeded());
+        text.add("operations_failed_total", "counter", "operations that did not take place", operations.failed());
+        text.add("operations_abandoned_total", "counter", "operations that clients gave up", operations.abandoned());
+        text.add("operations_pending", "gauge", "operations under way", operations.pending());
+        LatencySummary recent = latency;
+        if (recent != null && recent.count() > 0) {
+            text.add("latency_p50_ms", "gauge", "median latency in the last second", recent.p50Millis());
+            text.add("latency_p99_ms", "gauge", "99th percentile of latency in the last second", recent.p99Millis());
+        }
+        figures.forEach((figure, value) -> text.add(figure.column(), "gauge", figure.label(), value));
+        return text.toString();
+    }
+}

@@ -1,0 +1,106 @@
+package dev.lockstep.cli.study;
+
+import dev.lockstep.analysis.Questions;
+import dev.lockstep.analysis.SweepAnalysis;
+import dev.lockstep.sweep.Mistakes;
+import dev.lockstep.sweep.Sweep;
+import dev.lockstep.sweep.SweepExecution;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** What a sweep can be asked beyond the means of its cells. */
+final class AnalysisOptions {
+
+    @Option(
+            names = "--bootstrap",
+            description = "Tells bootstrap intervals (BCa) beside Student's, for measures whose runs lean to one side.")
+    private boolean isBootstrap;
+
+    @Option(
+            names = "--quantile",
+            paramLabel = "SHARE",
+            split = ",",
+            description = "Tells quantiles over the seeds with their intervals, such as 0.5,0.9.")
+    private List<Double> quantiles = new ArrayList<>();
+
+    @Option(
+            names = "--until",
+            paramLabel = "'MEASURE +-N%%'",
+            description =
+                    "Gives each cell only as many of the seeds as it takes until the 95 %% interval of a mean is as"
+                            + " narrow, such as 'latency.p99 +-2%%'; 30 at least.")
+    private @Nullable String until;
+
+    @Option(
+            names = "--control",
+            paramLabel = "PATH=VALUE",
+            description = "The cell that all others are compared with, seed by seed, such as nodes=3. Repeated for more"
+                    + " parameters.")
+    private List<String> control = new ArrayList<>();
+
+    @Option(
+            names = "--sensitivity",
+            description = "Tells which part of the variance of each measure comes from which parameter.")
+    private boolean isSensitivity;
+
+    @Option(
+            names = "--pareto",
+            paramLabel = "MEASURE",
+            split = ",",
+            description =
+                    "Show the Pareto front of two metrics, such as throughput,latency.p99. Prefix a metric with + to"
+                            + " maximize it or - to minimize it. Default: its better direction.")
+    private List<String> pareto = new ArrayList<>();
+
+    @Option(
+            names = "--parquet",
+            description = "Writes DIR/runs.parquet, too, which DuckDB, pandas and Spark read with its types.")
+    private boolean isParquet;
+
+    /**
+     * Finds what is wrong with the questions, given what is to be run.
+     *
+     * @param out the folder of the sweep; null for none
+     */
+    void check(SweepExecution execution, List<String> measures, @Nullable Path out, Mistakes problems) {
+        List<String> known = SweepMeasures.wanted(measures).stream()
+                .filter(name -> SweepMeasures.unknown(List.of(name), execution).isEmpty())
+                .toList();
+        if (isParquet && out == null) {
+            problems.add("--parquet must have a folder to write to: --out DIR");
+        }
+        // each question by itself, so that nobody has to try again for each mistake
+        Stream.<Supplier<Questions>>of(
+                        () -> new Questions(false, quantiles, List.of(), null, false, List.of()),
+                        () -> new Questions(false, List.of(), control, null, false, List.of()),
+                        () -> new Questions(false, List.of(), List.of(), until, false, List.of()),
+                        () -> new Questions(false, List.of(), List.of(), null, isSensitivity, List.of()),
+                        () -> new Questions(false, List.of(), List.of(), null, false, pareto))
+                .forEach(
+                        question -> problems.attempt(() -> new SweepAnalysis(execution.plan(), known, question.get())));
+    }
+
+    /** Tells a sweep what decides on its runs. */
+    void addTo(Sweep sweep) {
+        sweep.until(until);
+    }
+
+    /** What shows the sweep with the answers. */
+    GridOutput output(SweepExecution execution, List<String> measures) {
+        SweepAnalysis answers = analysis(execution, measures);
+        answers.precision().ifPresent(execution::stoppingCells);
+        return new GridOutput(execution, measures, answers, isParquet);
+    }
+
+    private SweepAnalysis analysis(SweepExecution execution, List<String> measures) {
+        return new SweepAnalysis(
+                execution.plan(),
+                SweepMeasures.wanted(measures),
+                new Questions(isBootstrap, quantiles, control, until, isSensitivity, pareto));
+    }
+}

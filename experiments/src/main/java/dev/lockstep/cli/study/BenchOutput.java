@@ -1,0 +1,136 @@
+package dev.lockstep.cli.study;
+
+import dev.lockstep.bench.BenchAdvice;
+import dev.lockstep.bench.BenchGrades;
+import dev.lockstep.bench.BenchSuite;
+import dev.lockstep.bench.Grade;
+import dev.lockstep.bench.LongRuns;
+import dev.lockstep.bench.Spawning;
+import dev.lockstep.cli.CommandLines;
+import dev.lockstep.cli.Origin;
+import dev.lockstep.page.Page;
+import dev.lockstep.report.Advice;
+import dev.lockstep.report.BenchPage;
+import dev.lockstep.report.BenchReport;
+import dev.lockstep.report.SweepLines;
+import dev.lockstep.store.AtomicFiles;
+import dev.lockstep.sweep.SweepExecution;
+import dev.lockstep.sweep.SweepResult;
+import dev.lockstep.sweep.SweepRun;
+import dev.lockstep.threshold.Thresholds;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/** The grades of the cases of a suite. */
+final class BenchOutput implements SweepOutput {
+
+    private final BenchSuite suite;
+    private final SweepExecution execution;
+    private final Map<String, Spawning> spawning;
+    private final BiFunction<String, List<String>, List<String>> again;
+    private final @Nullable Path csv;
+    private final BenchGrades grades;
+    private final BenchAdvice advice;
+    private final LongRuns longRuns = new LongRuns();
+
+    /**
+     * Output of a sweep over the cases of a suite.
+     *
+     * @param spawning what it took to set up clusters, by name of the case
+     * @param again the words that run a case again with changes, see {@link SuiteSelection#again}
+     * @param csv where its figures go; null for nowhere
+     */
+    BenchOutput(
+            BenchSuite suite,
+            SweepExecution execution,
+            Map<String, Spawning> spawning,
+            BiFunction<String, List<String>, List<String>> again,
+            @Nullable Path csv) {
+        this.suite = suite;
+        this.execution = execution;
+        this.spawning = spawning;
+        this.again = again;
+        this.csv = csv;
+        this.grades = new BenchGrades(suite, spawning);
+        this.advice = new BenchAdvice(suite, grades);
+    }
+
+    @Override
+    public void completed(SweepRun run) {
+        grades.completed(run);
+        advice.completed(run);
+        longRuns.completed(run);
+    }
+
+    @Override
+    public void printHeading(PrintStream out) {
+        int alone = execution.plan().alone();
+        int others = suite.cases().size() - alone;
+        int seeds = execution.plan().seeds().count();
+        String last = alone == 0 ? "" : " and " + alone + " that take minutes, once";
+        out.println("bench   " + others + " cases x " + seeds + " seeds" + last + " = "
+                + execution.plan().runs() + " runs");
+    }
+
+    @Override
+    public void print(PrintStream out, SweepResult result, double wallSeconds) {
+        report(result).print(out);
+        cost(result, wallSeconds).forEach(out::println);
+        Origin.lines().forEach(out::println);
+        SweepLines.printFindings(result, out);
+    }
+
+    private List<String> cost(SweepResult result, double wallSeconds) {
+        return SweepLines.cost("bench", result, execution.workers(), wallSeconds);
+    }
+
+    @Override
+    public Object toJson(SweepResult result, double wallSeconds) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("origin", Origin.fields());
+        json.put("seeds", result.plan().seeds().text());
+        json.put("complete", result.isComplete());
+        json.put("fingerprint", result.fingerprint());
+        json.put("wallSeconds", wallSeconds);
+        SweepLines.putChecks(json, result);
+        json.putAll(report(result).toJson());
+        return json;
+    }
+
+    private BenchReport report(SweepResult result) {
+        List<Advice> advices = advice.recommendations().stream()
+                .map(one -> new Advice(
+                        one,
+                        CommandLines.of(again.apply(one.name(), one.proposal().assignments()))))
+                .toList();
+        return new BenchReport(suite, result, grades, longRuns, advices, spawning);
+    }
+
+    @Override
+    public void write(SweepResult result, PrintStream stream) {
+        if (csv != null) {
+            AtomicFiles.write(csv, report(result).toCsv());
+            stream.println("figures      " + csv);
+        }
+    }
+
+    @Override
+    public Page page(SweepResult result, Thresholds thresholds, double wallSeconds, String command) {
+        return new BenchPage(suite, result, grades, report(result)).page(command, cost(result, wallSeconds));
+    }
+
+    @Override
+    public boolean isGood() {
+        for (int index = 0; index < suite.cases().size(); index++) {
+            if (grades.grade(index) == Grade.MISSED) {
+                return false;
+            }
+        }
+        return true;
+    }
+}

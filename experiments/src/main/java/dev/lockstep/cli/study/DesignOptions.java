@@ -1,0 +1,69 @@
+package dev.lockstep.cli.study;
+
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.sweep.Design;
+import dev.lockstep.sweep.Sweep;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.TypeConversionException;
+
+/** The options of a sweep that say which combinations of the values of its parameters there are: a mixin. */
+final class DesignOptions {
+
+    @Option(
+            names = "--design",
+            paramLabel = "NAME",
+            converter = KindName.class,
+            description =
+                    "Which combinations of values are run: grid, for all of them, or as many as --cells says, drawn by"
+                            + " random, latin-hypercube or sobol; a range such as 0..0.2 needs no step then.")
+    private Design.@Nullable Kind kind;
+
+    @Option(names = "--cells", paramLabel = "N", description = "How many combinations a design other than grid has.")
+    private @Nullable Integer cells;
+
+    @Option(
+            names = "--design-seed",
+            paramLabel = "SEED",
+            description = "Decides what a design draws; 1 if not given. The seeds of the runs are another matter.")
+    private @Nullable Long seed;
+
+    @Option(
+            names = "--constraint",
+            paramLabel = "CONDITION",
+            description = "Leaves out the combinations that do not meet it, such as 'options.heartbeatInterval * 2 <"
+                    + " options.electionTimeoutMin'. May be repeated.")
+    private List<String> constraints = new ArrayList<>();
+
+    /** Tells a sweep what was given here or else in its file. Returns it. */
+    Sweep addTo(Sweep sweep, Optional<SweepFile> file) {
+        Design written = file.map(SweepFile::design).orElse(Design.GRID);
+        Design.Kind wanted = Objects.requireNonNullElse(kind, written.kind());
+        int ofKind = wanted == Design.Kind.GRID && cells == null ? 0 : written.cells();
+        sweep.design(new Design(
+                wanted, Objects.requireNonNullElse(cells, ofKind), Objects.requireNonNullElse(seed, written.seed())));
+        (constraints.isEmpty() ? file.map(SweepFile::constraints).orElse(List.of()) : constraints)
+                .forEach(sweep::constraint);
+        return sweep;
+    }
+
+    /** Reads a name as files have it, however its words are put together. */
+    static final class KindName implements ITypeConverter<Design.Kind> {
+
+        @Override
+        public Design.Kind convert(String text) {
+            try {
+                return LockstepMapper.json().bind(TextNode.valueOf(text), Design.Kind.class);
+            } catch (InvalidInputException e) {
+                throw new TypeConversionException(String.valueOf(e.getMessage()).replaceFirst("^value=", "--design "));
+            }
+        }
+    }
+}

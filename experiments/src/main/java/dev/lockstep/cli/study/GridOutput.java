@@ -1,0 +1,101 @@
+package dev.lockstep.cli.study;
+
+import dev.lockstep.analysis.AnalysisColumns;
+import dev.lockstep.analysis.Questions;
+import dev.lockstep.analysis.SweepAnalysis;
+import dev.lockstep.history.ParquetFile;
+import dev.lockstep.page.Page;
+import dev.lockstep.report.SweepPage;
+import dev.lockstep.report.SweepReport;
+import dev.lockstep.sweep.Axis;
+import dev.lockstep.sweep.CellColumns;
+import dev.lockstep.sweep.RunColumns;
+import dev.lockstep.sweep.Shard;
+import dev.lockstep.sweep.SweepExecution;
+import dev.lockstep.sweep.SweepFolder;
+import dev.lockstep.sweep.SweepPlan;
+import dev.lockstep.sweep.SweepResult;
+import dev.lockstep.sweep.SweepRun;
+import dev.lockstep.threshold.Thresholds;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/**
+ * A row for each cell of a grid.
+ *
+ * @param measures the columns that were asked for; empty for the usual ones
+ * @param analysis what else was asked
+ * @param isParquet whether the folder of the sweep has its runs as Parquet, too
+ */
+record GridOutput(SweepExecution execution, List<String> measures, SweepAnalysis analysis, boolean isParquet)
+        implements SweepOutput {
+
+    /** Nothing but the table. */
+    GridOutput(SweepExecution execution, List<String> measures) {
+        this(execution, measures, new SweepAnalysis(execution.plan(), List.of(), Questions.NONE), false);
+    }
+
+    @Override
+    public void completed(SweepRun run) {
+        analysis.completed(run);
+    }
+
+    @Override
+    public void printHeading(PrintStream out) {
+        SweepPlan plan = execution.plan();
+        String fixed = plan.fixed().stream()
+                .map(axis -> axis.path() + "=" + axis.values().get(0))
+                .collect(Collectors.joining(" "));
+        String sizes = plan.choice().isWholeGrid()
+                ? plan.varying().stream()
+                        .map(axis -> axis.values().size() + " " + axis.path() + " x ")
+                        .collect(Collectors.joining())
+                : plan.cells().size() + " cells of a "
+                        + plan.choice().design().kind().words() + " over "
+                        + plan.varying().stream().map(Axis::path).collect(Collectors.joining(" x ")) + " x ";
+        int seeds = plan.seeds().count();
+        int runs = plan.part(Shard.WHOLE).runs();
+        String shard = plan.shard().equals(Shard.WHOLE)
+                ? ""
+                : ", of which shard " + plan.shard().text() + " has " + plan.runs();
+        out.println("sweep   scenario " + plan.name() + (fixed.isEmpty() ? "" : " with " + fixed) + "   " + sizes
+                + seeds + (seeds == 1 ? " seed = " : " seeds = ") + runs + " runs" + shard);
+    }
+
+    @Override
+    public void print(PrintStream out, SweepResult result, double wallSeconds) {
+        report(result, wallSeconds).print(out);
+    }
+
+    @Override
+    public CellColumns columns() {
+        return new AnalysisColumns(execution.plan(), analysis);
+    }
+
+    @Override
+    public void kept(Path folder) {
+        if (isParquet) {
+            ParquetFile.write(
+                    SweepFolder.runs(folder),
+                    column -> RunColumns.sqlType(execution.plan(), column),
+                    folder.resolve("runs.parquet"));
+        }
+    }
+
+    @Override
+    public Object toJson(SweepResult result, double wallSeconds) {
+        return report(result, wallSeconds).toJson();
+    }
+
+    @Override
+    public Page page(SweepResult result, Thresholds thresholds, double wallSeconds, String command) {
+        return SweepPage.of(report(result, wallSeconds), thresholds, command);
+    }
+
+    private SweepReport report(SweepResult result, double wallSeconds) {
+        return new SweepReport(result, SweepMeasures.shown(measures, result), execution.workers(), wallSeconds)
+                .with(analysis);
+    }
+}

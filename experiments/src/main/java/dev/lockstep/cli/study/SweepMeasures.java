@@ -1,0 +1,126 @@
+package dev.lockstep.cli.study;
+
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.sweep.ArmGrid;
+import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.RunFigures;
+import dev.lockstep.sweep.SweepExecution;
+import dev.lockstep.sweep.SweepResult;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Which figures of a sweep are shown. */
+final class SweepMeasures {
+
+    private static final List<String> USUAL =
+            List.of(RunFigures.OPERATIONS_PER_SECOND, RunFigures.LATENCY_P50, RunFigures.LATENCY_P99);
+
+    private static final List<String> COMPARED = List.of(
+            RunFigures.OPERATIONS_PER_SECOND,
+            RunFigures.SUCCEEDED_SHARE,
+            RunFigures.LATENCY_P50,
+            RunFigures.LATENCY_P99,
+            RunFigures.MESSAGES_PER_OPERATION,
+            RunFigures.BYTES_PER_OPERATION,
+            RunFigures.CPU_MAX);
+    /** The same where nobody asks for operations. */
+    private static final List<String> COMPARED_WITHOUT_OPERATIONS = List.of("messages", "bytes", RunFigures.CPU_MAX);
+
+    private SweepMeasures() {}
+
+    /**
+     * Those that a comparison looks at: the ones that were asked for, or else those of throughput, latency and cost.
+     *
+     * @param found the figures that some run has
+     */
+    static List<String> compared(List<String> asked, Set<String> found) {
+        if (!asked.isEmpty()) {
+            return asked.stream().distinct().toList();
+        }
+        return found.contains(RunFigures.OPERATIONS_PER_SECOND) ? COMPARED : COMPARED_WITHOUT_OPERATIONS;
+    }
+
+    /**
+     * Checks that figures can be compared: the first arm and another one must have them. Protocols have measures of their own.
+     *
+     * @throws InvalidInputException if one cannot
+     */
+    static void requireShared(List<String> asked, List<Cell> cells) {
+        Map<String, MetricRegistry> own = new LinkedHashMap<>();
+        cells.forEach(cell ->
+                own.computeIfAbsent(cell.parameters().get(ArmGrid.ARM), arm -> MetricRegistry.of(cell.scenario())));
+        String first = own.keySet().iterator().next();
+        for (String name : asked) {
+            List<String> having = own.entrySet().stream()
+                    .filter(arm -> arm.getValue().find(name).isPresent())
+                    .map(Map.Entry::getKey)
+                    .toList();
+            if (!having.contains(first) || having.size() < 2) {
+                throw new InvalidInputException("--measure " + name + " must be a figure of " + first
+                        + " and of what is compared with it, but only " + String.join(" and ", having)
+                        + (having.size() == 1 ? " has it" : " have it") + "; every protocol has "
+                        + String.join(", ", RunFigures.COMMON));
+            }
+        }
+    }
+
+    /** An error message for each name that the registry does not have. */
+    static List<String> unknown(List<String> asked, MetricRegistry metrics) {
+        return asked.stream()
+                .filter(name -> metrics.find(name).isEmpty())
+                .distinct()
+                .map(name -> "--measure " + metrics.unknown(name))
+                .toList();
+    }
+
+    /** The same for a sweep. What an experiment measures itself shows in its first run, which is carried out if need be. */
+    static List<String> unknown(List<String> asked, SweepExecution execution) {
+        List<String> unknown = unknown(asked, execution.plan().metrics());
+        if (unknown.isEmpty() || execution.plan().choice().experiment() == null) {
+            return unknown;
+        }
+        return unknown(
+                asked,
+                execution
+                        .plan()
+                        .metrics()
+                        .withReported(RunFigures.of(execution.early(0).result()).keySet()));
+    }
+
+    /** The same for a grid that cannot be used, as far as its scenario tells. */
+    static List<String> unknown(List<String> asked, ScenarioTree base, List<String> axes) {
+        if (axes.stream().anyMatch(axis -> axis.startsWith("protocol="))) {
+            return List.of();
+        }
+        try {
+            return unknown(asked, MetricRegistry.of(base.bind()));
+        } catch (InvalidInputException notKnown) {
+            return List.of();
+        }
+    }
+
+    /** Those that were asked for, or else those of throughput and latency, whether there will be any or not. */
+    static List<String> wanted(List<String> asked) {
+        return asked.isEmpty() ? USUAL : asked.stream().distinct().toList();
+    }
+
+    /** Those that were asked for, or else those of throughput and latency that any cell has. */
+    static List<String> shown(List<String> asked, SweepResult result) {
+        if (!asked.isEmpty()) {
+            return asked.stream().distinct().toList();
+        }
+        Set<String> found = new LinkedHashSet<>();
+        result.cells().forEach(cell -> found.addAll(cell.measures().keySet()));
+        if (result.plan().choice().experiment() != null) {
+            // it is there for what it measures itself
+            found.removeAll(result.plan().metrics().names());
+            return List.copyOf(found);
+        }
+        return USUAL.stream().filter(found::contains).toList();
+    }
+}

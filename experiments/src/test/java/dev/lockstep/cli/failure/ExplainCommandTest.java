@@ -1,0 +1,116 @@
+package dev.lockstep.cli.failure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.cli.ExitCode;
+import dev.lockstep.cli.Lockstep;
+import dev.lockstep.cli.Terminal;
+import dev.lockstep.debug.Debugger;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.TwoLiars;
+import dev.lockstep.store.Capsule;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** {@code explain}, {@code debug} and {@code --picture}. */
+class ExplainCommandTest {
+
+    @TempDir
+    private Path folder;
+
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    private final PrintStream stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
+    private Path capsule = Path.of("");
+
+    @BeforeEach
+    void writeCapsule() {
+        Run run = Runner.prepare(TwoLiars.scenario(), 1);
+        capsule = Capsule.of(run, run.execute(ProgressListener.NONE)).write(folder);
+    }
+
+    @Test
+    void aFailureIsToldAndDrawn() {
+        Path picture = folder.resolve("run.html");
+        assertThat(execute("explain", capsule.toString(), "--picture", picture.toString()))
+                .isZero();
+        assertThat(printed()).contains("turns Byzantine", "agreement is violated", "picture      " + picture);
+        assertThat(picture).exists();
+    }
+
+    @Test
+    void aReplayedRunIsDrawn() {
+        Path trace = folder.resolve("run.json");
+        assertThat(execute("replay", capsule.toString(), "--picture", trace.toString()))
+                .isEqualTo(ExitCode.FAILED);
+        assertThat(trace).content().startsWith("{\"displayTimeUnit\"");
+    }
+
+    @Test
+    void whatCannotBeUsedIsToldInOneLine() throws IOException {
+        Path newer = folder.resolve("newer.json");
+        Files.writeString(
+                newer, Files.readString(capsule).replaceFirst("\"formatVersion\"\\s*:\\s*1", "\"formatVersion\":9"));
+        Path foreign = folder.resolve("foreign.json");
+        Files.writeString(
+                foreign,
+                Files.readString(capsule).replaceFirst("\"protocol\"\\s*:\\s*\"pbft\"", "\"protocol\":\"mine\""));
+        requireRefused("formatVersion=9", "explain", newer.toString());
+        requireRefused("formatVersion=9", "debug", newer.toString());
+        requireRefused("protocol=mine must be one of", "explain", foreign.toString());
+        requireRefused("must end in .html", "explain", capsule.toString(), "--picture", "run.svg");
+        requireRefused(
+                "--picture-events 2000000000 needs",
+                "explain",
+                capsule.toString(),
+                "--picture",
+                folder.resolve("run.html").toString(),
+                "--picture-events",
+                "2000000000");
+        requireRefused("--sentences 0 must be", "explain", capsule.toString(), "--sentences", "0");
+    }
+
+    @Test
+    void theDebuggerObeysLinesAndSurvivesMistakes() {
+        Capsule read = Capsule.read(capsule);
+        DebugConsole console = new DebugConsole(Debugger.of(read), read.violation(), new Terminal(stream, stream));
+        for (String line : new String[] {"step", "", "stpe", "event x", "node 77", "end", "back", "state", "faults"}) {
+            assertThat(console.obey(line)).as(line).isTrue();
+        }
+        assertThat(printed())
+                .contains(
+                        "#1 at 0s",
+                        "#2 at 0s",
+                        "did you mean step?",
+                        "event x must have a whole number",
+                        "node=77 must be from 0 to 5",
+                        "✗ agreement",
+                        "messages on their way: ",
+                        "byzantine node 1");
+        assertThat(console.obey("without fault 0")).isTrue();
+        assertThat(printed()).contains("without fault 0:", "in the end: no check fails");
+        assertThat(console.obey("quit")).isFalse();
+    }
+
+    private void requireRefused(String reason, String... words) {
+        printed.reset();
+        assertThat(execute(words)).isEqualTo(ExitCode.BAD_INPUT);
+        assertThat(printed().lines()).singleElement().asString().contains(reason);
+    }
+
+    private int execute(String... words) {
+        return Lockstep.execute(words, stream, stream);
+    }
+
+    private String printed() {
+        return printed.toString(StandardCharsets.UTF_8);
+    }
+}

@@ -1,0 +1,125 @@
+package dev.lockstep.cli.failure;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.cli.ExitCode;
+import dev.lockstep.cli.Lockstep;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.scenario.CheckSummary;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code explore} on protocols as they are, and on reads that may be stale. */
+class ExploreCommandTest {
+
+    private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+    private final ByteArrayOutputStream err = new ByteArrayOutputStream();
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void aFailureIsFoundShrunkAndReplayed() {
+        assertThat(stale("1..2", "--json")).isEqualTo(ExitCode.FAILED);
+        JsonNode found = LockstepMapper.json().readTree(text(out));
+        assertThat(found.path("runs").asInt()).isEqualTo(2);
+        JsonNode first = found.path("failures").get(0);
+        assertThat(first.path("check").asText()).isEqualTo("linearizability");
+        out.reset();
+        assertThat(run("replay", first.path("capsule").asText())).isEqualTo(ExitCode.FAILED);
+        assertThat(text(out)).contains("reproduced");
+        assertThat(List.of("scenarioFile", "testFile", "picture"))
+                .allSatisfy(
+                        file -> assertThat(Path.of(first.path(file).asText())).exists());
+        assertThat(first.path("story")).isNotEmpty();
+    }
+
+    @Test
+    void theSameCommandGoesOnWhereItEnded() {
+        assertThat(stale("1..1")).isEqualTo(ExitCode.FAILED);
+        out.reset();
+        assertThat(stale("1..2")).isEqualTo(ExitCode.FAILED);
+        assertThat(text(out))
+                .contains("goes on after 1 runs, 1 found")
+                .contains("2 runs")
+                .contains("CHECKS FAILED in 1 way")
+                .doesNotContain("is broken");
+        assertThat(stale("2..2")).isEqualTo(ExitCode.BAD_INPUT);
+        assertThat(text(err)).contains("must be another folder").hasLineCount(1);
+    }
+
+    @Test
+    void allOrdersOfASmallScopeAreTriedAndCounted() {
+        int exitCode = run("explore", "raft", "--strategy", "exhaustive", "--depth", "5", "--budget", "10m");
+        assertThat(exitCode).as(text(err)).isZero();
+        assertThat(text(out))
+                .containsPattern("\nexhausted: \\d+ orders of the first 5 messages and timers, \\d+ states");
+    }
+
+    @Test
+    void checkOutcomesAddUpWhenAnExplorationIsResumed() {
+        run("explore", "anti-entropy", "--seeds", "1..1", "--out", folder.toString());
+        assertThat(text(out)).containsPattern("linearizability +not run");
+        out.reset();
+
+        run("explore", "anti-entropy", "--seeds", "1..2", "--out", folder.toString(), "--json");
+        CheckSummary summary = LockstepMapper.json()
+                .bind(LockstepMapper.json().readTree(text(out)).path("checks"), CheckSummary.class);
+        assertThat(summary.runs().passed()).isEqualTo(2);
+        assertThat(summary.checks()).extracting(check -> check.runs().total()).containsOnly(2L);
+    }
+
+    /** Hunts in a small cluster whose followers answer reads. */
+    private int stale(String seeds, String... more) {
+        List<String> words = new ArrayList<>(List.of("explore", "raft", "--seeds", seeds, "--out", folder.toString()));
+        for (String fixed : List.of("options.reads.mode=LOCAL_STALE", "nodes=3", "clients=1")) {
+            words.addAll(List.of("--set", fixed));
+        }
+        words.addAll(List.of(more));
+        return run(words.toArray(String[]::new));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"raft", "pbft", "swim", "anti-entropy", "rumor", "broadcast"})
+    void nothingIsFoundInAProtocolThatIsCorrect(String protocol) {
+        assertThat(run("explore", protocol, "--seeds", "1..4", "--out", folder.toString()))
+                .as(text(out))
+                .isZero();
+        assertThat(text(out)).contains("4 runs").contains("no check failed");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "raft,--budget,0s,--budget 0s must be above 0",
+        "raft,--budget,soon,--budget soon",
+        "raft,--depth,5,--depth 5 must not be set without --strategy exhaustive",
+        "raft,--crashes,1,--crashes 1 must not be set without --strategy exhaustive",
+        "raft,--jobs,0,--jobs 0 must be between 1 and 1024",
+        "raft,--seeds,5..1,--seeds 5..1 must not run backwards",
+        "paxos,--seeds,1,scenario=paxos must be a protocol",
+    })
+    void whatCannotBeUsedIsToldInALine(String scenario, String option, String value, String message) {
+        assertThat(run("explore", scenario, option, value)).isEqualTo(ExitCode.BAD_INPUT);
+        assertThat(text(err)).contains(message).hasLineCount(1);
+    }
+
+    private int run(String... args) {
+        return Lockstep.execute(
+                args,
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8));
+    }
+
+    private static String text(ByteArrayOutputStream stream) {
+        return stream.toString(StandardCharsets.UTF_8);
+    }
+}

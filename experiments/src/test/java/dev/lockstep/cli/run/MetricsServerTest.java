@@ -1,0 +1,79 @@
+package dev.lockstep.cli.run;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.measure.LatencySummary;
+import dev.lockstep.realtime.ResourceFigure;
+import dev.lockstep.realtime.ResourceSample;
+import dev.lockstep.realtime.Threads;
+import dev.lockstep.scenario.Catalog;
+import dev.lockstep.scenario.RealRun;
+import dev.lockstep.scenario.Scenario;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+
+class MetricsServerTest {
+    @Test
+    void theHeapAfterACollectionIsToldUntilTheNext() {
+        LatencySummary none = new LatencySummary(0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0);
+        try (MetricsServer metrics = new MetricsServer(InetAddress.getLoopbackAddress(), 0)) {
+            metrics.show(new ResourceSample(1, Map.of(ResourceFigure.HEAP_AFTER_COLLECTION, 42.0)), none);
+            metrics.show(new ResourceSample(2, Map.of(ResourceFigure.HEAP_USED, 99.0)), none);
+
+            assertThat(metrics.text()).contains("lockstep_heap_after_collection_mib 42.0");
+        }
+    }
+
+    @Test
+    void aRunTellsWhatItHasDoneSoFar() throws Exception {
+        Scenario scenario = Catalog.named("echo-test").orElseThrow().scenario().toBuilder()
+                .duration(Duration.ofMillis(1_100))
+                .build();
+        RealRun run = new RealRun(scenario, 1, Threads.perReplica(), Duration.ZERO);
+        try (MetricsServer metrics = new MetricsServer(InetAddress.getLoopbackAddress(), 0)) {
+            metrics.follow(run);
+            Supplier<LatencySummary> latency = run.followLatency();
+            run.onSample(sample -> metrics.show(sample, latency.get()));
+            assertThatThrownBy(() -> new MetricsServer(InetAddress.getLoopbackAddress(), metrics.port()))
+                    .isInstanceOf(InvalidInputException.class)
+                    .hasMessageStartingWith("--metrics-port " + metrics.port() + " cannot be used: ");
+            long succeeded = run.execute((now, end, events) -> {})
+                    .asRunResult()
+                    .operations()
+                    .succeeded();
+
+            HttpResponse<String> answer = HttpClient.newHttpClient()
+                    .send(
+                            HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + metrics.port() + "/metrics"))
+                                    .build(),
+                            HttpResponse.BodyHandlers.ofString());
+            assertThat(answer.headers().firstValue("Content-Type"))
+                    .hasValueSatisfying(type -> assertThat(type).startsWith("text/plain; version=0.0.4"));
+            assertThat(answer.body())
+                    .contains("# TYPE lockstep_operations_succeeded_total counter\nlockstep_operations_succeeded_total "
+                            + (double) succeeded)
+                    .contains("# TYPE lockstep_heap_used_mib gauge\nlockstep_heap_used_mib ");
+        }
+    }
+
+    @Test
+    void theDashboardHasEachFigure() throws Exception {
+        List<String> queries = LockstepMapper.json()
+                .readTree(Files.readString(Path.of("../docs/examples/grafana-dashboard.json")))
+                .findValuesAsText("expr");
+        assertThat(ResourceFigure.values()).allMatch(figure -> queries.contains("lockstep_" + figure.column()));
+    }
+}

@@ -1,0 +1,310 @@
+package dev.lockstep.cli.study;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.cli.Lockstep;
+import dev.lockstep.data.LockstepMapper;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What a sweep can be asked beyond the means of its cells. */
+class SweepQuestionsTest {
+
+    @TempDir
+    private Path folder;
+
+    @Test
+    void bootstrapIntervalsAndQuantilesStandBesideStudents() throws IOException {
+        Output output = sweep(
+                "--set", "nodes=3,5", "--seeds", "1..9", "--bootstrap", "--quantile", "0.5,0.9", "--out", folder + "");
+        assertThat(output.err).isEmpty();
+        assertThat(output.out)
+                .containsPattern("measure +nodes +runs +mean +Student's t +bootstrap +quantile 0.5 +quantile 0.9")
+                .contains("6 runs for 0.5, 36 runs for 0.9");
+        List<String> cells = Files.readAllLines(folder.resolve("cells.csv"));
+        assertThat(cells.get(0))
+                .endsWith(",undecided,bcaLow95,bcaHigh95,quantile0.5,quantile0.5Low95,quantile0.5High95,"
+                        + "quantile0.9,quantile0.9Low95,quantile0.9High95");
+        assertThat(cells.get(1))
+                .contains(",operationsPerSecond,9,")
+                .endsWith(",,")
+                .doesNotEndWith(",,,");
+    }
+
+    @Test
+    void whoAsksForNothingHasTheFilesAsTheyWere() throws IOException {
+        sweep("--seeds", "1..2", "--out", folder.toString());
+        assertThat(Files.readAllLines(folder.resolve("cells.csv")).get(0)).endsWith(",low95,high95,undecided");
+    }
+
+    @Test
+    void aSweepThatWasKeptIsAskedLater() throws IOException {
+        String[] words = {"--set", "nodes=3,5", "--seeds", "1..8", "--out", folder.toString()};
+        sweep(words);
+        byte[] runs = Files.readAllBytes(folder.resolve("runs.jsonl"));
+        Output output = sweep(Stream.concat(Stream.of(words), Stream.of("--resume", "--bootstrap"))
+                .toArray(String[]::new));
+        assertThat(output.out).contains("resumed      behind 16 runs", "bootstrap (BCa)");
+        assertThat(folder.resolve("runs.jsonl")).hasBinaryContent(runs);
+        assertThat(Files.readAllLines(folder.resolve("cells.csv")).get(0)).endsWith(",bcaLow95,bcaHigh95");
+    }
+
+    @Test
+    void eachCellIsComparedWithTheControlSeedBySeed() throws IOException {
+        Output output = sweep(
+                "--set",
+                "nodes=3,5",
+                "--set",
+                "duration=2s,3s",
+                "--seeds",
+                "1..5",
+                "--measure",
+                "messages",
+                "--control",
+                "nodes=5",
+                "--control",
+                "duration=2s",
+                "--out",
+                folder.toString());
+        assertThat(output.err).isEmpty();
+        assertThat(output.out)
+                .containsPattern("measure +cell +nodes=5, duration=2s +this cell +difference")
+                .contains("corrected for 3 comparisons (Holm)")
+                .contains("messages of nodes=5, duration=3s is ");
+        List<String> cells = Files.readAllLines(folder.resolve("cells.csv")).stream()
+                .filter(line -> line.contains(",messages,"))
+                .toList();
+        assertThat(cells).hasSize(4);
+        assertThat(cells.get(2)).startsWith("2,5,2s,").endsWith(",,,,");
+        assertThat(cells.get(3)).startsWith("3,5,3s,").doesNotEndWith(",");
+    }
+
+    @Test
+    void eachCellGetsAsManySeedsAsItsPrecisionTakes() {
+        Output output = sweep("--set", "duration=2s,4s", "--seeds", "1..90", "--until", "throughput ±1 %");
+        assertThat(output.err).isEmpty();
+        assertThat(output.out)
+                .contains("every cell has the first of the same seeds, 1..90")
+                .contains("until throughput ±1 %: reached in 2 of 2 cells, with 30 to 68 seeds")
+                .contains("98 of 180 runs");
+    }
+
+    /** A process that is killed leaves rows up to anywhere, here up to the middle of the second cell. */
+    @Test
+    void aResumedSweepGivesEachCellTheSameSeeds() throws IOException {
+        String[] words = {
+            "--set",
+            "duration=2s,4s",
+            "--seeds",
+            "1..90",
+            "--until",
+            "throughput ±1 %",
+            "--out",
+            folder.toString(),
+            "--resume"
+        };
+        sweep(words);
+        List<String> files = List.of("runs.jsonl", "runs.csv", "cells.csv", "sweep.json");
+        List<String> whole = new ArrayList<>();
+        for (String file : files) {
+            whole.add(Files.readString(folder.resolve(file)));
+        }
+        Path rows = folder.resolve("runs.jsonl");
+        Files.write(rows, Files.readAllLines(rows).subList(0, 75));
+        Output output = sweep(words);
+        assertThat(output.err).isEmpty();
+        assertThat(output.out).contains("resumed      behind 75 runs");
+        for (String file : files) {
+            assertThat(folder.resolve(file)).hasContent(whole.get(files.indexOf(file)));
+        }
+        words[5] = "throughput ±2 %";
+        assertThat(sweep(words).err).contains("until was throughput ±1 %, and is throughput ±2 % now");
+    }
+
+    @Test
+    void whatIsNotPreciseEnoughWithAllSeedsIsTold() {
+        Output output = sweep("--seeds", "1..31", "--until", "throughput +-0.001", "--json");
+        assertThat(output.exitCode).isZero();
+        JsonNode report = LockstepMapper.json().readTree(output.out);
+        assertThat(report.get("complete").booleanValue()).isTrue();
+        assertThat(report.get("until").get(0).textValue()).endsWith("reached in 0 of 1 cells");
+        assertThat(report.get("until").get(1).textValue()).startsWith("not reached in cell 0 with 31 seeds: ±");
+    }
+
+    @Test
+    void theParameterThatExplainsAMeasureIsNamed() {
+        Output output = sweep(
+                "--set",
+                "nodes=3,5",
+                "--set",
+                "duration=2s,4s",
+                "--seeds",
+                "1..5",
+                "--measure",
+                "messages",
+                "--sensitivity");
+        assertThat(output.err).isEmpty();
+        assertThat(output.out)
+                .containsPattern("messages +duration +9\\d\\.\\d +9\\d\\.\\d")
+                .containsPattern("variance of messages: 9\\d % from duration");
+    }
+
+    /** Losses cost throughput and save no message that was sent. */
+    @Test
+    void theCellsThatNoneOutdoesAreTheFront() {
+        Output output = sweep(
+                "--set",
+                "duration=2s,4s",
+                "--set",
+                "network.loss=0,0.3",
+                "--seeds",
+                "1..9",
+                "--pareto",
+                "succeeded,+messages",
+                "--json");
+        assertThat(output.err).isEmpty();
+        JsonNode points =
+                LockstepMapper.json().readTree(output.out).get("pareto").get("points");
+        assertThat(points).hasSize(4);
+        assertThat(points.get(0).get("place").textValue()).isEqualTo("FRONT");
+        assertThat(points.get(3).get("place").textValue()).isEqualTo("BEHIND");
+    }
+
+    @Test
+    void parquetHasTheRunsWithTheirTypesAndTheSameBytesForAnyNumberOfWorkers() throws IOException, SQLException {
+        for (String workers : List.of("1", "3")) {
+            Output output = sweep(
+                    "--set",
+                    "nodes=3,5",
+                    "--set",
+                    "duration=2s,3s",
+                    "--seeds",
+                    "1..3",
+                    "--parquet",
+                    "--parallel",
+                    workers,
+                    "--out",
+                    folder.resolve(workers).toString());
+            assertThat(output.err).isEmpty();
+        }
+        Path file = folder.resolve("1/runs.parquet");
+        assertThat(file).hasSameBinaryContentAs(folder.resolve("3/runs.parquet"));
+        try (Connection connection = DriverManager.getConnection("jdbc:duckdb:");
+                ResultSet row = connection
+                        .createStatement()
+                        .executeQuery("SELECT count(*), typeof(any_value(nodes)), typeof(any_value(duration)),"
+                                + " sum(messages) > 0, typeof(any_value(fingerprint)), max(seed) FROM '" + file
+                                + "'")) {
+            assertThat(row.next()).isTrue();
+            assertThat(Stream.of(1, 2, 3, 4, 5, 6).map(column -> text(row, column)))
+                    .containsExactly("12", "DOUBLE", "VARCHAR", "true", "VARCHAR", "3");
+        }
+    }
+
+    private static String text(ResultSet row, int column) {
+        try {
+            return row.getString(column);
+        } catch (SQLException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    @Test
+    void theAnswersAreInTheJsonToo() {
+        Output output = sweep("--set", "nodes=3,5", "--seeds", "1..8", "--json", "--bootstrap", "--control", "nodes=3");
+        JsonNode report = LockstepMapper.json().readTree(output.out);
+        assertThat(report.get("estimates").get(0).get("bootstrap").get("low").isNumber())
+                .isTrue();
+        assertThat(report.get("control").get("first").textValue()).isEqualTo("nodes=3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--quantile 1 | --quantile 1.0 must be above 0 and below 1, such as 0.9",
+                "--quantile high | high",
+                "--control nodes=3 | --control nodes=3 must have other cells beside it: --set nodes=3,5 gives two",
+                "--set nodes=3,5 --control nodes=4 | --control nodes=4 must be a cell of the sweep: nodes=3 or nodes=5",
+                "--set nodes=3,5 --set clients=1,2 --control nodes=3 |"
+                        + " --control nodes=3 must be one cell, but is 2: nodes=3 clients=1, nodes=3 clients=2",
+                "--until latency.p98+-2% | --until latency.p98+-2%: the measure latency.p98 is unknown, did you mean",
+                "--until latency.p99 | must be a measure and how far its mean may be off, such as 'latency.p99 +-2%'",
+                "--until latency.p99+- | must be a measure and how far its mean may be off, such as 'latency.p99 +-2%'",
+                "--until latency.p99+-0% | --until latency.p99+-0%: 0% must be above 0",
+                "--until latency.p99+-x% | x% must be a percentage of the mean, such as 2%",
+                "--until latency.p99+-5 | the bound 5 must be a duration with a unit, such as 500ms",
+                "--until throughput+-2% | must have 30 seeds or more to take from, but has 10: --seeds 1..1000",
+                "--shard 1/2 --out never --seeds 1..50 --until throughput+-2% |"
+                        + " must see all seeds of a cell, of which --shard 1/2 has a part",
+                "--sensitivity | --sensitivity must have a parameter that differs from cell to cell, and two seeds",
+                "--pareto throughput | --pareto throughput must be two measures, such as throughput,latency.p99",
+                "--pareto throughput,throughput | must be two measures, such as throughput,latency.p99",
+                "--pareto throughput,latncy | --pareto throughput,latncy: the measure latncy is unknown",
+                "--parquet | --parquet must have a folder to write to: --out DIR",
+                "--measure nothing --bootstrap | --measure nothing is unknown"
+            })
+    void aQuestionThatHasNoAnswerIsToldInOneLine(String arguments, String message) {
+        Output output = sweep(arguments.split(" "));
+        assertThat(output.exitCode).isEqualTo(2);
+        assertThat(output.out).isEmpty();
+        assertThat(output.err.lines())
+                .singleElement()
+                .asString()
+                .startsWith("lockstep: ")
+                .contains(message);
+    }
+
+    @Test
+    void allQuestionsThatHaveNoAnswerAreToldAtOnce() {
+        Output output =
+                sweep("--quantile", "2", "--control", "nodes=3", "--until", "it", "--sensitivity", "--pareto", "it");
+        assertThat(output.err.lines()).hasSize(6).first().asString().contains("as there are 5 mistakes");
+    }
+
+    @Test
+    void aCellThatLacksAMetricWithSomeSeedsIsMarkedAndNotOnTheFront() {
+        Output output = sweep(
+                "--set=protocol=raft",
+                "--set=nodes=3",
+                "--set=duration=1300ms,3s",
+                "--set=workload={openLoop: {rate: 50, start: 0s}}",
+                "--seeds=1..6",
+                "--measure=latency.p99",
+                "--pareto=batches,latency.p50");
+
+        assertThat(output.out)
+                .containsPattern("1300ms .* \\([1-5] of 6 runs\\)")
+                .containsPattern("1300ms .* perhaps")
+                .containsPattern("3s .* yes")
+                .contains("latencyP99Millis", "batches has no registered better direction");
+    }
+
+    private static Output sweep(String... args) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        int exitCode = Lockstep.execute(
+                Stream.concat(Stream.of("sweep", "echo-test"), Stream.of(args)).toArray(String[]::new),
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8));
+        return new Output(exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    }
+
+    private record Output(int exitCode, String out, String err) {}
+}
