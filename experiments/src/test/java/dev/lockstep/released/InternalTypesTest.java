@@ -2,21 +2,18 @@ package dev.lockstep.released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.node.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Who may use what is public: {@link Internal} types are for Lockstep's own packages only. */
+/** Examples use only the supported API. */
 class InternalTypesTest {
 
     private static final Path ROOT = Path.of("..");
-    private static final Pattern USED = Pattern.compile("\\bdev\\.lockstep(?:\\.[a-z]+)+(?:\\.[A-Z]\\w*)+");
 
     @Test
     void eachPackageSaysWhomItsTypesAreFor() throws IOException {
@@ -27,6 +24,11 @@ class InternalTypesTest {
             boolean isInternal = text.contains("\n@Internal\n");
             assertThat(text).contains(isInternal ? "<p>Its types are internal." : "<p>Its types are for users.");
         });
+    }
+
+    @Test
+    void everyTypeOnTheApiPageExistsAndIsNotMarkedInternal() {
+        assertThat(SupportedApi.named()).hasSizeGreaterThan(50).allMatch(SupportedApi::contains);
     }
 
     @Test
@@ -46,21 +48,9 @@ class InternalTypesTest {
     }
 
     private static List<String> internalTypesIn(String source) {
-        return USED.matcher(source)
-                .results()
-                .map(found -> found.group())
-                .filter(InternalTypesTest::isInternal)
+        return SupportedApi.mentionedIn(source).stream()
+                .filter(type -> !SupportedApi.contains(type))
                 .toList();
-    }
-
-    /** A nested type goes by its outermost one; a name that has no class is no type, such as one in a comment. */
-    private static boolean isInternal(String name) {
-        String outermost = name.replaceAll("(\\.[A-Z]\\w*).*", "$1");
-        try {
-            return Signatures.isInternal(Class.forName(outermost, false, InternalTypesTest.class.getClassLoader()));
-        } catch (ClassNotFoundException e) {
-            return false;
-        }
     }
 
     private static List<Path> sources(Predicate<Path> wanted) throws IOException {

@@ -3,10 +3,13 @@ package dev.lockstep.released;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.check.Undecided;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -35,7 +38,29 @@ class ReleasedSignaturesTest {
                 .as("new in a released type that others implement, whose code would no longer compile: give it a"
                         + " default")
                 .noneMatch(line -> asksMore(line, released.lines()));
+        assertThat(Signatures.types(Path.of("..").resolve(module)).stream()
+                        .flatMap(type -> Stream.of(type.getNestMembers()))
+                        .filter(type -> Signatures.isWidened(type, released.lines())))
+                .as("released records with a new component: add a method, a metric or a new type instead")
+                .isEmpty();
         released.compareWith(present);
+    }
+
+    @Test
+    void aRecordWithANewComponentIsRecognized() {
+        SortedSet<String> released = Signatures.of(Undecided.class);
+        assertThat(Signatures.isWidened(Undecided.class, released)).isFalse();
+
+        released.removeIf(line -> line.contains(".new("));
+        released.add("dev.lockstep.check.Undecided.new(java.lang.String)");
+        assertThat(Signatures.isWidened(Undecided.class, released)).isTrue();
+    }
+
+    @Test
+    void aNewPublicTypeIsNotFrozenUnlessItIsSupported() {
+        assertThat(Signatures.of(Path.of("..", "protocols"), Set.of()))
+                .contains("dev.lockstep.raft.RaftOptions final class")
+                .noneMatch(line -> line.startsWith("dev.lockstep.gossip.theory."));
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Member;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.lang.reflect.TypeVariable;
 import java.nio.file.Files;
@@ -37,11 +38,36 @@ final class Signatures {
         this.released = released;
     }
 
-    /** The signatures of a module. What is internal is there only if it has been released. */
+    /** The signatures of a module. Those outside the {@link SupportedApi} are included only if they have been released. */
     static SortedSet<String> of(Path module, Set<String> released) {
         Signatures signatures = new Signatures(released);
-        types(module).forEach(type -> signatures.add(type, false));
+        types(module).forEach(type -> signatures.add(type, !SupportedApi.contains(type.getName())));
         return signatures.lines;
+    }
+
+    /** The signatures of one type and its nested types, except those marked internal. */
+    static SortedSet<String> of(Class<?> type) {
+        Signatures signatures = new Signatures(Set.of());
+        signatures.add(type, false);
+        return signatures.lines;
+    }
+
+    /** Whether a type is a released record whose canonical constructor is neither released nor internal. */
+    static boolean isWidened(Class<?> type, Set<String> released) {
+        if (!type.isRecord() || !released.contains(heading(type))) {
+            return false;
+        }
+        Class<?>[] components = Arrays.stream(type.getRecordComponents())
+                .map(RecordComponent::getType)
+                .toArray(Class<?>[]::new);
+        return Arrays.stream(type.getConstructors())
+                .filter(constructor -> Arrays.equals(constructor.getParameterTypes(), components))
+                .filter(canonical -> !canonical.isAnnotationPresent(Internal.class))
+                .anyMatch(canonical -> !released.contains(type.getTypeName() + ".new" + parameters(canonical)));
+    }
+
+    private static String heading(Class<?> type) {
+        return type.getTypeName() + " " + kind(type) + variables(type.getTypeParameters());
     }
 
     /** The types that stand in files of their own in a module. */
@@ -58,7 +84,7 @@ final class Signatures {
         }
     }
 
-    private static Class<?> load(String name) {
+    static Class<?> load(String name) {
         try {
             return Class.forName(name, false, Signatures.class.getClassLoader());
         } catch (ClassNotFoundException e) {
@@ -77,7 +103,7 @@ final class Signatures {
         }
         boolean isInternal = isWithinInternal || isInternal(type);
         String name = type.getTypeName();
-        add(name + " " + kind(type) + variables(type.getTypeParameters()), isInternal);
+        add(heading(type), isInternal);
         Stream.concat(Stream.ofNullable(type.getGenericSuperclass()), Arrays.stream(type.getGenericInterfaces()))
                 .filter(above -> above != Object.class && above != Record.class)
                 .forEach(above -> add(name + " is " + above.getTypeName(), isInternal));

@@ -30,8 +30,19 @@ class StrangerTest {
             .importPackages("org.example.primarybackup");
 
     /** Seen from this module, which is the working directory of its tests. */
-    private static final List<Path> MODULES = List.of(
-            Path.of("..", "sim-kernel"), Path.of("..", "network-models"), Path.of("..", "protocols"), Path.of(""));
+    private static final List<Path> MODULES = Stream.of(
+                    "../sim-kernel",
+                    "../network-models",
+                    "../network-models/values",
+                    "../protocols",
+                    "scenarios",
+                    "studies",
+                    "real",
+                    "reports",
+                    "lab",
+                    "")
+            .map(Path::of)
+            .toList();
 
     @Test
     void noLineOfLockstepMentionsIt() throws IOException {

@@ -7,9 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Says that a type, a member, or every type of a package is public only because another package of Lockstep needs it. It may
- * change or go with any version, so code outside of Lockstep does not use it. What had been released before it was marked
- * stays all the same.
+ * Marks a type, a member or a whole package as public only for other packages of Lockstep. It may change in any version, unless it
+ * was released before it was marked. Types that {@code docs/api.md} does not cover are internal even without this annotation.
  */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)

@@ -1,5 +1,6 @@
 package org.example.primarybackup;
 
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -16,7 +17,7 @@ public final class Main {
     public static void main(String[] args) throws IOException {
         RunResult result = Runner.run(Scenario.fromYaml(Files.readString(Path.of("register.yaml"))), 1);
         System.out.println(result.operations().succeeded() + " operations succeeded");
-        System.out.println(
-                result.held() ? "all checks held" : result.violations().get(0).text());
+        result.violations().forEach(violation -> System.out.println(violation.text()));
+        System.out.println(result.status() == CheckStatus.PASSED ? "all checks held" : result.checks());
     }
 }
