@@ -34,6 +34,7 @@ final class Architecture {
             "workload",
             "measure",
             "metric",
+            "execution",
             "statistics",
             "queueing",
             "threshold",

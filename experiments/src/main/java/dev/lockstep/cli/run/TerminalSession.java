@@ -6,6 +6,7 @@ import dev.lockstep.cli.Failures;
 import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Section;
@@ -130,15 +131,16 @@ final class TerminalSession implements ExperimentSession {
         List<RunResult> results = new ArrayList<>();
         long events = 0;
         int begun = 0;
+        int workers = Runtime.getRuntime().availableProcessors();
         try (ProgressDisplay progress = ProgressDisplay.ofTrials(terminal, !json);
-                TrialPool pool =
-                        new TrialPool(Math.min(count, Runtime.getRuntime().availableProcessors()))) {
-            while (!keeper.isPropertyBroken() && (begun < count || !pool.isEmpty())) {
-                if (begun < count && !pool.isFull()) {
-                    pool.add(trialOf.apply(begun), seed + begun);
-                    begun++;
+                OrderedExecutor<FinishedTrial> pool = new OrderedExecutor<>("trial-worker", workers)) {
+            while (!keeper.isPropertyBroken() && (begun < count || pool.pending() > 0)) {
+                if (begun < count && pool.pending() < workers * OrderedExecutor.WINDOW_PER_WORKER) {
+                    Trial trial = trialOf.apply(begun);
+                    long trialSeed = seed + begun++;
+                    pool.submit(() -> runTrial(trial, trialSeed));
                 } else {
-                    TrialPool.Ended ended = pool.take();
+                    FinishedTrial ended = pool.take();
                     results.add(ended.result());
                     ineffectiveFaults.add("", ended.result());
                     checks = checks.plus(ended.result().checks());
@@ -150,6 +152,19 @@ final class TerminalSession implements ExperimentSession {
             }
         }
         return results;
+    }
+
+    private record FinishedTrial(Run run, RunResult result) {}
+
+    private static FinishedTrial runTrial(Trial trial, long seed) {
+        Run run = Runner.prepare(trial.scenario(), seed, trial.observers());
+        run.simulation().listen(trial.listener());
+        RunResult result = run.execute((nowNanos, endNanos, events) -> {
+            if (trial.isDecided().test(nowNanos)) {
+                run.simulation().stop();
+            }
+        });
+        return new FinishedTrial(run, result);
     }
 
     @Override
