@@ -32,4 +32,8 @@ final class Figures {
     static String coverage(long withValue, long runs) {
         return withValue < runs ? " (" + whole(withValue) + " of " + whole(runs) + " runs)" : "";
     }
+
+    static String counted(long count, String noun) {
+        return whole(count) + " " + noun + (count == 1 ? "" : "s");
+    }
 }

@@ -55,13 +55,21 @@ public final class MetricReference {
             out.println(scope.title() + ":");
             for (Metric metric : scope.metrics()) {
                 String groups = scope.groups(metric);
-                out.println("  " + names(metric, ", ") + "   unit: " + word(metric.unit()) + "; better: "
-                        + word(metric.direction()) + (groups == null ? "" : "; groups: " + groups));
-                out.println("      " + metric.definition()
-                        + (metric.absence().isEmpty() ? "" : " Absent when " + metric.absence() + "."));
+                printWrapped(
+                        out,
+                        "  " + names(metric, ", ") + "   unit: " + word(metric.unit()) + "; better: "
+                                + word(metric.direction()) + (groups == null ? "" : "; groups: " + groups));
+                printWrapped(
+                        out,
+                        "      " + metric.definition()
+                                + (metric.absence().isEmpty() ? "" : " Absent when " + metric.absence() + "."));
             }
             out.println();
         }
+    }
+
+    private static void printWrapped(PrintStream out, String line) {
+        RunSummary.fit(line, Integer.MAX_VALUE, 6).forEach(out::println);
     }
 
     /** The metrics as a value for JSON. */

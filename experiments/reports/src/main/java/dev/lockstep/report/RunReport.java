@@ -1,9 +1,11 @@
 package dev.lockstep.report;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.CheckText;
 import dev.lockstep.scenario.RunResult;
 import java.io.PrintStream;
+import java.util.List;
 
 /** The result of one run, for people at a terminal. */
 public final class RunReport {
@@ -45,6 +47,22 @@ public final class RunReport {
             result.undecided().forEach(check -> report.line(UndecidedText.of(check)));
         }
         report.line(Verdicts.of(result).text());
+    }
+
+    /**
+     * Prints the verdict and the main metrics in lines of at most 100 columns.
+     *
+     * @param maxLines the line limit; below 16 it may be exceeded, because no check outcome is omitted
+     */
+    @Internal
+    public static void printSummary(RunResult result, PrintStream out, int maxLines) {
+        RunSummary.lines(result, maxLines).forEach(out::println);
+    }
+
+    /** Wraps a line to the width of the summary, and truncates it after {@code maxLines}. */
+    @Internal
+    public static List<String> fit(String line, int maxLines) {
+        return RunSummary.fit(line, maxLines);
     }
 
     private void printOperations() {

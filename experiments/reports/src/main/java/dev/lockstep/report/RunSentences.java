@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.data.FigureText;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.Degradation;
 import dev.lockstep.measure.HeldThroughput;
@@ -27,22 +28,24 @@ final class RunSentences {
     /** What became of operations, and how fast and steady that was. */
     static List<String> operations(RunResult result) {
         List<String> lines = new ArrayList<>();
-        OperationCounts counts = result.operations();
-        lines.add(String.format(
-                Locale.ROOT,
-                "%,d operations invoked: %,d ok, %,d failed, %,d abandoned, %,d pending at the end; %,.1f ok per"
-                        + " second",
-                counts.invoked(),
-                counts.succeeded(),
-                counts.failed(),
-                counts.abandoned(),
-                counts.pending(),
-                result.operationsPerSecond()));
+        lines.add(counts(result.operations()) + "; " + FigureText.fixed(result.operationsPerSecond(), 1)
+                + " ok per second");
         result.errors().forEach((kind, count) -> lines.add("  " + kind + ": " + Figures.whole(count)));
         addSpread(result, lines);
         addHeld(result, lines);
         addSteadyLatency(result, lines);
         return lines;
+    }
+
+    static String counts(OperationCounts counts) {
+        return String.format(
+                Locale.ROOT,
+                "%,d operations invoked: %,d ok, %,d failed, %,d abandoned, %,d pending at the end",
+                counts.invoked(),
+                counts.succeeded(),
+                counts.failed(),
+                counts.abandoned(),
+                counts.pending());
     }
 
     /** Availability and the outages behind it; empty if the result has no such metrics. */

@@ -4,6 +4,7 @@ import dev.lockstep.data.DurationText;
 import dev.lockstep.scenario.FaultWindow;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 
@@ -41,10 +42,26 @@ final class Timeline {
         lines.add("  " + Sparkline.of(rates));
         lines.add("  " + axis(rates.size()));
         for (FaultWindow fault : faults.subList(0, Math.min(MOST_FAULTS, faults.size()))) {
-            lines.add("  " + window(fault) + "  " + fault.fault());
+            lines.add("  " + window(List.of(fault)) + "  " + fault.fault());
         }
         if (faults.size() > MOST_FAULTS) {
             lines.add("  and " + Figures.whole(faults.size() - MOST_FAULTS) + " more faults");
+        }
+        return lines;
+    }
+
+    /** The timeline for a small screen. Faults that do not get a row of their own share the last one. */
+    List<String> within(List<FaultWindow> planned, int maxLines, int width) {
+        List<FaultWindow> faults = FaultWindow.effective(planned);
+        List<String> lines = lines(List.of());
+        int room = maxLines - lines.size();
+        int named = faults.size() <= room ? faults.size() : Math.max(0, room - 1);
+        for (FaultWindow fault : faults.subList(0, named)) {
+            lines.add(RunSummary.truncated("  " + window(List.of(fault)) + "  " + fault.fault(), width));
+        }
+        List<FaultWindow> rest = faults.subList(named, faults.size());
+        if (!rest.isEmpty()) {
+            lines.add("  " + window(rest) + "  " + Figures.counted(rest.size(), named == 0 ? "fault" : "more fault"));
         }
         return lines;
     }
@@ -67,14 +84,14 @@ final class Timeline {
         return "0s" + " ".repeat(Math.max(1, columns - 2 - end.length())) + end;
     }
 
-    private String window(FaultWindow fault) {
+    private String window(List<FaultWindow> faults) {
         int columns = (perSecond.size() + secondsPerColumn - 1) / secondsPerColumn;
-        int from = (int) (fault.fromSeconds() / secondsPerColumn);
-        int until = (int) Math.ceil(fault.untilSeconds() / secondsPerColumn);
-        StringBuilder line = new StringBuilder(columns);
-        for (int column = 0; column < columns; column++) {
-            line.append(column >= from && column < Math.max(until, from + 1) ? '━' : '·');
+        char[] line = "·".repeat(columns).toCharArray();
+        for (FaultWindow fault : faults) {
+            int from = (int) (fault.fromSeconds() / secondsPerColumn);
+            int until = Math.max(from + 1, (int) Math.ceil(fault.untilSeconds() / secondsPerColumn));
+            Arrays.fill(line, Math.min(from, columns), Math.min(until, columns), '━');
         }
-        return line.toString();
+        return new String(line);
     }
 }

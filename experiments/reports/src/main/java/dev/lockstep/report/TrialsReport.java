@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Doubles;
 import dev.lockstep.data.NameOrder;
+import dev.lockstep.node.Internal;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
@@ -12,10 +13,13 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Violation;
 import java.io.PrintStream;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -259,14 +263,44 @@ public record TrialsReport(
         return lines;
     }
 
-    /** How each figure spreads over the trials. */
+    /** Prints the verdict and the main metrics, within the same limits as {@link RunReport#printSummary}. */
+    @Internal
+    public void printSummary(PrintStream out, int maxLines) {
+        RunSummary.lines(this, maxLines).forEach(out::println);
+    }
+
+    /** The experiment's own metrics, then those that clients observe, then the rest. */
+    List<Map.Entry<String, Spread>> byImportance() {
+        return Stream.concat(measured.entrySet().stream(), clientMetricsFirst().stream())
+                .toList();
+    }
+
+    private List<Map.Entry<String, Spread>> clientMetricsFirst() {
+        return measures.entrySet().stream()
+                .sorted(Comparator.comparing(metric -> !OF_OPERATIONS.contains(metric.getKey())))
+                .toList();
+    }
+
     TextTable table() {
+        return table(clientMetricsFirst());
+    }
+
+    /** The distribution of each metric over the trials. */
+    TextTable table(List<Map.Entry<String, Spread>> metrics) {
         TextTable table = new TextTable().text("over all trials");
-        for (String column : new String[] {"mean", "min", "p50", "p99", "max"}) {
-            table.figures(column);
+        Stream.of("mean", "min", "p50", "p99", "max").forEach(table::figures);
+        for (Map.Entry<String, Spread> metric : metrics) {
+            Spread spread = metric.getValue();
+            String coverage =
+                    spread.count() < trials - failedTrials ? " (in " + Figures.whole(spread.count()) + " trials)" : "";
+            table.row(
+                    metric.getKey() + coverage,
+                    Figures.of(spread.mean()),
+                    Figures.of(spread.min()),
+                    Figures.of(spread.p50()),
+                    Figures.of(spread.p99()),
+                    Figures.of(spread.max()));
         }
-        addRows(table, true);
-        addRows(table, false);
         return table;
     }
 
@@ -285,22 +319,6 @@ public record TrialsReport(
                         cpuSeconds),
                 String.format(Locale.ROOT, "events       %,d", events),
                 "fingerprint  " + fingerprint);
-    }
-
-    private void addRows(TextTable table, boolean ofOperations) {
-        measures.forEach((name, spread) -> {
-            if (OF_OPERATIONS.contains(name) == ofOperations) {
-                table.row(
-                        spread.count() < trials - failedTrials
-                                ? name + " (in " + Figures.whole(spread.count()) + " trials)"
-                                : name,
-                        Figures.of(spread.mean()),
-                        Figures.of(spread.min()),
-                        Figures.of(spread.p50()),
-                        Figures.of(spread.p99()),
-                        Figures.of(spread.max()));
-            }
-        });
     }
 
     /** A trial without a figure has no part in it: without an operation that succeeded there is no latency, not one of 0. */

@@ -1,0 +1,293 @@
+package dev.lockstep.report;
+
+import com.google.common.base.Strings;
+import dev.lockstep.data.FigureText;
+import dev.lockstep.measure.ActionOutcome;
+import dev.lockstep.measure.LatencySummary;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.CheckText;
+import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Violation;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A run, or trials, on one screen. Every part has a one-line form that at least counts what it omits; the remaining lines go to the
+ * most important parts first.
+ */
+final class RunSummary {
+
+    private static final int WIDTH = 100;
+    private static final int LABEL_WIDTH = 13;
+    private static final int MAX_METRIC_LINES = 12;
+    private static final String ELLIPSIS = "...";
+
+    private final int maxLines;
+    private final List<Part> parts = new ArrayList<>();
+
+    /** Consecutive lines, as a function of how many there may be. */
+    private static final class Part {
+        final IntFunction<List<String>> layout;
+        List<String> lines;
+
+        Part(IntFunction<List<String>> layout) {
+            this.layout = layout;
+            this.lines = layout.apply(1);
+        }
+    }
+
+    private RunSummary(int maxLines) {
+        this.maxLines = maxLines;
+    }
+
+    static List<String> lines(RunResult result, int maxLines) {
+        return new RunSummary(maxLines).layOut(result);
+    }
+
+    static List<String> lines(TrialsReport trials, int maxLines) {
+        return new RunSummary(maxLines).layOut(trials);
+    }
+
+    private List<String> layOut(RunResult result) {
+        add("");
+        add(CheckText.verdict(result.checks()));
+        Part violations = add(
+                room -> fit(result.violations().stream().map(Violation::text).collect(Collectors.joining("; ")), room));
+        List<Part> checks = addChecks(CheckSummary.of(result.checks()));
+        Part notes = add(room -> ineffectiveFaults(result, room));
+        Part firstGap = gap();
+        addOperations(result);
+        addAdministration(result);
+        Part details = add(room -> hasOperations(result) ? timeline(result, room) : metrics(result, room));
+        Part secondGap = gap();
+        addFooter(result.fingerprint());
+
+        grow(violations, 3);
+        grow(details, 5);
+        checks.forEach(part -> grow(part, 2));
+        Stream.of(firstGap, secondGap, notes).forEach(part -> grow(part, 3));
+        grow(violations, 8);
+        grow(details, 10);
+        checks.forEach(part -> grow(part, maxLines));
+        Stream.of(notes, details, violations).forEach(part -> grow(part, maxLines));
+        return parts.stream().flatMap(part -> part.lines.stream()).toList();
+    }
+
+    private List<String> layOut(TrialsReport trials) {
+        add("");
+        add(trials.verdict().text());
+        Part findings = add(room -> fit(
+                Stream.concat(trials.failureLines().stream(), trials.undecidedLines().stream())
+                        .collect(Collectors.joining("; ")),
+                room));
+        List<Part> checks = addChecks(trials.checks());
+        Part table = add(room -> spreads(trials, room));
+        add("");
+        add(labelled("trials", Figures.whole(trials.trials()) + ", starting at seed " + trials.seed()));
+        addFooter(trials.fingerprint());
+
+        grow(findings, 3);
+        grow(table, 9);
+        checks.forEach(part -> grow(part, maxLines));
+        Stream.of(findings, table).forEach(part -> grow(part, maxLines));
+        return parts.stream().flatMap(part -> part.lines.stream()).toList();
+    }
+
+    /** The first metrics of trials, as many as fit. */
+    private static List<String> spreads(TrialsReport trials, int room) {
+        List<Map.Entry<String, Spread>> metrics = trials.byImportance();
+        // a blank line, the header, its rule and the count of omitted rows
+        int shown = Math.min(metrics.size(), room - 4);
+        List<String> lines = new ArrayList<>();
+        if (shown > 0) {
+            lines.add("");
+            trials.table(metrics.subList(0, shown))
+                    .toString()
+                    .lines()
+                    .forEach(line -> lines.add(truncated(line, WIDTH)));
+            if (shown < metrics.size()) {
+                lines.add(" and " + Figures.counted(metrics.size() - shown, "more metric"));
+            }
+        }
+        return lines.size() <= room ? lines : spreads(trials, room - 1);
+    }
+
+    private List<Part> addChecks(CheckSummary summary) {
+        return Stream.of(CheckStatus.values())
+                .map(status -> add(room -> checks(summary, status, room)))
+                .toList();
+    }
+
+    private void addFooter(String fingerprint) {
+        add(labelled("fingerprint", fingerprint));
+        add(labelled("more", "--verbose prints all tables; --report run.html writes a report with charts"));
+    }
+
+    private Part add(IntFunction<List<String>> layout) {
+        Part part = new Part(layout);
+        parts.add(part);
+        return part;
+    }
+
+    private void add(String line) {
+        add(room -> line.isEmpty() ? List.of("") : fit(line, 1));
+    }
+
+    /** A blank line, if there is room for one. */
+    private Part gap() {
+        return add(room -> room > 1 ? List.of("") : List.of());
+    }
+
+    private void grow(Part part, int limit) {
+        int free = maxLines - parts.stream().mapToInt(one -> one.lines.size()).sum();
+        if (free > 0) {
+            part.lines = part.layout.apply(Math.min(limit, part.lines.size() + free));
+        }
+    }
+
+    /** The checks with a status: grouped by reason if that fits, otherwise their number and names. */
+    private static List<String> checks(CheckSummary summary, CheckStatus status, int room) {
+        Map<String, List<String>> byReason = new LinkedHashMap<>();
+        for (CheckSummary.Total check : summary.checks()) {
+            long runs = check.runs().with(status);
+            if (runs > 0) {
+                // the reason for a failure is the violation, which has its own lines
+                boolean hasReason =
+                        status != CheckStatus.FAILED && runs == check.runs().total();
+                String reason = hasReason && !check.reason().isEmpty() ? ": " + check.reason() : "";
+                byReason.computeIfAbsent(reason, unseen -> new ArrayList<>())
+                        .add(check.name()
+                                + Figures.coverage(runs, summary.runs().total()));
+            }
+        }
+        List<String> lines = new ArrayList<>();
+        byReason.forEach((reason, names) ->
+                lines.addAll(fit(labelled(status.text(), String.join(", ", names) + reason), room + 1)));
+        if (lines.size() <= room) {
+            return lines;
+        }
+        List<String> names = byReason.values().stream().flatMap(List::stream).toList();
+        return fit(
+                labelled(status.text(), Figures.counted(names.size(), "check") + ": " + String.join(", ", names)),
+                room);
+    }
+
+    private static List<String> ineffectiveFaults(RunResult result, int room) {
+        List<String> lines = FaultNotes.of(result.faults()).stream()
+                .flatMap(note -> fit(note, 3).stream())
+                .toList();
+        long count =
+                result.faults().stream().filter(fault -> !fault.hadEffect()).count();
+        return lines.size() <= room
+                ? lines
+                : List.of("note: " + Figures.counted(count, "fault") + " had no effect; see --verbose");
+    }
+
+    private static boolean hasOperations(RunResult result) {
+        return result.operations().invoked() > 0;
+    }
+
+    private void addOperations(RunResult result) {
+        if (!hasOperations(result)) {
+            add("no client operations, so latency, throughput and availability were not measured");
+            return;
+        }
+        LatencySummary latency = result.latency();
+        add(labelled(
+                "latency",
+                latency.count() == 0
+                        ? "not measured: no operation succeeded"
+                        : String.format(
+                                Locale.ROOT,
+                                "p50 %,.2f ms, p90 %,.2f ms, p99 %,.2f ms, max %,.2f ms",
+                                latency.p50Millis(),
+                                latency.p90Millis(),
+                                latency.p99Millis(),
+                                latency.maxMillis())));
+        add(labelled("throughput", FigureText.fixed(result.operationsPerSecond(), 1) + " successful operations/s"));
+        add(labelled("availability", RunSentences.availability(result).orElse("not measured")));
+        fit(RunSentences.counts(result.operations()), 2).forEach(this::add);
+    }
+
+    private void addAdministration(RunResult result) {
+        List<ActionOutcome> actions = result.administration();
+        long pending =
+                actions.stream().filter(action -> action.endedSeconds() == null).count();
+        long rejected = actions.stream()
+                .filter(action -> action.endedSeconds() != null && action.reason() != null)
+                .count();
+        if (!actions.isEmpty()) {
+            add(labelled(
+                    "actions",
+                    (actions.size() - pending - rejected) + " done, " + rejected + " rejected, " + pending
+                            + " pending at the end"));
+        }
+    }
+
+    private static List<String> timeline(RunResult result, int room) {
+        List<String> lines = new ArrayList<>(List.of(""));
+        lines.addAll(new Timeline(result.succeededPerSecond()).within(result.faults(), room - 1, WIDTH));
+        return lines.size() <= room ? lines : List.of();
+    }
+
+    /** Without clients, the protocol's metrics are the result. */
+    private static List<String> metrics(RunResult result, int room) {
+        List<String> lines = new ArrayList<>();
+        List<String> faults = FaultWindow.effective(result.faults()).stream()
+                .map(FaultWindow::fault)
+                .toList();
+        if (!faults.isEmpty()) {
+            lines.addAll(fit(labelled("faults", Figures.whole(faults.size()) + ": " + String.join("; ", faults)), 1));
+        }
+        List<String> metrics = new ArrayList<>();
+        result.measures().forEach((name, value) -> metrics.add(name + "=" + Figures.of(value)));
+        if (!metrics.isEmpty() && room > lines.size()) {
+            lines.addAll(fit(
+                    labelled("metrics", String.join("  ", metrics)), Math.min(MAX_METRIC_LINES, room - lines.size())));
+        }
+        return lines;
+    }
+
+    private static String labelled(String label, String text) {
+        return Strings.padEnd(label, LABEL_WIDTH, ' ') + text;
+    }
+
+    /** Wraps text between words, with a hanging indent, and truncates it after {@code maxLines}. Blank text has no lines. */
+    static List<String> fit(String text, int maxLines) {
+        return fit(text, maxLines, LABEL_WIDTH);
+    }
+
+    static List<String> fit(String text, int maxLines, int indent) {
+        List<String> lines = new ArrayList<>();
+        String rest = text.replaceAll("\\R\\s*|\\t", " ").stripTrailing();
+        while (rest.length() > WIDTH && lines.size() + 1 < maxLines) {
+            int end = lineEnd(rest, WIDTH);
+            lines.add(rest.substring(0, end).stripTrailing());
+            rest = " ".repeat(indent) + rest.substring(end).stripLeading();
+        }
+        if (!rest.isEmpty()) {
+            lines.add(truncated(rest, WIDTH));
+        }
+        return lines;
+    }
+
+    /** Truncates between words where possible, because half a number would be misread. */
+    static String truncated(String line, int width) {
+        return line.length() <= width
+                ? line
+                : line.substring(0, lineEnd(line, width - ELLIPSIS.length() - 1)) + " " + ELLIPSIS;
+    }
+
+    private static int lineEnd(String text, int width) {
+        int space = text.lastIndexOf(' ', width);
+        return space > LABEL_WIDTH ? space : width;
+    }
+}

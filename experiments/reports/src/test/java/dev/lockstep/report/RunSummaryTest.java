@@ -1,0 +1,101 @@
+package dev.lockstep.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class RunSummaryTest {
+
+    @Test
+    void aRunWithManyFaultsShowsTheMainMetricsAndCountsTheFaultsThatDoNotFit() {
+        String faults = IntStream.range(1, 41)
+                .mapToObj(i -> "crash: {node: 2, at: " + i + "00ms}, restart: {node: 2, at: " + i
+                        + "50ms}, restart: {node: 1, at: " + i + "60ms}")
+                .collect(Collectors.joining(", "));
+
+        assertThat(summary(run("{protocol: raft, nodes: 3, clients: 1, duration: 6s, faults: [" + faults + "]}")))
+                .containsSubsequence(
+                        "had no effect",
+                        "latency      p50 ",
+                        "throughput ",
+                        "availability ",
+                        "operations invoked",
+                        "━",
+                        "more faults",
+                        "fingerprint  ",
+                        "--verbose",
+                        "--report");
+    }
+
+    @Test
+    void aClusterWithoutAQuorumIsUndecidedAndHasNoLatency() {
+        assertThat(summary(run(
+                        "{protocol: raft, nodes: 2, clients: 1, faults: [crash: {node: 1, at: 1ms}], duration: 3s}")))
+                .contains("UNDECIDED", "latency      not measured")
+                .doesNotContain("all checks held");
+    }
+
+    @Test
+    void aRunWithoutClientsShowsTheMetricsOfTheProtocol() {
+        assertThat(summary(run("{protocol: raft, nodes: 3, clients: 0, duration: 2s}")))
+                .contains("no client operations", "metrics      ");
+    }
+
+    @Test
+    void aFailedRunShowsItsViolation() {
+        assertThat(summary(run("{protocol: echo, duration: 2s, options: {breakAfter: 5}}")))
+                .startsWith("\nA CHECK FAILED\nviolation of ");
+    }
+
+    @Test
+    void trialsShowInHowManyRunsACheckFailed() {
+        TrialsReport trials = TrialsReport.of(
+                null,
+                List.of(run("{protocol: echo, duration: 2s}"), run("{protocol: echo, options: {breakAfter: 5}}")),
+                new TreeMap<>());
+
+        for (int limit = 16; limit <= 35; limit++) {
+            assertThat(RunSummary.lines(trials, limit))
+                    .hasSizeLessThanOrEqualTo(limit)
+                    .startsWith("", "A CHECK FAILED")
+                    .contains("failed       answer-limit (1 of 2 runs)")
+                    .allMatch(line -> line.length() <= 100);
+        }
+        assertThat(RunSummary.lines(trials, 30)).anyMatch(line -> line.contains("latencyP99Millis"));
+    }
+
+    @Test
+    void textWithLineBreaksOrWithoutSpacesIsFitted() {
+        assertThat(RunSummary.fit("a\n\tb", 1)).containsExactly("a b");
+        assertThat(RunSummary.fit("x".repeat(500), 2))
+                .containsExactly("x".repeat(100), " ".repeat(13) + "x".repeat(83) + " ...");
+    }
+
+    private static RunResult run(String yaml) {
+        return Runner.run(Scenario.fromYaml(yaml), 1);
+    }
+
+    /** Checks the size and the outcomes at every limit, and returns the summary of the usual size. */
+    private static String summary(RunResult result) {
+        for (int limit = 16; limit <= 35; limit++) {
+            List<String> lines = RunSummary.lines(result, limit);
+            assertThat(lines)
+                    .hasSizeLessThanOrEqualTo(limit)
+                    .allMatch(line -> line.length() <= 100 && !line.contains("\n"));
+            result.checks()
+                    .forEach(check -> assertThat(lines)
+                            .anyMatch(line -> line.startsWith(check.status().text())));
+        }
+        String text = String.join("\n", RunSummary.lines(result, 30));
+
+        result.checks().forEach(check -> assertThat(text).contains(check.name()));
+        return text;
+    }
+}
