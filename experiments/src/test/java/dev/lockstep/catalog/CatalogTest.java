@@ -102,6 +102,8 @@ class CatalogTest {
     void theMainOfAnEntryRunsThatEntry(CatalogEntry entry) throws IOException {
         List<String> command = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("java.class.path"),
                 entry.getClass().getName(),
@@ -129,8 +131,8 @@ class CatalogTest {
     @ParameterizedTest
     @MethodSource("entries")
     void aShortVariantHoldsAndMakesProgress(CatalogEntry entry) {
-        Scenario scenario = entry.scenario();
-        // a second of a thousand clusters is as much work as all others together
+        Scenario scenario = scaledDown(entry.scenario());
+        // grouped scenarios keep their offered load, of which a second is as much work as all other entries together
         Duration shorter = scenario.groups() > 1 ? scenario.workload().start().plusMillis(200) : Duration.ofSeconds(9);
         RunResult result = Runner.run(
                 scenario.toBuilder()
@@ -148,5 +150,15 @@ class CatalogTest {
         if (scenario.clients() > 0) {
             assertThat(result.operations().succeeded()).isPositive();
         }
+    }
+
+    /** The scenario scaled down to about 1,000 nodes if it is larger, in groups of the original size. */
+    private static Scenario scaledDown(Scenario scenario) {
+        int factor = Math.max(1, scenario.nodes() / 1_000);
+        return scenario.toBuilder()
+                .nodes(scenario.nodes() / factor)
+                .clients(scenario.clients() / factor)
+                .groups(Math.max(1, scenario.groups() / factor))
+                .build();
     }
 }

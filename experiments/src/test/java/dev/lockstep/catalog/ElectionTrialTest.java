@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The settings of an election experiment mean what they say. */
@@ -36,6 +37,7 @@ class ElectionTrialTest {
     private static final Scenario PUBLISHED = new RaftElection().scenario();
     private static final ElectionSetup SETUP = ElectionSetup.DEFAULTS;
 
+    @Tag("slow")
     @Test
     void theLeaderCrashesUniformlyInItsHeartbeatInterval() {
         double intervalMillis = 75;
@@ -157,6 +159,7 @@ class ElectionTrialTest {
     }
 
     /** The mean of 1,000 trials has a standard error of 1.8 ms, their median one of 2.2 ms; the seeds are fixed. */
+    @Tag("slow")
     @Test
     void theMiddleCurveOfFigure16IsTheOneThatWasPublished() {
         double[] millis = sorted(PUBLISHED, SETUP, 1_000);
@@ -164,6 +167,7 @@ class ElectionTrialTest {
     }
 
     /** The mean of 2,000 trials has a standard error of 2.5 ms; the seeds are fixed. */
+    @Tag("slow")
     @Test
     void theWideAreaElectionWithDifferentLogsTakesWhatWasPublished() {
         Scenario scenario = withTimeouts(PUBLISHED, 300, 600).toBuilder()

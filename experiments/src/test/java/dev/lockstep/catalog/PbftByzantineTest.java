@@ -13,6 +13,7 @@ import dev.lockstep.scenario.Violation;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -44,6 +45,7 @@ class PbftByzantineTest {
         return new Behaviours(new PbftProtocol().behaviours()).names().stream();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("behaviours")
     void oneReplicaOfFourOrOneClientMayDoThisForEver(String behaviour) {

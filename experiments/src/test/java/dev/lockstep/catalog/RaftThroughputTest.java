@@ -14,6 +14,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -24,6 +25,7 @@ class RaftThroughputTest {
     private static final ByteSize SMALL = new ByteSize(100);
     private static final ByteSize LARGE = new ByteSize(4_000);
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({
         "100, 3, 64, CPU",

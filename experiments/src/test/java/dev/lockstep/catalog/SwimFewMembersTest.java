@@ -13,12 +13,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** SWIM with its defaults among fewer members than it would ask for help and for confirmation. */
 class SwimFewMembersTest {
 
-    private static final int RUNS = 400;
-
-    private static double meanDetectionSeconds(int nodes, String options) {
+    private static double meanDetectionSeconds(int nodes, String options, int runs) {
         Scenario scenario = Scenario.fromYaml("{protocol: swim, nodes: " + nodes
                 + ", clients: 0, duration: 45s, options: " + options + ", faults: [{crash: {node: 1, at: 5300ms}}]}");
-        return IntStream.rangeClosed(1, RUNS)
+        return IntStream.rangeClosed(1, runs)
                 .mapToObj(seed -> Runner.run(scenario, seed).measures())
                 .peek(measures -> assertThat(measures).containsEntry("crashesDetected", 1L))
                 .mapToDouble(
@@ -30,8 +28,9 @@ class SwimFewMembersTest {
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 4})
     void dynamicSuspicionDelaysNothingThatNobodyCanConfirm(int nodes) {
-        assertThat(meanDetectionSeconds(nodes, "{}"))
-                .isEqualTo(meanDetectionSeconds(nodes, "{lifeguard: {dynamicSuspicion: false}}"));
+        // the equality is exact, so it needs no large sample
+        assertThat(meanDetectionSeconds(nodes, "{}", 40))
+                .isEqualTo(meanDetectionSeconds(nodes, "{lifeguard: {dynamicSuspicion: false}}", 40));
     }
 
     /**
@@ -41,6 +40,6 @@ class SwimFewMembersTest {
      */
     @Test
     void amongThreeACrashIsDetectedWithinTheTimeOfTheFormula() {
-        assertThat(meanDetectionSeconds(3, "{}")).isCloseTo(67 / 96.0 + 1 + 4, within(0.12));
+        assertThat(meanDetectionSeconds(3, "{}", 400)).isCloseTo(67 / 96.0 + 1 + 4, within(0.12));
     }
 }

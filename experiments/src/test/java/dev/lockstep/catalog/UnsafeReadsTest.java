@@ -22,6 +22,7 @@ import dev.lockstep.workload.WriteMix;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Reads that are not linearizable are found out, by the answers of clients or by what servers had applied. */
@@ -40,12 +41,14 @@ class UnsafeReadsTest {
                 .contains("reads-are-current");
     }
 
+    @Tag("slow")
     @Test
     void aLeaseSurvivesAClockThatRunsAsSlowlyAsTheBoundAllows() {
         assertThat(violated(cutOffWithASlowClock(new ReadOptions(ReadMode.LEASE, 1)), 20))
                 .isEmpty();
     }
 
+    @Tag("slow")
     @Test
     void readIndexDoesNotDependOnClocks() {
         assertThat(violated(cutOffWithASlowClock(new ReadOptions(ReadMode.READ_INDEX)), 20))

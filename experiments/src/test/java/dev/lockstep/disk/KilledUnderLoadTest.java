@@ -15,12 +15,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A process is killed in the middle of its work, and another one goes on from its files. */
 @Timeout(600)
+@Tag("slow")
 class KilledUnderLoadTest {
 
     /** More are a matter of patience: {@code -Dkills=50}. */
@@ -53,6 +55,8 @@ class KilledUnderLoadTest {
     private void runAndKill(int seed, Set<String> acknowledged) throws IOException, InterruptedException {
         Process victim = new ProcessBuilder(
                         ProcessHandle.current().info().command().orElseThrow(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
                         "-cp",
                         System.getProperty("java.class.path"),
                         Victim.class.getName(),

@@ -53,7 +53,9 @@ class ManualTest {
         ProcessBuilder builder = new ProcessBuilder(
                 ProcessHandle.current().info().command().orElseThrow(),
                 "-XX:TieredStopAtLevel=1",
+                "-XX:ReservedCodeCacheSize=240m",
                 "-XX:+UseSerialGC",
+                "-XX:NewSize=256m",
                 "-Dfile.encoding=UTF-8",
                 "-cp",
                 absoluteClassPath(),

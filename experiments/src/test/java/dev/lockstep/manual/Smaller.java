@@ -33,6 +33,10 @@ final class Smaller {
             new Change("compare raft-across-regions --arm protocol", "$", " --set duration=6s --seeds 1..2"),
             new Change("run queueing --set experiment.laws", "$", " --set experiment.arrivals=2000"),
             new Change("run queueing --set experiment.loads", "$", " --set experiment.arrivals=2000"),
+            new Change(
+                    "run raft-groups",
+                    "$",
+                    " --set groups=4 --set nodes=20 --set clients=4 --set workload.openLoop.rate=400"),
             new Change("run gossip-at-scale", "$", " --set nodes=1000"),
             new Change(
                     "run gossip-lifeguard",

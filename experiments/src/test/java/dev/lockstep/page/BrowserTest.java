@@ -30,6 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Pages as a reader sees them: opened in a browser, wide and narrow, light and dark. */
 @Tag("browser")
+@Tag("slow")
 class BrowserTest {
 
     private static final String SHORT = "raft-quorums --set duration=3s";

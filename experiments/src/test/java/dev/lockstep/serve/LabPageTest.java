@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** What people do in the page, in a browser. With {@code -Dpictures=FOLDER} each step leaves a picture. */
 @Tag("browser")
 @Timeout(180)
+@Tag("slow")
 class LabPageTest {
 
     private static final int DESKTOP = 1_100;

@@ -22,7 +22,8 @@ import javax.tools.ToolProvider;
 /** Compiles the changed classes of mutants in memory, against all others as they are. For one thread at a time. */
 final class MutantCompiler implements AutoCloseable {
 
-    private static final List<String> OPTIONS = List.of("-proc:none", "-nowarn", "-Xlint:none", "-parameters");
+    private static final List<String> OPTIONS =
+            List.of("-proc:none", "-nowarn", "-Xlint:none", "-parameters", "-XDstringConcat=inline");
 
     private final JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     /** It remembers what is in the jars of the class path, which takes longer than to compile a class. */

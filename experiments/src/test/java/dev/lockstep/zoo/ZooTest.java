@@ -8,6 +8,7 @@ import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.Violation;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,10 +20,20 @@ class ZooTest {
     private static final Hunt.Budget FEW = new Hunt.Budget(40, 60, 0);
 
     @Test
-    void eachMutantFitsTheSourcesAndCompiles() throws Exception {
+    void eachMutantFitsTheSources() {
+        for (Species species : Species.all()) {
+            assertThat(species.mutants()).extracting(Mutant::name).doesNotHaveDuplicates();
+            for (Mutant mutant : species.mutants()) {
+                assertThat(MutatedSource.of(mutant)).isNotEmpty();
+            }
+        }
+    }
+
+    @Tag("slow")
+    @Test
+    void eachMutantCompiles() throws Exception {
         try (MutantCompiler compiler = new MutantCompiler()) {
             for (Species species : Species.all()) {
-                assertThat(species.mutants()).extracting(Mutant::name).doesNotHaveDuplicates();
                 for (Mutant mutant : species.mutants()) {
                     assertThat(compiler.compile(mutant)).isNotEmpty();
                 }
@@ -42,6 +53,7 @@ class ZooTest {
                 .hasMessageContaining("mutant of-yesterday is out of date: in raft/Election");
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({
         "seeds, raft, commits-older-terms-by-counting, commit-rule",
@@ -75,6 +87,7 @@ class ZooTest {
         }
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"raft", "pbft", "swim", "anti-entropy", "rumor", "broadcast"})
     void noCheckSpeaksAgainstAProtocolAsItIs(String protocol) {

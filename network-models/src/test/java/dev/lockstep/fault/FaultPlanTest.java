@@ -18,6 +18,7 @@ import net.jqwik.api.Combinators;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -227,6 +228,7 @@ final class FaultPlanTest {
                 times.map(Fault.Heal::new));
     }
 
+    @Tag("slow")
     @Test
     void aPlanOfManyFaultsIsReadAgain() {
         List<Fault> faults = new ArrayList<>();

@@ -11,9 +11,12 @@ import dev.lockstep.random.Mix;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
+/** Tagged slow because only those tests run with the optimizing compiler, as simulations do. */
+@Tag("slow")
 final class HotPathTest {
 
     private static final int MESSAGES = 200_000;

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -60,6 +61,7 @@ class NormalCaseTest {
     // the same against the formula, for other delays and with silent replicas; both means have standard errors below
     // 0.4 %
 
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({"4, 0", "4, 1", "5, 1", "6, 0", "7, 0", "7, 1", "7, 2", "10, 3", "13, 2", "16, 5"})
     void itTakesAsLongAsThreeHopsThatWaitForTheMiddleOneOfSeveralDelays(int replicas, int silent) {

@@ -14,6 +14,7 @@ import dev.lockstep.random.Mix;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -32,6 +33,7 @@ class MembershipUnderFaultsTest {
     /** More seeds for a longer look: {@code -Dlockstep.membership.seeds=5000}. */
     private static final int SEEDS = Integer.getInteger("lockstep.membership.seeds", 60);
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource(Changes.class)
     void agreementHoldsAndEverythingEnds(Changes changes) {

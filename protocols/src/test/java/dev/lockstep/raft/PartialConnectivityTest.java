@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.raft.RaftCluster.CutShape;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -32,6 +33,7 @@ class PartialConnectivityTest {
     }
 
     /** The leader's messages arrive, and those to it do not: it leads, and cannot commit. */
+    @Tag("slow")
     @ParameterizedTest
     @CsvSource({
         "false, false, false, LOST",

@@ -7,6 +7,7 @@ import dev.lockstep.kernel.StopReason;
 import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -41,6 +42,7 @@ class RaftClusterTest {
      * Large batches, small ones, and single entries with disks that are waited for, all with reads by the leader; reads
      * through the log; reads by followers; reads under a lease.
      */
+    @Tag("slow")
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5})
     void crashesLossesAndPartitionsBreakNothingAndEveryOperationIsAnsweredInTheEnd(int variant) {

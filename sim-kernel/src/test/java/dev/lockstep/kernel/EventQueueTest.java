@@ -14,6 +14,7 @@ import net.jqwik.api.EdgeCasesMode;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -67,6 +68,7 @@ class EventQueueTest {
         pair.popAll();
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @EnumSource
     void aLargeSetOfPendingEventsComesInOrder(Increments increments) {

@@ -17,6 +17,7 @@ import org.apache.commons.math3.distribution.RealDistribution;
 import org.apache.commons.math3.distribution.UniformRealDistribution;
 import org.apache.commons.math3.distribution.WeibullDistribution;
 import org.apache.commons.math3.stat.inference.KolmogorovSmirnovTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -46,6 +47,7 @@ class DistributionTest {
                 Arguments.of(Distribution.gamma(0.5, 9.5), new GammaDistribution(9.5, 0.5)));
     }
 
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("distributions")
     void samplesFollowTheDistributionFunction(Distribution distribution, RealDistribution expected) {

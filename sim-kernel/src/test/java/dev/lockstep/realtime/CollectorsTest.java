@@ -7,10 +7,12 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each collector of this JVM in a JVM of its own, which collects once while both meters watch. */
+@Tag("slow")
 class CollectorsTest {
 
     @ParameterizedTest

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +89,7 @@ class RealTimeHostTest {
     }
 
     /** A lost wake-up of a node or of the conductor would leave the ball lying, and the run would not end. */
+    @Tag("slow")
     @ParameterizedTest
     @MethodSource("threadsAndNetwork")
     void noWakeUpIsLost(Threads threads, int network) {

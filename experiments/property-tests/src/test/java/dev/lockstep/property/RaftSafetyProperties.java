@@ -3,12 +3,14 @@ package dev.lockstep.property;
 import dev.lockstep.scenario.Scenario;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
+import net.jqwik.api.Tag;
 import net.jqwik.api.domains.Domain;
 
 /** What Raft promises whatever goes wrong, and what it promises when nothing goes wrong any more. */
 @Domain(LockstepDomain.class)
 class RaftSafetyProperties {
 
+    @Tag("slow")
     @Property(tries = 100)
     void noFaultsBreakSafety(
             @ForAll

@@ -27,6 +27,7 @@ import net.jqwik.api.Arbitrary;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Shrinkable;
+import net.jqwik.api.Tag;
 
 /** How values shrink, without simulations: by what they are. */
 class ShrinkingTest {
@@ -49,6 +50,7 @@ class ShrinkingTest {
         requireSound(draw(SPACE.scenarios(), seed).value());
     }
 
+    @Tag("slow")
     @Property(tries = 10)
     void everyScenarioOnTheWayDownIsValidHealsInTimeAndIsSimpler(@ForAll long seed) {
         Random random = new Random(seed);

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class MedianRatioTest {
@@ -31,6 +32,7 @@ class MedianRatioTest {
                 .isEqualTo(new MedianRatio(1.5, 1.5, 1.5));
     }
 
+    @Tag("slow")
     @Test
     void theIntervalCoversTheTrueRatioAboutAsOftenAsItSays() {
         Random random = new Random(1);

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,6 +104,7 @@ class DoctorCommandTest {
                 .doesNotContain("HASH_ORDER");
     }
 
+    @Tag("slow")
     @Test
     void aRunThatDiffersFromJvmToJvmIsToldWithTheCallThatIsTheReason() throws Exception {
         Path scenario = Files.writeString(folder.resolve("leaky.yaml"), SCENARIO.formatted("SALTED_ORDER"));

@@ -8,12 +8,14 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is left of a hunt whose process is told to end. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class EndedHuntTest {
 
     @TempDir
@@ -25,6 +27,8 @@ class EndedHuntTest {
     void startAHuntThatFindsSomething() throws IOException {
         process = new ProcessBuilder(
                         ProcessHandle.current().info().command().orElseThrow(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
                         "-cp",
                         System.getProperty("java.class.path"),
                         "dev.lockstep.cli.Lockstep",

@@ -8,12 +8,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a run on real threads leaves whose process is told to end. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class EndedRealRunTest {
 
     @TempDir
@@ -38,6 +40,8 @@ class EndedRealRunTest {
     private Process start(String... more) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(
                 ProcessHandle.current().info().command().orElseThrow(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("java.class.path"),
                 "dev.lockstep.cli.Lockstep",

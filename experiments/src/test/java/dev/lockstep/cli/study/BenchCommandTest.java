@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -97,6 +98,7 @@ class BenchCommandTest {
                 targets.toString());
     }
 
+    @Tag("slow")
     @Test
     void aCaseThatIsRunAloneTellsWhatItTookAndIsNotPartOfTheQuickOnes() throws IOException {
         Files.writeString(Path.of(suite), SUITE.replace("category: latency", "alone: true\n    category: latency"));

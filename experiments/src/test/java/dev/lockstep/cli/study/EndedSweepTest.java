@@ -11,12 +11,14 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What is left of a sweep whose process is told to end, or is ended without being asked. */
 @Timeout(value = 3, unit = TimeUnit.MINUTES)
+@Tag("slow")
 class EndedSweepTest {
 
     private static final int ENOUGH_ROWS = 5;
@@ -30,6 +32,8 @@ class EndedSweepTest {
     void startASweepOfManyRuns() throws IOException {
         process = new ProcessBuilder(
                         ProcessHandle.current().info().command().orElseThrow(),
+                        "-XX:TieredStopAtLevel=1",
+                        "-XX:+UseSerialGC",
                         "-cp",
                         System.getProperty("java.class.path"),
                         "dev.lockstep.cli.Lockstep",

@@ -13,6 +13,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +23,10 @@ class SweepFolderTest {
 
     private static final List<String> DETERMINISTIC = List.of("runs.csv", "runs.jsonl", "cells.csv", "sweep.json");
     private static final int RUNS = 8;
+
+    /** The files of a complete sweep on one worker. Tests only read them. */
+    @TempDir
+    private static Path whole;
 
     @TempDir
     private Path folder;
@@ -40,13 +45,17 @@ class SweepFolderTest {
                 .seeds(1, 2);
     }
 
+    @BeforeAll
+    static void storeTheWholeSweep() throws IOException {
+        store(sweep().parallel(1), whole);
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 5})
     void theBytesAreTheSameForAnyNumberOfWorkers(int workers) throws IOException {
-        Path expected = keep(sweep().parallel(1), "expected");
         Path actual = keep(sweep().parallel(workers), "actual");
         for (String file : DETERMINISTIC) {
-            assertThat(actual.resolve(file)).hasSameBinaryContentAs(expected.resolve(file));
+            assertThat(actual.resolve(file)).hasSameBinaryContentAs(whole.resolve(file));
         }
         assertThat(Files.readAllLines(actual.resolve("timing.csv")))
                 .hasSize(1 + RUNS)
@@ -57,7 +66,6 @@ class SweepFolderTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2, 3, 4, 5, 6, 7, 8})
     void aSweepThatEndsAnywhereLeavesAPrefixOfWholeRows(int completed) throws IOException {
-        Path whole = keep(sweep(), "whole");
         Path broken = Files.createDirectory(folder.resolve("broken"));
         Sweep sweep = sweep().parallel(2);
         try (SweepFolder files = SweepFolder.create(broken, sweep.plan())) {
@@ -172,7 +180,10 @@ class SweepFolderTest {
     }
 
     private Path keep(Sweep sweep, String name) throws IOException {
-        Path kept = Files.createDirectory(folder.resolve(name));
+        return store(sweep, Files.createDirectory(folder.resolve(name)));
+    }
+
+    private static Path store(Sweep sweep, Path kept) throws IOException {
         SweepExecution execution = sweep.prepare();
         try (SweepFolder files = SweepFolder.create(kept, execution.plan())) {
             files.finish(execution.run(files));

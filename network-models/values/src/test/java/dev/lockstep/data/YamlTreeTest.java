@@ -83,8 +83,8 @@ final class YamlTreeTest {
         String comment = " ".repeat(TextLimits.MOST_CHARACTERS - 4);
         assertThatThrownBy(() -> LockstepMapper.yaml().readTree("a: 1" + comment + "!"))
                 .hasMessage("the text has 100000001 characters, but must have at most 100000000");
-        // the parser's own limit would be three million
-        String letters = "x".repeat(4_000_000);
+        // the parser's own limit would be three million; it takes quadratic time in the length of one word
+        String letters = ("x".repeat(99) + " ").repeat(40_000) + "x";
         assertThat(LockstepMapper.yaml().readTree("a: " + letters).path("a").textValue())
                 .isEqualTo(letters);
     }
