@@ -1,6 +1,6 @@
-# For the repository of a protocol of yours: copy it to .github/workflows there.
-# A pull request fails if it makes a figure of suite.yaml worse than on the branch that it goes to; the report tells which.
-# The variable LOCKSTEP_REPOSITORY, in the settings of your repository, says where Lockstep is, as OWNER/NAME.
+# Copy this workflow to .github/workflows in your protocol's repository.
+# It fails a pull request that regresses a metric of suite.yaml relative to the base branch.
+# Set the repository variable LOCKSTEP_REPOSITORY to Lockstep's repository, as OWNER/NAME.
 name: compare
 on: pull_request
 permissions:

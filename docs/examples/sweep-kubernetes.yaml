@@ -1,10 +1,10 @@
-# A sweep as an indexed job of Kubernetes, one shard for each index. The claim "sweep" is a volume that all pods can write to
-# (ReadWriteMany); put lockstep.jar and study.yaml into it before. When the job is complete, put the shards together where the
+# Runs a sweep as a Kubernetes indexed Job, one shard per index. The claim "sweep" must be writable by all pods
+# (ReadWriteMany) and contain lockstep.jar and study.yaml. When the Job completes, merge the shards where the
 # volume is mounted:
 #
 #   java -jar lockstep.jar merge shards/* --out study
 #
-# A pod that is evicted or fails goes on where it was, because its successor has the same index and thus the same folder.
+# The replacement for an evicted or failed pod has the same index and directory, so it resumes the shard.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -22,7 +22,7 @@ spec:
           image: eclipse-temurin:17-jre
           workingDir: /sweep
           env:
-            - name: SHARDS # as many as completions
+            - name: SHARDS # must equal completions
               value: "16"
           command: [/bin/bash, -c]
           args:

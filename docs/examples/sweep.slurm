@@ -1,10 +1,10 @@
 #!/bin/bash
-# A sweep as an array of Slurm jobs, one shard each, and a last job that puts the shards together:
+# Runs a sweep as a Slurm job array, one shard per job. A final job merges the shards.
 #
 #   sbatch sweep.slurm study.yaml
 #
-# LOCKSTEP is what starts Lockstep on the nodes; results go below the folder from which you submit.
-# A job that is preempted or runs out of time goes on where it was when it is requeued or submitted again.
+# LOCKSTEP is the command that starts Lockstep on the compute nodes. Results are written under the submission directory.
+# A job that is preempted or runs out of time resumes when it is requeued or submitted again.
 #SBATCH --job-name=lockstep-sweep
 #SBATCH --array=0-15
 #SBATCH --cpus-per-task=8
@@ -19,7 +19,7 @@ shards=$((SLURM_ARRAY_TASK_MAX + 1))
 out=$(basename "$sweep" .yaml)
 
 if [[ ${SLURM_ARRAY_TASK_ID} == 0 && ${SLURM_RESTART_COUNT:-0} == 0 ]]; then
-  # it begins when all shards have ended well
+  # starts after all shards have succeeded
   sbatch --dependency=afterok:"$SLURM_ARRAY_JOB_ID" --job-name=lockstep-merge --time=01:00:00 \
     --wrap "$lockstep merge $out-shards/* --out $out"
 fi
