@@ -1,6 +1,6 @@
 /**
- * The experiments that come with Lockstep, one class each. Open one, read what it shows, and run its {@code main}; or
- * name it on the command line.
+ * The built-in experiments, one class each. The class comment explains what the experiment shows. Run its {@code main}
+ * method, or pass its name to {@code lockstep run}.
  *
  * <p>Its types are for users.
  */

@@ -1,5 +1,7 @@
 /**
- * The command line: {@code lockstep run}, {@code sweep}, {@code replay}, {@code list}, {@code schema} and {@code diff}.
+ * The entry point of the command line, {@link dev.lockstep.cli.Lockstep}, and the options, error handling and output
+ * that commands share. Most commands are in the subpackages {@code run}, {@code study}, {@code failure} and
+ * {@code history}.
  *
  * <p>Its types are for users.
  */

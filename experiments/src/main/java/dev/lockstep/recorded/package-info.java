@@ -1,6 +1,6 @@
 /**
- * Histories of operations in files: those of runs, and those that somebody else has recorded, also of other systems, in the
- * forms of Jepsen. They are checked by {@link dev.lockstep.check.Linearizability}.
+ * Reads and writes operation histories, from Lockstep runs or from other systems in Jepsen's formats.
+ * {@link dev.lockstep.check.Linearizability} checks them.
  *
  * <p>Its types are internal.
  */

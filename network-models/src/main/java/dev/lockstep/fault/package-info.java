@@ -1,7 +1,7 @@
 /**
- * Faults as data. A {@link dev.lockstep.fault.FaultPlan} is a list of {@link dev.lockstep.fault.Fault}s that can be
- * printed, stored and shrunk; a {@link dev.lockstep.fault.FaultInjector} makes them happen in a run; a
- * {@link dev.lockstep.fault.FaultGenerator} draws plans from a seed.
+ * Fault injection, with faults as data. A {@link dev.lockstep.fault.FaultPlan} is a list of
+ * {@link dev.lockstep.fault.Fault}s that can be printed, stored and shrunk. A {@link dev.lockstep.fault.FaultInjector}
+ * applies it to a run, and a {@link dev.lockstep.fault.FaultGenerator} generates random plans from a seed.
  *
  * <p>Its types are for users.
  */

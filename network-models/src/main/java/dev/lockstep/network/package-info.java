@@ -1,10 +1,10 @@
 /**
- * What carries messages: links, topologies and region matrices.
+ * The network model: links, topologies and inter-region latency matrices.
  *
- * <p>A {@link dev.lockstep.network.NetworkConfig} says what the network is like; a
- * {@link dev.lockstep.network.ModeledNetwork} decides the fate of each transmission by passing it through stages, each
- * of which knows one thing that can happen to it. All chance is keyed: the fate of a message depends on the seed, its
- * sender, receiver, time and rank, and on nothing that happened to other messages, except where they share a queue.
+ * <p>A {@link dev.lockstep.network.NetworkConfig} describes the network. A {@link dev.lockstep.network.ModeledNetwork}
+ * passes each transmission through a pipeline of stages, each of which models one effect, such as delay or loss.
+ * Randomness is keyed by seed, sender, receiver, send time and index among simultaneous sends, so messages affect each
+ * other only through shared queues.
  *
  * <p>Its types are for users.
  */

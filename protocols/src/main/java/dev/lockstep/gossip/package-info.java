@@ -1,11 +1,15 @@
 /**
- * Gossip: protocols in which each node talks to a few random others, and what all of them hear grows like an epidemic.
+ * Gossip protocols, in which each node contacts a few random peers and information spreads like an epidemic. This
+ * package contains their shared parts, such as the peer selection ({@link dev.lockstep.gossip.Peers}) of rumor
+ * mongering and anti-entropy.
  *
- * <p>{@link dev.lockstep.gossip.rumor} is rumor mongering, {@link dev.lockstep.gossip.antientropy} keeps
- * replicas of a map equal, {@link dev.lockstep.gossip.swim} is SWIM membership, {@link dev.lockstep.gossip.broadcast} is
- * HyParView and Plumtree. Whom a node contacts is said by {@link dev.lockstep.gossip.Peers}, for rumors and anti-entropy
- * alike. What its figures should be by theory stands in code, in
- * {@link dev.lockstep.gossip.theory}.
+ * <ul>
+ *   <li>{@link dev.lockstep.gossip.rumor}: rumor mongering.
+ *   <li>{@link dev.lockstep.gossip.antientropy}: reconciliation of replicated maps.
+ *   <li>{@link dev.lockstep.gossip.swim}: SWIM membership.
+ *   <li>{@link dev.lockstep.gossip.broadcast}: HyParView and Plumtree.
+ *   <li>{@link dev.lockstep.gossip.theory}: analytical predictions.
+ * </ul>
  *
  * <p>Its types are for users.
  */

@@ -1,29 +1,40 @@
 /**
- * PBFT, as in Castro and Liskov, "Practical Byzantine fault tolerance", OSDI 1999, cited as OSDI'99, and "Practical Byzantine
- * fault tolerance and proactive recovery", ACM Transactions on Computer Systems 20(4), 2002, cited as TOCS; what the article
- * shortens is cited from Castro's thesis, "Practical Byzantine fault tolerance", MIT, 2001. All are cited by section.
+ * PBFT, as in Castro and Liskov, "Practical Byzantine fault tolerance", OSDI 1999 (cited as OSDI'99), and "Practical
+ * Byzantine fault tolerance and proactive recovery", ACM Transactions on Computer Systems 20(4), 2002 (TOCS). Details
+ * that the articles omit follow Castro's thesis, "Practical Byzantine fault tolerance", MIT, 2001. Unqualified section
+ * numbers below refer to OSDI'99.
  *
- * <p>Where to find what: {@link dev.lockstep.pbft.Ordering} is the three phases of OSDI'99 §4.2,
- * {@link dev.lockstep.pbft.Proposing} how the primary makes batches, {@link dev.lockstep.pbft.Execution} what happens to
- * what is committed, {@link dev.lockstep.pbft.Checkpoints} §4.3, {@link dev.lockstep.pbft.StateTransfer} and
- * {@link dev.lockstep.pbft.MessageRetransmission} how a replica catches up, with {@link dev.lockstep.pbft.PartFetcher} and
- * {@link dev.lockstep.pbft.StateSource} for the parts of a state (thesis §5.3). {@link dev.lockstep.pbft.ViewChanges} is §4.4,
- * in two ways. Where messages are signed, {@link dev.lockstep.pbft.SignedNewViews} shows what a new view rests on, and
- * {@link dev.lockstep.pbft.CertificateRule} decides what it begins with. Where they carry codes, which show others nothing,
- * it is {@link dev.lockstep.pbft.AcknowledgedNewViews} and {@link dev.lockstep.pbft.QuorumRule}, of TOCS §4.5.
- * {@link dev.lockstep.pbft.ClientDesk} and {@link dev.lockstep.pbft.PbftClient} are §4.1. {@link dev.lockstep.pbft.Journal} and {@link dev.lockstep.pbft.CrashRecovery}
- * let a replica come back from a crash as a correct one. {@link dev.lockstep.pbft.ProactiveNode} is TOCS §5: whoever was
- * rebooted does not believe its disk, and recovers. {@link dev.lockstep.pbft.Quorums} has all arithmetic of quorums,
- * {@link dev.lockstep.pbft.Authenticator} says what stands for cryptography. {@link dev.lockstep.pbft.PbftNode} only
- * dispatches.
+ * <p>{@link dev.lockstep.pbft.PbftNode} dispatches messages and timers to these components:
  *
- * <p>What is observed: {@link dev.lockstep.pbft.PbftEvent} tells everything, {@link dev.lockstep.pbft.invariants.PbftInvariants} lists
- * the safety properties, the measures count. {@link dev.lockstep.pbft.invariants.Evidence} finds whom the messages of correct replicas
- * prove faulty, {@link dev.lockstep.pbft.LivenessBound} is the closed form of how long a request may take.
+ * <ul>
+ *   <li>Clients (§4.1): {@link dev.lockstep.pbft.PbftClient} and, on the replica, {@link dev.lockstep.pbft.ClientDesk}.
+ *       {@link dev.lockstep.pbft.RequestPool} adds one defence against faulty clients that is not in the papers.
+ *   <li>Normal case (§4.2): {@link dev.lockstep.pbft.Proposing} forms batches, {@link dev.lockstep.pbft.Ordering} runs
+ *       the three phases, and {@link dev.lockstep.pbft.Execution} executes the batches.
+ *   <li>Checkpoints (§4.3): {@link dev.lockstep.pbft.Checkpoints}.
+ *   <li>Catching up: {@link dev.lockstep.pbft.MessageRetransmission} and {@link dev.lockstep.pbft.StateTransfer}, with
+ *       {@link dev.lockstep.pbft.PartFetcher} and {@link dev.lockstep.pbft.StateSource} for the parts of a state
+ *       (thesis §5.3).
+ *   <li>View changes (§4.4): {@link dev.lockstep.pbft.ViewChanges}. With signatures,
+ *       {@link dev.lockstep.pbft.SignedNewViews} justifies a new view and {@link dev.lockstep.pbft.CertificateRule}
+ *       selects its initial batches. MACs prove nothing to a third party, so with them
+ *       {@link dev.lockstep.pbft.AcknowledgedNewViews} and {@link dev.lockstep.pbft.QuorumRule} are used instead (TOCS
+ *       §4.5).
+ *   <li>Crash recovery: {@link dev.lockstep.pbft.Journal} and {@link dev.lockstep.pbft.CrashRecovery} let a crashed
+ *       replica restart as a correct one.
+ *   <li>Proactive recovery (TOCS §5): {@link dev.lockstep.pbft.ProactiveNode}. A rebooted replica does not trust its
+ *       disk.
+ *   <li>{@link dev.lockstep.pbft.Quorums} computes quorum sizes, and {@link dev.lockstep.pbft.Authenticator} models
+ *       cryptography.
+ * </ul>
  *
- * <p>Who lies: {@link dev.lockstep.pbft.byzantine.PbftBehaviours} lists the lies, each a {@link dev.lockstep.pbft.byzantine.Lie}, and a
- * {@link dev.lockstep.pbft.byzantine.Forger} puts them into messages. Against faulty clients there is one rule beyond the papers, in
- * {@link dev.lockstep.pbft.RequestPool}.
+ * <p>Invariants and metrics observe {@link dev.lockstep.pbft.PbftEvent}s.
+ * {@link dev.lockstep.pbft.invariants.PbftInvariants} lists the safety properties,
+ * {@link dev.lockstep.pbft.invariants.Evidence} identifies provably faulty replicas, and
+ * {@link dev.lockstep.pbft.LivenessBound} bounds the latency of a request.
+ *
+ * <p>{@link dev.lockstep.pbft.byzantine.PbftBehaviours} lists the Byzantine behaviours. Each is a
+ * {@link dev.lockstep.pbft.byzantine.Lie} that builds its messages with a {@link dev.lockstep.pbft.byzantine.Forger}.
  *
  * <p>Its types are for users.
  */

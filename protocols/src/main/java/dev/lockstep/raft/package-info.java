@@ -1,27 +1,34 @@
 /**
- * Raft, as in Ongaro and Ousterhout, "In search of an understandable consensus algorithm (extended version)", 2014, cited
- * by section (§), and Ongaro's dissertation "Consensus: bridging theory and practice", 2014.
+ * Raft, as in Ongaro and Ousterhout, "In search of an understandable consensus algorithm (extended version)", 2014, and
+ * Ongaro's dissertation, "Consensus: bridging theory and practice", 2014. Below, section numbers with § refer to the
+ * paper and the others to the dissertation.
  *
- * <p>Where to find what: {@link dev.lockstep.raft.Server} is the state of Figure 2 and the one door between roles,
- * {@link dev.lockstep.raft.Election} is §5.2 and §5.4.1 with PreVote (dissertation 9.6) and the stickiness of followers
- * (4.2.3), {@link dev.lockstep.raft.QuorumCheck} is CheckQuorum (6.2),
- * {@link dev.lockstep.raft.LeadershipTransfer} is 3.10, {@link dev.lockstep.raft.Replication} the leader's
- * side of §5.3 and §5.4.2, {@link dev.lockstep.raft.Following} the follower's side of §5.3,
- * {@link dev.lockstep.raft.Application} applies what is committed. Snapshots (§7; dissertation, chapter 5):
- * {@link dev.lockstep.raft.Compaction} takes them and shortens the log, {@link dev.lockstep.raft.SnapshotSender} and
- * {@link dev.lockstep.raft.SnapshotReceiver} are the two sides of InstallSnapshot. {@link dev.lockstep.raft.ClientDesk} and
- * {@link dev.lockstep.raft.RaftClient} are §8 and the dissertation's section 6.3, with
- * {@link dev.lockstep.raft.LeaderSearch} and {@link dev.lockstep.raft.SessionClock}, {@link dev.lockstep.raft.Reads} and
- * {@link dev.lockstep.raft.FollowerReads} its section 6.4.
- * Members (dissertation, chapter 4): {@link dev.lockstep.raft.Configurations} are those in a log, of which a server uses the
- * latest, {@link dev.lockstep.raft.Reconfiguration} says what may follow what (4.1, 4.3),
- * {@link dev.lockstep.raft.Membership} is the leader's side of a change, the removal of the leader included (4.2.2), and
- * {@link dev.lockstep.raft.CatchUp} that of new servers (4.2.1).
- * {@link dev.lockstep.raft.AdministrativeRequests} and {@link dev.lockstep.raft.Administration} are the two ends of what administrators
- * ask for. {@link dev.lockstep.raft.RaftNode} only dispatches.
+ * <p>{@link dev.lockstep.raft.RaftNode} dispatches messages and timers to these components:
  *
- * <p>What is observed: {@link dev.lockstep.raft.RaftEvent} tells everything, {@link dev.lockstep.raft.invariants.RaftInvariants}
- * lists the safety properties, the measures count.
+ * <ul>
+ *   <li>State (Figure 2): {@link dev.lockstep.raft.Server}, which also performs every role transition.
+ *   <li>Elections (§5.2, §5.4.1): {@link dev.lockstep.raft.Election}, with PreVote (9.6) and leader stickiness (4.2.3);
+ *       {@link dev.lockstep.raft.QuorumCheck} for CheckQuorum (6.2); {@link dev.lockstep.raft.LeadershipTransfer}
+ *       (3.10).
+ *   <li>Log replication (§5.3, §5.4.2): {@link dev.lockstep.raft.Replication} on the leader and
+ *       {@link dev.lockstep.raft.Following} on followers. {@link dev.lockstep.raft.Application} applies committed
+ *       entries.
+ *   <li>Snapshots (§7, chapter 5): {@link dev.lockstep.raft.Compaction} takes them and compacts the log.
+ *       {@link dev.lockstep.raft.SnapshotSender} and {@link dev.lockstep.raft.SnapshotReceiver} implement
+ *       InstallSnapshot.
+ *   <li>Clients (§8, 6.3): {@link dev.lockstep.raft.RaftClient} and {@link dev.lockstep.raft.ClientDesk}, with
+ *       {@link dev.lockstep.raft.LeaderSearch} and {@link dev.lockstep.raft.SessionClock}.
+ *   <li>Reads (6.4): {@link dev.lockstep.raft.Reads} and {@link dev.lockstep.raft.FollowerReads}.
+ *   <li>Membership changes (chapter 4): {@link dev.lockstep.raft.Configurations} tracks the configurations in the log,
+ *       of which the latest applies. {@link dev.lockstep.raft.Reconfiguration} defines the valid transitions (4.1,
+ *       4.3), {@link dev.lockstep.raft.Membership} drives a change on the leader, including its own removal (4.2.2),
+ *       and {@link dev.lockstep.raft.CatchUp} brings new servers up to date (4.2.1).
+ *   <li>Administrative requests: {@link dev.lockstep.raft.AdministrativeRequests} on the client and
+ *       {@link dev.lockstep.raft.Administration} on the server.
+ * </ul>
+ *
+ * <p>Invariants and metrics observe {@link dev.lockstep.raft.RaftEvent}s.
+ * {@link dev.lockstep.raft.invariants.RaftInvariants} lists the safety properties.
  *
  * <p>Its types are for users.
  */

@@ -1,10 +1,10 @@
 /**
- * Byzantine nodes. A {@link dev.lockstep.byzantine.Compromises} stands between a run and its nodes: while a window of the
- * fault plan is open, what a node sends and receives passes its
- * {@link dev.lockstep.protocol.ByzantineBehaviour}. The node itself is the correct one, unchanged.
+ * Protocol-independent support for Byzantine nodes. {@link dev.lockstep.byzantine.Compromises} wraps unmodified,
+ * correct nodes: while a Byzantine fault is active, the messages that a node sends and receives pass through its
+ * {@link dev.lockstep.protocol.ByzantineBehaviour}.
  *
- * <p>What looks Byzantine but happens to a node's messages whatever they say (delay, selective loss, duplicates) is a fault
- * of links, and needs nothing of this. Only silence is here as well, because links heal and a Byzantine node does not.
+ * <p>Delay, selective loss and duplication do not depend on message content and are modelled as link faults. Silence is
+ * also available here, because a link heals whereas a Byzantine node remains faulty.
  *
  * <p>Its types are for users.
  */

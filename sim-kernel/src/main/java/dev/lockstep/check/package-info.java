@@ -1,6 +1,7 @@
 /**
- * Checking: {@link dev.lockstep.check.Invariant}s watch a run as it goes, histories keep what
- * clients saw.
+ * Correctness checks. {@link dev.lockstep.check.Invariant}s are checked during a run. A
+ * {@link dev.lockstep.check.History} records the operations that clients observed, and
+ * {@link dev.lockstep.check.Linearizability} checks it against a sequential model.
  *
  * <p>Its types are for users.
  */

@@ -1,6 +1,6 @@
 /**
- * What a host is, and what it is given: the network, the costs, the disk. {@link dev.lockstep.host.Host} is the door
- * through which workloads and faults act on a run; virtual time and real time both implement it.
+ * The interface of a host, and the network, CPU cost and disk models that configure it. Workloads and faults act on a
+ * run through {@link dev.lockstep.host.Host}, which has a virtual-time and a real-time implementation.
  *
  * <p>Its types are for users.
  */

@@ -1,9 +1,9 @@
 /**
  * Runs code that was not written for Lockstep, such as a published library, as a {@link dev.lockstep.node.Node}.
  *
- * <p>A {@link dev.lockstep.hosting.Guest} gets {@link dev.lockstep.hosting.Services} that look like what it would have in
- * production: an executor, a clock, a random generator, futures, a disk. Behind them are the time, the draws and the storage of
- * the node, so the same guest runs in virtual time and on real threads.
+ * <p>A {@link dev.lockstep.hosting.Guest} receives {@link dev.lockstep.hosting.Services} that resemble its production
+ * environment: an executor, a clock, a random generator, futures and a disk. They are backed by the node's time,
+ * randomness and storage, so the same guest runs in virtual time and on real threads.
  *
  * <pre>{@code
  * Node node = Hosting.node(services -> {

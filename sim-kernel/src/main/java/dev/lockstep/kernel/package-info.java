@@ -1,11 +1,11 @@
 /**
- * Virtual time. A {@link dev.lockstep.kernel.Simulation} dispatches events to nodes one at a time, in the total order
- * of (time, sequence), and is a pure function of what it was built from.
+ * The deterministic discrete-event simulator. A {@link dev.lockstep.kernel.Simulation} dispatches events to nodes one
+ * at a time, ordered by (virtual time, sequence number). Its result depends only on its inputs.
  *
- * <p>The path of an event: {@code EventQueue} (what is next) → {@code Agenda} (ties) → {@code Simulation} (what kind) →
- * {@code Processor} (is the node free) → {@code Callback} (the node's effects) → {@code VirtualTimeSender} (the network) → back
- * into the queue. These classes keep their state in primitive arrays and allocate nothing per event; everything around
- * them is plain Java.
+ * <p>An event passes through {@code EventQueue} (pending events), {@code Agenda} (tie-breaking), {@code Simulation}
+ * (dispatch by kind), {@code Processor} (queueing at a busy node), {@code Callback} (the node's effects) and
+ * {@code VirtualTimeSender} (the network), which schedules new events. These classes are the hot path: they store their
+ * state in primitive arrays and allocate nothing per event.
  *
  * <p>Its types are for users.
  */

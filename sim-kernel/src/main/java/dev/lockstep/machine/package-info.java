@@ -1,7 +1,7 @@
 /**
- * What a node's machine is made of, whichever host runs it: storage that a crash can take back, a clock that drifts, keys
- * of random draws, and the count of what was sent. Each class serves one thread at a time; time comes from the host, so
- * that virtual and real time share one meaning of all this.
+ * The parts of a node's machine that both hosts share: storage that loses unsynced writes in a crash, a drifting clock,
+ * keys for random values, and traffic counters. The host supplies the time, so they behave the same in virtual and real
+ * time. The classes are not thread-safe.
  *
  * <p>Its types are internal.
  */

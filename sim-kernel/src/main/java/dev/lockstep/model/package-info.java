@@ -1,6 +1,6 @@
 /**
- * What common data types do when operations on them take place one after another, for
- * {@link dev.lockstep.check.Linearizability} to check recorded histories against.
+ * Sequential specifications of common data types, against which {@link dev.lockstep.check.Linearizability} checks
+ * operation histories.
  *
  * <p>Its types are for users.
  */

@@ -1,9 +1,9 @@
 /**
- * The contract between a protocol and whatever runs it.
+ * The contract between a protocol's nodes and their host.
  *
- * <p>A {@link dev.lockstep.node.Node} is a deterministic state machine with three callbacks. Every effect it has goes
- * through the {@link dev.lockstep.node.NodeContext} it is handed, so the same class runs in virtual time, on real
- * threads, and in a unit test that calls the three methods by hand.
+ * <p>A {@link dev.lockstep.node.Node} is a deterministic state machine with three callbacks. All its side effects go
+ * through a {@link dev.lockstep.node.NodeContext}, so the same class runs in virtual time, on real threads, and in a
+ * unit test that invokes the callbacks directly.
  *
  * <p>Its types are for users.
  */

@@ -1,8 +1,8 @@
 /**
- * The plug-in contract. A {@link dev.lockstep.protocol.Protocol} registers through {@link java.util.ServiceLoader} and
- * gets workloads, faults, invariants, sweeps, replay, real time and reports without another line.
+ * The plug-in contract. A {@link dev.lockstep.protocol.Protocol} registered through {@link java.util.ServiceLoader}
+ * works with workloads, fault injection, checks, sweeps, replay, real threads and reports without further code.
  *
- * <p>Workloads speak to it in {@link dev.lockstep.protocol.Operation}s: the protocol's client node receives an
+ * <p>Workloads submit {@link dev.lockstep.protocol.Operation}s: the protocol's client node receives an
  * {@link dev.lockstep.protocol.Invoke} from the environment and emits {@link dev.lockstep.protocol.ClientEvent}s.
  *
  * <p>Its types are for users.

@@ -1,7 +1,8 @@
 /**
- * Randomness that is keyed: a draw is a function of what it is for, not the next number of a stream (law 2 of the
- * design). {@link dev.lockstep.random.Mix} turns keys into uniform bits, {@link dev.lockstep.random.Draws} turns bits
- * into numbers, {@link dev.lockstep.random.Distribution} into anything else.
+ * Keyed randomness. A random value is a function of the seed and its purpose instead of the next number in a stream, so
+ * removing one use does not change the others. {@link dev.lockstep.random.Mix} hashes keys to uniform bits,
+ * {@link dev.lockstep.random.Draws} converts bits to numbers, and {@link dev.lockstep.random.Distribution} samples
+ * probability distributions.
  *
  * <p>Its types are for users.
  */

@@ -1,13 +1,18 @@
 /**
- * Real time: the same nodes on threads. A {@link dev.lockstep.realtime.RealTimeHost} runs unmodified nodes against the
- * wall clock and imposes the network of the scenario on their messages, to measure what the JVM pays for them.
+ * Runs nodes on real threads. {@link dev.lockstep.realtime.RealTimeHost} executes unmodified nodes in wall-clock time
+ * and applies the scenario's network model to their messages, to measure their cost on the JVM.
  *
- * <p>The path of a message: a callback on a node's thread ({@code Actor}, {@code ActorContext}) collects what it does. At its end the
- * events go to the conducting thread ({@code Handover}, {@code Conductor}), which tells observers in the order of that queue. Then the
- * node's thread asks the network for the fate of each message ({@code Post}), and hands it to a {@code Transport}. At the other end a
- * {@code Timekeeper}, as a rule the receiver's own thread ({@code EventLoop}), waits until it arrives, looks whether the receiver is up
- * ({@code NodeHandle}), and puts it into the inbox of the receiver's actor. What a node did before it sent a message is thus on record
- * before the message can arrive.
+ * <p>A message takes the following path, which records a node's earlier events before the message can arrive:
+ *
+ * <ul>
+ *   <li>A callback runs on the node's thread and buffers its effects ({@code Actor}, {@code ActorContext}).
+ *   <li>When it returns, its events are queued for the coordinating thread, which notifies observers in queue order
+ *       ({@code Handover}, {@code Conductor}).
+ *   <li>The node's thread applies the network model to each message ({@code Post}) and passes it to a
+ *       {@code Transport}.
+ *   <li>A {@code Timekeeper}, usually the receiver's own thread ({@code EventLoop}), waits until the arrival time,
+ *       checks that the receiver is up ({@code NodeHandle}), and adds the message to its inbox.
+ * </ul>
  *
  * <p>Its types are for users.
  */

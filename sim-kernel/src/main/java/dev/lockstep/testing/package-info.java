@@ -1,6 +1,6 @@
 /**
- * Help for testing a protocol without a host: a test calls the three methods of a {@link dev.lockstep.node.Node} by hand
- * and reads from a {@link dev.lockstep.testing.RecordingContext} what the node did.
+ * Support for unit tests of a protocol without a host. A test invokes the callbacks of a {@link dev.lockstep.node.Node}
+ * directly and inspects the effects in a {@link dev.lockstep.testing.RecordingContext}.
  *
  * <pre>{@code
  * RecordingContext context = new RecordingContext(0);

@@ -1,5 +1,5 @@
 /**
- * Recording what happened in a run, and why: each dispatched event with the event that caused it.
+ * Event traces, which record each dispatched event together with the event that caused it.
  *
  * <p>Its types are for users.
  */

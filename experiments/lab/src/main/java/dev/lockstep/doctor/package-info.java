@@ -1,6 +1,6 @@
 /**
- * Whether a run repeats itself wherever it runs. {@link dev.lockstep.doctor.Examination} follows the same run in several JVMs that
- * differ in all that may differ, a block of events at a time, and stops them at the first event that is not the same.
+ * Checks that a run is deterministic across JVMs. {@link dev.lockstep.doctor.Examination} executes the same run in
+ * several differently configured JVMs, one block of events at a time, and stops at the first event that differs.
  *
  * <p>Its types are internal.
  */

@@ -1,7 +1,7 @@
 /**
- * Calls in somebody else's classes that can make a run differ from one JVM to the next. {@link dev.lockstep.probe.Probes} changes
- * classes while they are loaded, so that each such call counts itself; {@link dev.lockstep.probe.Suspects} reads the class files that
- * no run has loaded.
+ * Finds calls in third-party classes that can make a run nondeterministic. {@link dev.lockstep.probe.Probes}
+ * instruments classes as they are loaded to count such calls; {@link dev.lockstep.probe.Suspects} scans the class files
+ * that no run has loaded.
  *
  * <p>Its types are internal.
  */

@@ -1,6 +1,6 @@
 /**
- * The lab in a browser: {@link dev.lockstep.serve.LabServer} shows the runs of a history, starts others and follows them.
- * Nothing that a request says names a file or a command, and what users wrote goes out as data only.
+ * The web interface. {@link dev.lockstep.serve.LabServer} lists the runs in the run database, starts new ones and
+ * reports their progress. A request cannot name a file or a command, and user-supplied text is returned only as data.
  *
  * <p>Its types are internal.
  */

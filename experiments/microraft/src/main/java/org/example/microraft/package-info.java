@@ -1,18 +1,18 @@
 /**
- * MicroRaft, a Raft library as it is published, as a protocol of Lockstep. Nothing of it is changed: what it leaves to its host
- * through interfaces comes from {@link dev.lockstep.hosting.Services}.
+ * Runs MicroRaft, a published Raft library, unmodified as a Lockstep protocol. The interfaces that the library expects
+ * its host to implement are backed by {@link dev.lockstep.hosting.Services}.
  *
  * <table>
- *   <caption>What the library asks for, and what it gets</caption>
- *   <tr><td>{@code RaftNodeExecutor}<td>{@code Tasks}: the executor of the node
- *   <tr><td>{@code Clock}, {@code Random}<td>those of the node
- *   <tr><td>{@code Transport}<td>{@code Server}: messages as bytes, by {@code ModelCodec}
- *   <tr><td>{@code RaftStore}<td>{@code Store}: files and the log of the node's disk
+ *   <caption>Library interfaces and their implementations</caption>
+ *   <tr><td>{@code RaftNodeExecutor}<td>{@code Tasks}: the node's executor
+ *   <tr><td>{@code Clock}, {@code Random}<td>the node's clock and random generator
+ *   <tr><td>{@code Transport}<td>{@code Server}: messages serialized by {@code ModelCodec}
+ *   <tr><td>{@code RaftStore}<td>{@code Store}: files and the log on the node's disk
  *   <tr><td>{@code StateMachine}<td>{@code Registers}: the key-value store that clients use
- *   <tr><td>loggers<td>{@code LoggedFailures}: failures that the library catches fail the node
+ *   <tr><td>loggers<td>{@code LoggedFailures}: exceptions that the library catches fail the node
  * </table>
  *
- * <p>In this folder, with Lockstep in the local repository:
+ * <p>With Lockstep installed in the local Maven repository, run in this project's directory:
  *
  * <pre>{@code
  * mvn test
@@ -22,12 +22,13 @@
  * lockstep --with . explore registers.yaml
  * }</pre>
  *
- * <p>{@code -Dmicroraft.version=0.7} takes another release: 0.5, 0.7 and 0.9 fit. With the older ones some tests fail, for
- * bugs of those releases. {@code found/README.md} tells which bugs each release has, and how to see them.
+ * <p>{@code -Dmicroraft.version=0.7} selects another release; 0.5, 0.7 and 0.9 are supported. Some tests fail on the
+ * older releases because of their bugs. {@code found/README.md} lists the bugs of each release and how to reproduce
+ * them.
  *
- * <p>The library has no sessions. A write that was sent and not answered may have taken place, or still may, and to ask for it again may
- * make it take place twice. Here the state machine remembers what it has answered, as one that ships should; {@code writeRetries: BLIND}
- * shows what happens without, and {@code NONE} what is left if clients do not ask again. Reads are linearizable by default; with
- * {@code LEADER_LEASE} they are as far as clocks can be trusted, and with {@code EVENTUAL_CONSISTENCY} they may be old.
+ * <p>The library has no client sessions. An unacknowledged write may have been applied, or may be applied later, so a
+ * retry can apply it twice. This state machine deduplicates retries, as a production one should. {@code writeRetries:
+ * BLIND} disables deduplication, and {@code NONE} disables retries. Reads are linearizable by default. With
+ * {@code LEADER_LEASE} that depends on the clocks, and {@code EVENTUAL_CONSISTENCY} allows stale reads.
  */
 package org.example.microraft;

@@ -1,7 +1,7 @@
 /**
- * Property tests of protocols with jqwik, which an application brings along if it wants them: put
- * {@code @Domain(LockstepDomain.class)} on a test class, and jqwik draws scenarios with fault plans, runs them, and
- * shrinks what fails to what a person wants to read:
+ * Property-based tests of protocols with jqwik, which the application adds as its own dependency. Annotate a test class
+ * with {@code @Domain(LockstepDomain.class)}, and jqwik generates scenarios with fault plans, runs them, and shrinks a
+ * failure to a small counterexample:
  *
  * <pre>{@code
  * @Domain(LockstepDomain.class)
@@ -13,7 +13,7 @@
  * }
  * }</pre>
  *
- * <p>A failure leaves a capsule, and the command that replays it is the last line printed.
+ * <p>A failure writes a capsule (a reproduction file). The last line of output is the command that replays it.
  *
  * <p>Its types are for users.
  */

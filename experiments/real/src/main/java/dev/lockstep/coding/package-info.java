@@ -1,5 +1,5 @@
 /**
- * Objects as bytes, whatever protocol they are of: what goes through sockets and into files.
+ * Protocol-independent serialization of objects for sockets and files.
  *
  * <p>Its types are internal.
  */

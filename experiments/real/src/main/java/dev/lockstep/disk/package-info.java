@@ -1,8 +1,8 @@
 /**
- * Storage of nodes in files, for runs on real threads. {@link dev.lockstep.disk.FileDisks} is the door.
+ * File-backed node storage for runs on real threads. The entry point is {@link dev.lockstep.disk.FileDisks}.
  *
- * <p>A node has one file, to which each write is appended: {@code WriteFile} has the format, {@code FileDisk} commits many writes by one
- * sync, and {@code Recovery} reads them again.
+ * <p>Each node has one append-only file. {@code WriteFile} defines the format, {@code FileDisk} implements group
+ * commit, and {@code Recovery} reads the writes back.
  *
  * <p>Its types are for users.
  */

@@ -1,9 +1,9 @@
 /**
- * Messages of runs on real threads as bytes on loopback sockets. {@link dev.lockstep.tcp.TcpTransport} is the door; whoever does not
- * use it needs neither Netty nor Kryo.
+ * A transport over loopback TCP sockets for runs on real threads. The entry point is
+ * {@link dev.lockstep.tcp.TcpTransport}.
  *
- * <p>A connection begins with a {@code Greeting}, then come frames: length, sender, receiver, time of arrival, and
- * the message as {@link dev.lockstep.coding.ObjectCoder} writes it.
+ * <p>A connection starts with a {@code Greeting}, followed by frames. A frame contains its length, the sender, the
+ * receiver, the arrival time, and the message as serialized by {@link dev.lockstep.coding.ObjectCoder}.
  *
  * <p>Its types are for users.
  */

@@ -1,6 +1,6 @@
 /**
- * What is written for people to keep and to pass on. A {@link dev.lockstep.page.Page} is plain values, without a word of
- * HTML or Markdown; how each block looks is a matter of the format that it is written in.
+ * The report model and its renderers. A {@link dev.lockstep.page.Page} consists of plain values without markup; each
+ * output format decides how its blocks look.
  *
  * <p>Its types are for users.
  */

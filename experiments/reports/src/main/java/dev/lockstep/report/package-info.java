@@ -1,5 +1,5 @@
 /**
- * What people see of a result.
+ * Builds the reports that present the results of runs and studies.
  *
  * <p>Its types are for users.
  */

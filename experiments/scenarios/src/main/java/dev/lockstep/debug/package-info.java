@@ -1,5 +1,5 @@
 /**
- * Walking through a run event by event, forward and backward, and asking what would have been.
+ * A time-travel debugger: steps forward and backward through the events of a run, and runs what-if variants.
  *
  * <p>Its types are for users.
  */

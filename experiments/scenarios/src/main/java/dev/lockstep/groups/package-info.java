@@ -1,5 +1,6 @@
 /**
- * Many clusters of one protocol in one simulation: {@link dev.lockstep.groups.GroupedProtocol} is the protocol of all of them.
+ * Runs many clusters of one protocol in a single simulation. {@link dev.lockstep.groups.GroupedProtocol} presents them
+ * as one protocol.
  *
  * <p>Its types are internal.
  */

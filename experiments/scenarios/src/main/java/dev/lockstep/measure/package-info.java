@@ -1,6 +1,6 @@
 /**
- * What a run measures of its clients, as observers of the run: latency from the intended start, throughput over time,
- * what became of operations, and whether the system recovered when the last fault had healed.
+ * Observers that measure and check a run from the clients' side: latency from the intended start, throughput over time,
+ * availability, operation outcomes, linearizability, progress, and recovery after the last fault has healed.
  *
  * <p>Its types are for users.
  */

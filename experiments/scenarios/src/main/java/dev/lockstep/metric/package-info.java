@@ -1,6 +1,7 @@
 /**
- * What metrics mean. {@link dev.lockstep.metric.MetricRegistry} resolves names and aliases to descriptors and reads values from
- * results; {@link dev.lockstep.metric.Grader} decides whether a value meets a bound and whether a change is a regression.
+ * Metric definitions. {@link dev.lockstep.metric.MetricRegistry} resolves names and aliases to descriptors and reads
+ * values from results; {@link dev.lockstep.metric.Grader} decides whether a value meets a bound and whether a change is
+ * a regression.
  *
  * <p>The registry is for users; the other types are internal.
  *

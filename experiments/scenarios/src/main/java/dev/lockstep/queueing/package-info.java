@@ -1,8 +1,7 @@
 /**
- * Queues whose mean wait is known in closed form, as a protocol: {@link dev.lockstep.queueing.QueueProtocol} answers each
- * operation after a service time that is drawn from a distribution. The workload, the clients, the network, the servers
- * of the kernel with their inboxes, and the measures are those of every other run, so what they give can be held against
- * {@link dev.lockstep.queueing.QueueTheory}.
+ * Queueing models that validate the simulator. {@link dev.lockstep.queueing.QueueProtocol} replies to each operation
+ * after a random service time. It uses the same workloads, network, inboxes and measurement code as any other protocol,
+ * so these can be checked against the closed forms in {@link dev.lockstep.queueing.QueueTheory}.
  *
  * <p>Its types are for users.
  */

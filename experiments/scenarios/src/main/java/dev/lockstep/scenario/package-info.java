@@ -1,6 +1,6 @@
 /**
- * A {@link dev.lockstep.scenario.Scenario} is everything a run depends on, as one value: written in YAML, built in Java,
- * printed with the result. Scenario + seed = run:
+ * Defines and executes a single run. A {@link dev.lockstep.scenario.Scenario} is an immutable value, written in YAML or
+ * built in Java, that together with a seed determines the run:
  *
  * <pre>{@code
  * Scenario scenario = Scenario.builder("raft").nodes(5).clients(3).duration(Duration.ofMinutes(1)).build();

@@ -1,7 +1,9 @@
 /**
- * What one long run says of a mean. The observations of a run depend on each other, and the first ones on how it began:
- * {@link dev.lockstep.statistics.ObservationSeries} keeps them as means of short batches, and
- * {@link dev.lockstep.statistics.SteadyState} finds where the warm-up ends and how far the mean of the rest can be trusted.
+ * Statistics for simulation output. The observations of one run are autocorrelated, and the early ones are biased by
+ * the initial state. {@link dev.lockstep.statistics.ObservationSeries} stores them as batch means;
+ * {@link dev.lockstep.statistics.SteadyState} detects the end of the warm-up and computes a confidence interval for the
+ * steady-state mean. {@link dev.lockstep.statistics.MannWhitney} and {@link dev.lockstep.statistics.MedianRatio}
+ * compare two samples.
  *
  * <p>Its types are for users.
  */

@@ -1,6 +1,6 @@
 /**
- * What runs leave behind: the file of a finished run, and the {@link dev.lockstep.store.Capsule} that reproduces a
- * failure. Files appear whole or not at all, and say which format and version they have.
+ * Files that runs write: the result of a finished run, and the {@link dev.lockstep.store.Capsule} that reproduces a
+ * failure. Files are written atomically and declare their format and version.
  *
  * <p>Its types are for users.
  */

@@ -1,6 +1,6 @@
 /**
- * What happened in a run, for people: kept while it runs again, told in words from the violation backwards, and drawn as a
- * page, or as a file for other tools.
+ * Explains a run. Events are recorded during a replay and presented as a causal trace that leads to the violation, as a
+ * space-time diagram in HTML, or as an export for Perfetto or ShiViz.
  *
  * <p>Its types are for users.
  */

@@ -1,7 +1,8 @@
 /**
- * Who asks what, when. A {@link dev.lockstep.workload.Workload} is data; an {@link dev.lockstep.workload.OperationSource}
- * turns it into operations, each a function of the seed, the client and its number; a
- * {@link dev.lockstep.workload.WorkloadDriver} hands them to the clients of a host at their times.
+ * Client load. A {@link dev.lockstep.workload.Workload} describes it as data. An
+ * {@link dev.lockstep.workload.OperationSource} generates each operation as a function of the seed, the client and the
+ * operation's number, and a {@link dev.lockstep.workload.WorkloadDriver} submits operations to the clients at their
+ * scheduled times.
  *
  * <p>Its types are for users.
  */

@@ -1,7 +1,8 @@
 /**
- * Carries out the runs of a sweep on Apache Spark. It is no part of the usual build, as Spark takes 230 MB.
+ * Executes the runs of a sweep on Apache Spark, for {@code lockstep sweep --on}. The module is not part of the default
+ * build, because Spark adds 230 MB of dependencies.
  *
- * <p>Its types are internal. {@code lockstep sweep --on} finds them.
+ * <p>Its types are internal.
  */
 @Internal
 @NullMarked

@@ -1,6 +1,7 @@
 /**
- * What the runs of a sweep say beyond mean and Student's interval: bootstrap intervals, quantiles, differences from a control
- * cell, which parameter explains a measure, which cells are not outdone by another, and how many seeds a cell needs.
+ * Statistical analysis of sweeps beyond means and t intervals: bootstrap confidence intervals, quantiles, differences
+ * from a control cell, the sensitivity of a metric to each parameter, Pareto fronts, and the number of seeds that a
+ * cell needs.
  *
  * <p>Its types are internal.
  */

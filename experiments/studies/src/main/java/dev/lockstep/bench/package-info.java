@@ -1,7 +1,7 @@
 /**
- * Suites of named cases with graded targets, and baselines: {@link dev.lockstep.bench.BenchSuite} is what is run,
- * {@link dev.lockstep.bench.Baseline} what came of it, kept in a file, and {@link dev.lockstep.bench.BaselineComparison} tells
- * whether today's code still behaves the same, and where it does not, whether it has become worse.
+ * Benchmark suites and baselines. A {@link dev.lockstep.bench.BenchSuite} lists named cases with graded targets, and a
+ * {@link dev.lockstep.bench.Baseline} stores their results in a file. {@link dev.lockstep.bench.BaselineComparison}
+ * reports whether behaviour has changed since then and whether a change is a regression.
  *
  * <p>Its types are for users.
  */

@@ -1,8 +1,7 @@
 /**
- * What holds a system back, as evidence and as experiment: each {@link dev.lockstep.bottleneck.Rule} looks at runs for
- * the signs of one limit and proposes changes that would lift it, and
- * {@link dev.lockstep.bottleneck.BottleneckAnalysis} has all of them run with the same seeds. What a change gains says how
- * much its limit matters; signs alone only say where to look.
+ * Finds bottlenecks by experiment. Each {@link dev.lockstep.bottleneck.Rule} looks for the symptoms of one bottleneck
+ * and proposes changes that would remove it. {@link dev.lockstep.bottleneck.BottleneckAnalysis} runs every proposal
+ * with the same seeds. Symptoms only select the candidates; the measured gain shows how much each one matters.
  *
  * <p>Its types are for users.
  */

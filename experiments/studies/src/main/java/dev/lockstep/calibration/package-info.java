@@ -1,8 +1,9 @@
 /**
- * Measures what a protocol costs on this machine. {@link dev.lockstep.calibration.Calibrator} runs it on real threads under several
- * loads ({@code Stage}), with a {@code NodeProbe} at each node; {@code CallbackFit} finds the price of each thing that a callback does,
- * and {@code ProcessFit} what threads take beside. Only CPU times, counts and the lateness of wake-ups go in: no throughput and no
- * latency, which are what is to be predicted.
+ * Fits a protocol's cost model to the local machine. {@link dev.lockstep.calibration.Calibrator} runs the protocol on
+ * real threads at several load levels ({@code Stage}), with a {@code NodeProbe} on each node. {@code CallbackFit}
+ * estimates the cost coefficients of callbacks, and {@code ProcessFit} the thread overhead outside them. The fit uses
+ * only CPU times, counts and wake-up delays. Throughput and latency are excluded, because the model has to predict
+ * them.
  *
  * <p>Its types are internal.
  */

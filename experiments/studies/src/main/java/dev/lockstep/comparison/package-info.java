@@ -1,7 +1,7 @@
 /**
- * Scenarios beside each other: {@link dev.lockstep.comparison.PairedComparison} runs each with the same seeds, so that they share
- * their random numbers, and tells what differs from the first one by the differences of the pairs. These vary less than the
- * figures themselves, as far as seeds are good or bad for both.
+ * Paired comparison of scenarios. {@link dev.lockstep.comparison.PairedComparison} runs each scenario with the same
+ * seeds (common random numbers) and reports the per-seed differences from the first. Pairing reduces variance to the
+ * extent that a seed affects both scenarios alike.
  *
  * <p>Its types are for users.
  */

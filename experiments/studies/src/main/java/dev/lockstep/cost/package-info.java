@@ -1,9 +1,8 @@
 /**
- * What simulating costs the machine. CPU time is noisy, on a machine that others share more so, and a JVM compiles the same
- * code now in this way and now in that. {@link dev.lockstep.cost.CostProcesses} therefore measures in several fresh JVMs,
- * each run beside a fixed piece of work, and keeps how many times as much it cost;
- * {@link dev.lockstep.cost.CostComparison} holds such ratios against earlier ones. None of this touches what happens in
- * virtual time.
+ * Measures the CPU cost of the simulator itself. CPU time varies with machine load and JIT decisions, so
+ * {@link dev.lockstep.cost.CostProcesses} measures in several fresh JVMs and records each run's cost relative to a
+ * fixed reference workload. {@link dev.lockstep.cost.CostComparison} compares these ratios with earlier ones. Results
+ * in virtual time are not affected.
  *
  * <p>Its types are internal.
  */

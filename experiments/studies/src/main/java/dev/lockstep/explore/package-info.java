@@ -1,8 +1,8 @@
 /**
- * Hunts for bugs: runs one scenario after the other, each with trouble, load and options of its own, and collects what
- * fails. A {@link dev.lockstep.explore.Strategy} turns a seed into a scenario, which is a plain value: whatever fails can
- * be replayed without this package. A {@link dev.lockstep.explore.Hunter} runs them on all cores; one kind of them tries all
- * orders of the first messages of a small scope in place of many seeds.
+ * Searches for bugs by running many scenarios with generated faults, workloads and options. A
+ * {@link dev.lockstep.explore.Strategy} turns a seed into an ordinary scenario, so a failure can be replayed without
+ * this package. A {@link dev.lockstep.explore.Hunter} runs the scenarios in parallel and collects failures. One variant
+ * does not sample seeds but enumerates the delivery orders of the first messages in a small cluster.
  *
  * <p>Its types are internal.
  */

@@ -1,8 +1,7 @@
 /**
- * Keeps what runs gave, at the price of a line in a file. A session, which is what one command does, has a spool file of its
- * own beside the store of the history; each run that ends is handed to the system as one whole line, so that whoever kills
- * the process afterwards finds all of them. Nothing here knows the database: {@code dev.lockstep.history} takes spool files in
- * when somebody asks for the history, and a run starts as fast as if there were none.
+ * Records results for the run database without opening it, so that start-up stays fast. Each session (one command
+ * invocation) has its own spool file next to the database. A finished run is written as one complete line, which
+ * survives if the process is killed later. {@code dev.lockstep.history} imports spool files on demand.
  *
  * <p>Its types are internal.
  */

@@ -1,7 +1,7 @@
 /**
- * How much load a system takes: {@link dev.lockstep.saturation.SaturationSearch} raises the rate of an open loop until bounds
- * such as {@code steady.p99<100ms} break, and bisects between the last rate that kept them and the first that did not; each
- * seed gives a rate of its own, and all seeds together an interval.
+ * Finds the highest sustainable load. {@link dev.lockstep.saturation.SaturationSearch} raises the offered load of an
+ * open-loop workload until a threshold such as {@code steady.p99<100ms} is violated, then bisects between the last
+ * passing and the first failing rate. Each seed yields one rate, and the seeds together yield a confidence interval.
  *
  * <p>Its types are for users.
  */

@@ -1,6 +1,7 @@
 /**
- * Makes failures small: takes a run that breaks a check, and looks for the simplest one that breaks the same check, by running
- * simpler scenarios with the same seed. As draws are keyed, what is left out moves nothing else.
+ * Minimizes counterexamples. Given a failing run, it tries simpler scenarios with the same seed and returns the
+ * simplest one found that fails the same check. Randomness is keyed, so removing a fault or a client does not change
+ * unrelated random values.
  *
  * <p>Its types are for users.
  */

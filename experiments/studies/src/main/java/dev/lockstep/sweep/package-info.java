@@ -1,7 +1,7 @@
 /**
- * Runs a grid of scenarios times seeds on all cores. What comes out depends on the grid alone: runs are handed over in the
- * order of the grid, whatever the number of workers and whichever run ends first, and each cell of the grid has the same
- * seeds, so that cells differ by their parameters and not by their luck (common random numbers):
+ * Runs a parameter grid over many seeds in parallel. Results are delivered in grid order, regardless of the number of
+ * workers or the order of completion. Every cell uses the same seeds (common random numbers), which reduces noise in
+ * comparisons between cells:
  *
  * <pre>{@code
  * SweepResult result = Sweep.of(ScenarioTree.of(scenario))

@@ -1,6 +1,6 @@
 /**
- * What a run must keep to count as good: {@link dev.lockstep.threshold.Thresholds} holds figures of runs against bounds such
- * as {@code latency.p95<500ms} or {@code failed<1%}, and the exit code of a command follows from it.
+ * Pass/fail thresholds on metrics. {@link dev.lockstep.threshold.Thresholds} checks results against bounds such as
+ * {@code latency.p95<500ms} or {@code failed<1%}, which determines the exit code of a command.
  *
  * <p>Its types are for users.
  */

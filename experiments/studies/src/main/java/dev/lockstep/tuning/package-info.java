@@ -1,8 +1,8 @@
 /**
- * Finds a better setting of a scenario by search: {@link dev.lockstep.tuning.TuningSearch} changes one parameter at a time and
- * keeps a step only if it gains enough in runs with the same seeds, chance is no good explanation for it, and all bounds
- * are kept. As whoever looks at many candidates finds a lucky one, levels of significance shrink from try to try, and
- * {@link dev.lockstep.tuning.Tuner} measures what was found once more with seeds that the search has not seen.
+ * Searches for better scenario parameters. {@link dev.lockstep.tuning.TuningSearch} changes one parameter at a time and
+ * accepts a step only if the gain in paired runs is large enough and statistically significant, and all thresholds are
+ * met. To correct for multiple comparisons, the significance level decreases with each attempt, and
+ * {@link dev.lockstep.tuning.Tuner} validates the result on held-out seeds.
  *
  * <p>Its types are for users.
  */

@@ -1,13 +1,17 @@
 /**
- * Anti-entropy: replicas of a map that accept writes alone, and become equal by comparing notes with random others, as in
- * sections 1.3 and 2 of Demers et al., "Epidemic algorithms for replicated database maintenance", PODC 1987.
+ * Anti-entropy, as in sections 1.3 and 2 of Demers et al., "Epidemic algorithms for replicated database maintenance",
+ * PODC 1987. Replicas of a map accept writes independently and converge by reconciling with random peers.
  *
- * <p>Where to find what: {@link dev.lockstep.gossip.antientropy.ReplicaMap} keeps the newest version of each key, deleted
- * ones as death certificates, {@link dev.lockstep.gossip.antientropy.Certificates} says how long these are kept, active and asleep,
- * {@link dev.lockstep.gossip.antientropy.HashTree} is the digest,
- * {@link dev.lockstep.gossip.antientropy.Exchange} compares two maps from the root of the tree down to the keys that
- * differ, so that its cost grows with the difference. {@link dev.lockstep.gossip.antientropy.AntiEntropyNode} begins an
- * exchange in each period and serves clients from what it has.
+ * <ul>
+ *   <li>{@link dev.lockstep.gossip.antientropy.AntiEntropyNode} starts one exchange per period and serves clients from
+ *       its local state.
+ *   <li>{@link dev.lockstep.gossip.antientropy.ReplicaMap} stores the newest version of each key, with death
+ *       certificates for deleted keys.
+ *   <li>{@link dev.lockstep.gossip.antientropy.Certificates} configures how long death certificates stay active and
+ *       dormant.
+ *   <li>{@link dev.lockstep.gossip.antientropy.Exchange} compares two {@link dev.lockstep.gossip.antientropy.HashTree}s
+ *       from the root down to the keys that differ, so its cost grows with the size of the difference.
+ * </ul>
  *
  * <p>Its types are for users.
  */

@@ -1,11 +1,11 @@
 /**
- * Broadcast over partial views: each node knows a few others, and messages flood these links, spread as rumors, or follow a
- * tree that mends itself.
+ * Broadcast over partial views. Each node knows a few peers, and messages spread by flooding, as rumors, or along a
+ * self-repairing tree.
  *
- * <p>{@link dev.lockstep.gossip.broadcast.Overlay} is HyParView (Leitão, Pereira, Rodrigues, "HyParView: a membership
- * protocol for reliable gossip-based broadcast", DSN 2007), {@link dev.lockstep.gossip.broadcast.Tree} is Plumtree (the same,
- * "Epidemic broadcast trees", SRDS 2007). {@link dev.lockstep.gossip.broadcast.BroadcastNode} joins, keeps links alive and
- * passes messages on.
+ * <p>{@link dev.lockstep.gossip.broadcast.Overlay} implements HyParView (Leitão, Pereira and Rodrigues, "HyParView: a
+ * membership protocol for reliable gossip-based broadcast", DSN 2007). {@link dev.lockstep.gossip.broadcast.Tree}
+ * implements Plumtree (same authors, "Epidemic broadcast trees", SRDS 2007).
+ * {@link dev.lockstep.gossip.broadcast.BroadcastNode} joins the overlay, maintains its links and forwards messages.
  *
  * <p>Its types are for users.
  */

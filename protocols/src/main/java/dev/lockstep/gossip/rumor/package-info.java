@@ -1,14 +1,19 @@
 /**
- * Rumor mongering, as in section 1.4 of Demers et al., "Epidemic algorithms for replicated database maintenance", PODC 1987.
+ * Rumor mongering, as in section 1.4 of Demers et al., "Epidemic algorithms for replicated database maintenance", PODC
+ * 1987.
  *
- * <p>A node that knows a rumor and still cares for it (it is infective) shares it with random others, until it has met so
- * many that knew it already that it loses interest (it is removed). {@link dev.lockstep.gossip.rumor.RumorOptions} has one
- * field for each variation of the paper: push or pull, feedback or blind, counter or coin, k, connection limit, hunting.
+ * <p>An infective node sends a rumor to random peers. After enough contacts with peers that already know it, the node
+ * stops (it is removed). {@link dev.lockstep.gossip.rumor.RumorOptions} has a field for each variant in the paper: push
+ * or pull, feedback or blind, counter or coin, k, connection limit and hunting.
  *
- * <p>Where to find what: {@link dev.lockstep.gossip.rumor.RumorNode} is a contact from its beginning to its end,
- * {@link dev.lockstep.gossip.rumor.HotRumors} holds what a node cares for and when it ceases to,
- * {@link dev.lockstep.gossip.PeerChoice} says whom it contacts, {@link dev.lockstep.gossip.rumor.Admission} limits
- * connections. {@link dev.lockstep.gossip.PublishingClient} turns what workloads ask for into rumors.
+ * <ul>
+ *   <li>{@link dev.lockstep.gossip.rumor.RumorNode} implements the message exchange of a contact.
+ *   <li>{@link dev.lockstep.gossip.rumor.HotRumors} tracks the rumors that a node is spreading and decides when to
+ *       stop.
+ *   <li>{@link dev.lockstep.gossip.PeerChoice} selects peers, and {@link dev.lockstep.gossip.rumor.Admission} limits
+ *       connections.
+ *   <li>{@link dev.lockstep.gossip.PublishingClient} turns workload operations into rumors.
+ * </ul>
  *
  * <p>Its types are for users.
  */

@@ -1,6 +1,6 @@
 /**
- * What gossip should do by theory: closed forms and Markov chains, to be printed beside what was measured. Nothing here
- * takes part in a run; bounds that follow from it are what runs are checked against.
+ * Analytical models of gossip: closed forms and Markov chains. Experiments print their predictions next to the
+ * measurements, and liveness checks derive bounds from them. They do not affect the behaviour of nodes.
  *
  * <p>Its types are for users.
  */

@@ -1,5 +1,5 @@
 /**
- * The lies that need to know PBFT's messages: what a replica or a client does that deviates from the protocol.
+ * Byzantine behaviours of replicas and clients that depend on PBFT's message types.
  *
  * <p>Its types are internal.
  */

@@ -1,5 +1,5 @@
 /**
- * What must hold among the correct replicas of PBFT at every moment, each a class that learns of a run by its events alone.
+ * The invariants of correct PBFT replicas. Each is a class that observes a run only through its events.
  *
  * <p>Its types are internal.
  */

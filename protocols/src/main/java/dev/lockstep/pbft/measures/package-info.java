@@ -1,5 +1,6 @@
 /**
- * What PBFT tells of itself: who is primary, what ordering, view changes and recovery cost, and where time goes.
+ * PBFT's observers: the current primary, metrics of ordering, view changes and recovery, latency phases, and event
+ * descriptions for causal traces.
  *
  * <p>Its types are internal.
  */

@@ -1,6 +1,6 @@
 /**
- * What must hold of Raft at every moment: the safety properties of the paper (figure 3) and of the dissertation, each a class
- * that learns of a run by its events alone.
+ * Raft's invariants, including the safety properties of the paper (Figure 3) and the dissertation. Each is a class that
+ * observes a run only through its events.
  *
  * <p>Its types are internal.
  */

@@ -1,5 +1,6 @@
 /**
- * What Raft tells of itself: who leads, what elections, batches, snapshots and changes of members cost, and where time goes.
+ * Raft's observers: the current leader, metrics of elections, batching, snapshots and membership changes, latency
+ * phases, and event descriptions for causal traces.
  *
  * <p>Its types are internal.
  */
