@@ -42,8 +42,8 @@ final class ConvergenceTrials {
         Duration hop = scenario.checks().synchronousHop();
         if (hop == null) {
             throw new InvalidInputException(
-                    "checks.synchronousHop=null must be the longest time that a message takes without faults: the bound"
-                            + " follows from it");
+                    "checks.synchronousHop=null must be the maximum message delay without faults,"
+                            + " from which the bound is derived");
         }
         return hop;
     }
@@ -76,8 +76,8 @@ final class ConvergenceTrials {
             session.out()
                     .println(String.format(
                             Locale.ROOT,
-                            "%s after the last fault: %.2f s in the mean, %.2f s at the 99th percentile, %.2f s at"
-                                    + " most; the bound that each run was checked against is %.2f s",
+                            "%s after the last fault: mean %.2f s, p99 %.2f s, max %.2f s;"
+                                    + " each run was checked against a bound of %.2f s",
                             what,
                             spread.mean(),
                             spread.p99(),
@@ -85,8 +85,7 @@ final class ConvergenceTrials {
                             bound.toNanos() / NANOS_PER_SECOND));
             if (scenario.duration().compareTo(latest.plus(bound)) <= 0) {
                 session.out()
-                        .println("the bound had not passed when some runs ended, so nothing was checked there: choose a"
-                                + " longer duration");
+                        .println("some runs ended before the bound and were not checked: choose a longer duration");
             }
         }
     }

@@ -19,7 +19,7 @@ final class CumulativeChart {
     private final XYChart chart;
 
     CumulativeChart(String title) {
-        chart = ChartStyle.chart(title, "time without leader, ms", "trials that took at most so long, percent");
+        chart = ChartStyle.chart(title, "time without leader, ms", "cumulative percentage of trials");
         ChartStyle.logarithmicX(chart.getStyler());
         chart.getStyler().setYAxisMin(0.0).setYAxisMax(100.0).setYAxisTickMarkSpacingHint(60);
     }

@@ -56,10 +56,10 @@ public record ElectionSetup(Start start, Logs logs, int isolated, Measured measu
     void requireMajority(int servers) {
         int allowed = servers - (servers / 2 + 1) - crashed();
         if (isolated > allowed) {
-            String others = start == Start.LEADER_CRASH ? " beside the crashed leader" : "";
+            String others = start == Start.LEADER_CRASH ? " in addition to the crashed leader" : "";
             throw new IllegalArgumentException("experiment.isolated=" + isolated
                     + (allowed < 0
-                            ? " leaves no majority: nodes=" + servers + " must be more" + others
+                            ? " leaves no majority: nodes=" + servers + " must include more connected servers" + others
                             : " must be at most " + allowed + others + ", or no majority of nodes=" + servers
                                     + " is left to elect a leader"));
         }

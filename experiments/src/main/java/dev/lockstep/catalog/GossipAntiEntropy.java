@@ -125,12 +125,12 @@ public final class GossipAntiEntropy implements CatalogEntry {
                         row -> row.direction.name().toLowerCase(Locale.ROOT).replace('_', '-'))
                 .figure("keys that differ", row -> FigureText.whole(row.different))
                 .number("periods until equal", Row::periodsUntilEqual)
-                .figure("rounds by chain", row -> row.expectedRounds == 0 ? "" : TrialMeans.text(row.expectedRounds))
+                .figure("Markov rounds", row -> row.expectedRounds == 0 ? "" : TrialMeans.text(row.expectedRounds))
                 .number("bytes/exchange", Row::bytesPerExchange)
                 .figure("bytes/entry moved", row -> row.different == 0 ? "" : TrialMeans.text(row.bytesPerEntry))
                 .number("bytes/replica/s", Row::bytesPerReplicaAndSecond)
                 .number("entries moved", Row::entriesMoved)
-                .number("in vain", Row::entriesInVain)
+                .number("redundant", Row::entriesInVain)
                 .text("", row -> row.areEqual ? "" : "not equal at the end")
                 .of(rows);
         session.out().println();
@@ -139,8 +139,8 @@ public final class GossipAntiEntropy implements CatalogEntry {
         session.out()
                 .println(String.format(
                         Locale.ROOT,
-                        "by chain: rounds of a simple epidemic in which all act together, exactly; here each replica"
-                                + " has a phase of its own.%nPittel's log2 n + ln n is %.2f",
+                        "Markov rounds: exact for a simple epidemic in synchronous rounds;"
+                                + " the simulated replicas are not synchronized.%nPittel's log2 n + ln n is %.2f",
                         Epidemics.pittelPushRounds(session.scenario().nodes())));
     }
 

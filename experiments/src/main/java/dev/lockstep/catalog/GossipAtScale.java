@@ -90,8 +90,8 @@ public final class GossipAtScale implements CatalogEntry {
         session.out()
                 .println(String.format(
                         Locale.ROOT,
-                        "%,d nodes: %.2f s after the JVM began; heap %,.0f MB at its peak; an idle node takes %.0f bytes"
-                                + " and each sends %.0f bytes per second",
+                        "%,d nodes: %.2f s since JVM start; peak heap %,.0f MB;"
+                                + " an idle node takes %.0f bytes and each sends %.0f bytes per second",
                         session.scenario().nodes(),
                         uptimeSeconds,
                         peakMebibytes,

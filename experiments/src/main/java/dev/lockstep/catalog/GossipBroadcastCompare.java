@@ -145,7 +145,7 @@ public final class GossipBroadcastCompare implements CatalogEntry {
                 .number("messages", Row::messages)
                 .figure("reliability", row -> String.format(Locale.ROOT, "%.5f", row.reliability))
                 .figure("to all", row -> String.format(Locale.ROOT, "%.3f", row.deliveredToAll))
-                .figure("copies in vain", row -> String.format(Locale.ROOT, "%.3f", row.redundancy))
+                .figure("redundant copies", row -> String.format(Locale.ROOT, "%.3f", row.redundancy))
                 .number("last hop", Row::lastHops)
                 .number("last, s", Row::lastSeconds)
                 .number("payload, MB", Row::payloadMegabytes)
@@ -157,9 +157,8 @@ public final class GossipBroadcastCompare implements CatalogEntry {
         session.out().println(table);
         session.out().println();
         session.out()
-                .println(
-                        "reliability: share of the nodes that were up when a message was broadcast, and got it; copies in"
-                                + " vain: for each that is needed");
+                .println("reliability: fraction of the nodes up at the time of a broadcast that delivered it;"
+                        + " redundant copies: per necessary copy");
     }
 
     /**

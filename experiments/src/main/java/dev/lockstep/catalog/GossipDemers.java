@@ -163,7 +163,7 @@ public final class GossipDemers implements CatalogEntry {
                 .figure("trials", row -> FigureText.whole(row.trials))
                 .figure("rounds to all", row -> interval(row.rounds))
                 .figure("Markov chain", row -> row.expected == null ? "" : RumorTheory.decimals(row.expected))
-                .text("but for O(1)", GossipDemers::closedForm)
+                .text("up to O(1)", GossipDemers::closedForm)
                 .of(report.rounds);
         session.out().println();
         session.out().println(rounds);
@@ -171,8 +171,8 @@ public final class GossipDemers implements CatalogEntry {
         session.out()
                 .println(String.format(
                         Locale.ROOT,
-                        "tables: %,d nodes, %,d trials for each line, seeds from %d on; ± is the half width of the 95"
-                                + " %% interval",
+                        "tables: %,d nodes, %,d trials per row, starting at seed %d;"
+                                + " ± is the half width of the 95 %% confidence interval",
                         report.nodes,
                         session.trials(),
                         report.seed));

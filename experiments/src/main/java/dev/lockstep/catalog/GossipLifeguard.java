@@ -117,7 +117,7 @@ public final class GossipLifeguard implements CatalogEntry {
     private static FaultPlan plan(Scenario scenario, int stalled, Duration lasts, Duration every, boolean sendsBlock) {
         if (scenario.duration().dividedBy(every) > MOST_STALLS / Math.max(1, stalled)) {
             throw new InvalidInputException("experiment.stallLasts=" + DurationText.format(lasts)
-                    + " must be so long that a run has at most " + MOST_STALLS + " stalls");
+                    + " must be long enough that a run has at most " + MOST_STALLS + " stalls");
         }
         List<Fault> faults = new ArrayList<>(scenario.faults().faults());
         for (Duration at = Duration.ZERO; at.compareTo(scenario.duration()) < 0; at = at.plus(every)) {
@@ -144,7 +144,7 @@ public final class GossipLifeguard implements CatalogEntry {
         session.out().println();
         session.out()
                 .println("sums of " + runs
-                        + " runs each; false: a member takes one for dead that is up and never stalls");
+                        + " runs each; false positive: a live member that never stalls is marked dead");
         session.out()
                 .println(
                         "published: Dadgar, Phillips and Currey, arXiv:1707.00788 (128 members, alpha 5, beta 6, K 3, S 8)");

@@ -90,7 +90,7 @@ public final class GossipRumor implements CatalogEntry {
             session.out()
                     .println(String.format(
                             Locale.ROOT,
-                            "a node sent %,.1f bytes per second in the mean, until the end of each trial",
+                            "a node sent %,.1f bytes per second on average, until the end of each trial",
                             trials.results().stream()
                                     .mapToDouble(
                                             result -> RumorTrials.bytesPerNodeAndSecond(result, session.scenario()))

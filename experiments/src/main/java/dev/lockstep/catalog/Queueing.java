@@ -104,7 +104,7 @@ public final class Queueing implements CatalogEntry {
     private static void requireMoments(DurationDistribution service) {
         if (!Double.isFinite(QueueTheory.waitOfOneServer(1e-3 / QueueTheory.meanService(service), service))) {
             throw new InvalidInputException("experiment.service=" + service
-                    + " must have a mean above 0 and a variance: else the wait has no mean");
+                    + " must have a positive mean and a finite variance, or the mean wait is undefined");
         }
     }
 
@@ -113,12 +113,12 @@ public final class Queueing implements CatalogEntry {
         for (String column : new String[] {
             "load",
             "operations",
-            "wait, closed, ms",
+            "wait, theory, ms",
             "simulated",
             "99% from",
             "to",
             "±",
-            "lost, closed",
+            "lost, theory",
             "simulated",
             "in system",
             "rate x latency"
@@ -148,9 +148,9 @@ public final class Queueing implements CatalogEntry {
         session.out()
                 .println(String.format(
                         Locale.ROOT,
-                        "the closed form lies in the run's own 99%% interval%s in %d of %d rows; Little's law holds in"
-                                + " %d",
-                        rows.stream().anyMatch(QueueingRow::isBound) ? ", or the bound is kept," : "",
+                        "the closed form is within the run's 99%% confidence interval%s in %d of %d rows;"
+                                + " Little's law holds in %d",
+                        rows.stream().anyMatch(QueueingRow::isBound) ? ", or the bound is met," : "",
                         rows.stream().filter(QueueingRow::agrees).count(),
                         rows.size(),
                         rows.stream().filter(QueueingRow::little).count()));

@@ -88,7 +88,7 @@ public record QueueingRow(
         return input
                 + (isLongEnough ? "" : "too short ")
                 + (covers() ? "" : "outside ")
-                + (little() ? "" : "not Little's");
+                + (little() ? "" : "violates Little's law");
     }
 
     /** Whether Little's law holds. */

@@ -47,7 +47,7 @@ public record QueueingSetup(
         for (double load : loads) {
             if (!(load > 0 && (load < 1 || (isLossy && load <= HIGHEST_LOAD)))) {
                 throw new IllegalArgumentException("loads=" + loads + " must all be above 0 and "
-                        + (isLossy ? "at most " + HIGHEST_LOAD : "below 1: else the wait has no end"));
+                        + (isLossy ? "at most " + HIGHEST_LOAD : "below 1, or the queue grows without bound"));
             }
         }
         if (servers < 1 || servers > 1_000) {
@@ -55,7 +55,7 @@ public record QueueingSetup(
         }
         if (laws.contains(QueueingLaw.M_M_C_K) && (room < servers || room > 1_000_000)) {
             throw new IllegalArgumentException("room=" + room + " must be between servers=" + servers
-                    + " and 1000000: those in service take room");
+                    + " and 1000000: it includes the operations in service");
         }
     }
 }

@@ -106,7 +106,7 @@ public final class RaftElection implements CatalogEntry {
             session.out()
                     .println(String.format(
                             Locale.ROOT,
-                            "no leader in %,d of %,d trials until they ended",
+                            "no leader was elected in %,d of %,d trials",
                             trials.undecided(),
                             trials.results().size()));
         }

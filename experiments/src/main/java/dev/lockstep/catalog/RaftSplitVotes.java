@@ -68,7 +68,7 @@ public final class RaftSplitVotes implements CatalogEntry {
         if (range.isZero()) {
             throw new InvalidInputException(
                     "options.electionTimeoutMax=" + options.electionTimeoutMax().toMillis()
-                            + "ms must be above electionTimeoutMin: the delay is a part of what lies between them");
+                            + "ms must be above electionTimeoutMin: the delay is a fraction of their difference");
         }
         List<SplitVoteRow> rows = new ArrayList<>();
         for (int[] cluster : CLUSTERS) {
@@ -99,7 +99,7 @@ public final class RaftSplitVotes implements CatalogEntry {
     private static void print(ExperimentSession session, List<SplitVoteRow> rows) {
         TextTable table = new TextTable();
         for (String column : new String[] {
-            "servers", "isolated", "delay/range", "rival, closed", "split, closed", "simulated", "99% from", "to"
+            "servers", "isolated", "delay/range", "rival, theory", "split, theory", "simulated", "99% from", "to"
         }) {
             table.figures(column);
         }
@@ -122,7 +122,7 @@ public final class RaftSplitVotes implements CatalogEntry {
         session.out()
                 .println(String.format(
                         Locale.ROOT,
-                        "%,d trials for each row; the closed form lies in the exact 99%% interval in %d of %d rows",
+                        "%,d trials per row; the closed form is within the exact 99%% confidence interval in %d of %d rows",
                         session.trials(),
                         rows.stream().filter(SplitVoteRow::agrees).count(),
                         rows.size()));

@@ -122,11 +122,11 @@ public final class RaftThroughput implements CatalogEntry {
     private static void print(ExperimentSession session, List<ThroughputRow> rows) {
         TextTable table = new TextTable();
         for (String column : new String[] {
-            "value, bytes", "servers", "clients", "at most, op/s", "measured", "of it", "leader CPU", "leader card"
+            "value, bytes", "servers", "clients", "bound, op/s", "measured", "of bound", "leader CPU", "leader NIC"
         }) {
             table.figures(column);
         }
-        table.text("binds");
+        table.text("bottleneck");
         for (ThroughputRow row : rows) {
             boolean isLimited = row.boundPerSecond() == row.limitPerSecond();
             table.row(
@@ -144,9 +144,8 @@ public final class RaftThroughput implements CatalogEntry {
         session.out().println(table);
         session.out().println();
         session.out()
-                .println(
-                        "at most: derived from costs and bandwidth; binds: what it comes from, the number of clients or"
-                                + " a resource of the leader");
+                .println("bound: derived from CPU costs and bandwidth; bottleneck:"
+                        + " the number of clients or a resource of the leader");
     }
 
     /**

@@ -104,9 +104,9 @@ final class SwimPauses {
                 .text("extensions", Row::extensions)
                 .number("false positives", Row::falsePositives)
                 .number("at healthy members", Row::falsePositivesAtHealthy)
-                .number("own findings", Row::falseDeclarations)
+                .number("raised locally", Row::falseDeclarations)
                 .number("false suspicions", Row::falseSuspicions)
-                .number("crash: first knows, s", Row::firstDetectionSeconds)
+                .number("first detection, s", Row::firstDetectionSeconds)
                 .number("last, s", Row::lastDetectionSeconds)
                 .number("messages/member/s", Row::messagesPerMemberAndSecond)
                 .of(rows);
@@ -116,8 +116,8 @@ final class SwimPauses {
         session.out()
                 .println(String.format(
                         Locale.ROOT,
-                        "%d members, of which %d are paused for %s again and again, and awake for %s between; means of %d"
-                                + " trials; false: about members that are up and never paused",
+                        "%d members, of which %d repeatedly pause for %s and run for %s; means of %d trials;"
+                                + " false positives and suspicions concern live members that never pause",
                         setup.members(),
                         setup.paused(),
                         DurationText.format(setup.pauseLasts()),

@@ -95,7 +95,7 @@ final class SwimSizes {
                 .number("crashes", Row::crashes)
                 .number("failed probe, periods", Row::failedProbePeriods)
                 .number("expected", Row::expectedFailedProbePeriods)
-                .number("first knows, s", Row::firstDetectionSeconds)
+                .number("first detection, s", Row::firstDetectionSeconds)
                 .number("last, s", Row::lastDetectionSeconds)
                 .number("at most", Row::lastDetectionMaxSeconds)
                 .number("messages/member/period", Row::messagesPerMemberAndPeriod)
@@ -112,9 +112,8 @@ final class SwimSizes {
         session.out()
                 .println(String.format(
                         Locale.ROOT,
-                        "from a crash to the end of the first probe that fails: 1/q + 1 periods if members have phases"
-                                + " of their own;%nin whole periods of a common phase 1/(1 - e^-q) = %.2f (SWIM, 3.1), q ="
-                                + " 1",
+                        "from a crash to the end of the first failed probe: 1/q + 1 periods if members are not"
+                                + " synchronized;%nin whole synchronized periods 1/(1 - e^-q) = %.2f (SWIM, 3.1), q = 1",
                         FailureDetection.periodsToDetection(1)));
     }
 

@@ -37,7 +37,7 @@ public record ThroughputGrid(List<ByteSize> values, List<Integer> servers, List<
     private static void requireAtLeast(String name, int count, int least) {
         if (count < least) {
             throw new IllegalArgumentException(
-                    "experiment." + name + " has " + count + ", and must have numbers from " + least + " on only");
+                    "experiment." + name + " has " + count + ", but its values must be at least " + least);
         }
     }
 }

@@ -54,7 +54,7 @@ record ThroughputRun(Scenario scenario, LeaderLoad.Setup setup) {
     static ThroughputRun of(Scenario base, ByteSize value, int servers, int clients) {
         if (!(base.workload() instanceof ClosedLoop loop)) {
             throw new InvalidInputException(
-                    "workload must be a closedLoop: throughput follows from what clients wait for");
+                    "workload must be a closedLoop: the model derives throughput from the clients' latency");
         }
         require(loop.outstanding() == 1, "workload.closedLoop.outstanding", loop.outstanding(), "be 1: vary clients");
         require(
@@ -120,8 +120,7 @@ record ThroughputRun(Scenario scenario, LeaderLoad.Setup setup) {
         }
         Bandwidth card = scenario.network().bandwidth();
         if (card == null) {
-            throw new InvalidInputException(
-                    "network.bandwidth=null must be given: the network card is part of the model");
+            throw new InvalidInputException("network.bandwidth=null must be set: the NIC is part of the model");
         }
         return new LeaderLoad.Setup(
                 scenario.nodes(),
@@ -143,9 +142,8 @@ record ThroughputRun(Scenario scenario, LeaderLoad.Setup setup) {
                 "network.bandwidth.rate",
                 setup.card().rate(),
                 "be lower for values of " + setup.valueBytes() + " bytes and " + setup.servers()
-                        + " servers: messages to a follower follow each other after " + Math.round(spacing)
-                        + " ns, handling one takes " + Math.round(handling)
-                        + " ns, so acknowledgements would be shared");
+                        + " servers: messages reach a follower every " + Math.round(spacing) + " ns and take "
+                        + Math.round(handling) + " ns to handle, so acknowledgements would be coalesced");
     }
 
     private static void requireRoom(LeaderLoad.Setup setup, int clients) {

@@ -151,9 +151,8 @@ class ElectionTrialTest {
     void tooManyIsolatedServersAreRefused() {
         assertThatThrownBy(() -> trial(SETUP.withIsolated(2), 1))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage(
-                        "experiment.isolated=2 must be at most 1 beside the crashed leader, or no majority of nodes=5"
-                                + " is left to elect a leader");
+                .hasMessage("experiment.isolated=2 must be at most 1 in addition to the crashed leader,"
+                        + " or no majority of nodes=5 is left to elect a leader");
         assertThatThrownBy(() -> new ElectionSetup(Start.FRESH_TIMERS, Logs.EQUAL, -1, Measured.LAST_HEARTBEAT, 1))
                 .hasMessage("isolated=-1 must be at least 0");
     }

@@ -84,7 +84,7 @@ class PbftByzantineTest {
         assertThat(found).isNotEmpty().allSatisfy(violation -> {
             assertThat(violation.invariant()).isEqualTo("agreement");
             assertThat(violation.detail())
-                    .contains("replicas 0, 1 vouched for different batches in one place")
+                    .contains("replicas 0, 1 voted for different batches in the same slot")
                     .endsWith("the fault plan exceeds f = 1 of n = 4");
         });
     }
@@ -122,8 +122,10 @@ class PbftByzantineTest {
                 "randomFaults.byzantine.replicas=2 | byzantine.replicas=2 must be at most 1",
                 "faults=[{byzantine: {node: 9, at: 1s, behaviour: silent}}] | node=9 must be a node id from 0 to 6",
                 "faults=[{byzantine: {node: 0, at: 1s, behaviour: lie}}] | behaviour=lie must be one of: silent",
-                "faults=[{byzantine: {node: 4, at: 1s, behaviour: gaps}}] | behaviour=gaps must be that of a replica",
-                "faults=[{byzantine: {node: 0, at: 1s, behaviour: bad-authenticators}}] | must be that of a client",
+                "faults=[{byzantine: {node: 4, at: 1s, behaviour: gaps}}] |"
+                        + " behaviour=gaps must be a behaviour of a replica",
+                "faults=[{byzantine: {node: 0, at: 1s, behaviour:"
+                        + " bad-authenticators}}] | must be a behaviour of a client",
             })
     void whatCannotBeIsRefusedWithTheReason(String assignment, String reason) {
         assertThatThrownBy(() -> with(PLAIN, List.of(assignment))).hasMessageContaining(reason);
@@ -140,7 +142,7 @@ class PbftByzantineTest {
     void aProtocolThatTrustsAllReplicasGetsNoLiars() {
         Scenario raft = new RaftUnderFaults().scenario();
         assertThatThrownBy(() -> with(raft, List.of("randomFaults.byzantine.faults=1")))
-                .hasMessageContaining("byzantine.faults=1 must be 0: the protocol survives no Byzantine replica");
+                .hasMessageContaining("byzantine.faults=1 must be 0: the protocol tolerates no Byzantine replica");
     }
 
     private static Scenario with(Scenario scenario, List<String> assignments) {

@@ -51,7 +51,7 @@ class PbftRecoveryTest {
                 .hasSize(1)
                 .extracting(Violation::detail)
                 .allSatisfy(detail -> assertThat(detail)
-                        .contains("replicas 0, 1 vouched for different batches in one place")
+                        .contains("replicas 0, 1 voted for different batches in the same slot")
                         .endsWith("faulty in this run: replicas 0, 1; the fault plan exceeds f = 1 of n = 4"));
     }
 

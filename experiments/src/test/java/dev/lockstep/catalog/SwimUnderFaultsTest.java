@@ -47,7 +47,7 @@ class SwimUnderFaultsTest {
         assertThat(result.violations()).hasSize(1);
         assertThat(result.violations().get(0).toString())
                 .contains("views-converge")
-                .contains("views of members by others are wrong");
+                .contains("membership entries are wrong");
     }
 
     @Test
@@ -55,8 +55,8 @@ class SwimUnderFaultsTest {
         Checks checks = new Checks(true, null, null, false, Duration.ofMillis(300));
         assertThatThrownBy(() -> new GossipSwimUnderFaults()
                         .scenario().toBuilder().checks(checks).build())
-                .hasMessage("options.pingTimeout=500ms must be at least twice checks.synchronousHop=300ms:"
-                        + " else views never come to rest");
+                .hasMessage("options.pingTimeout=500ms must be at least twice checks.synchronousHop=300ms,"
+                        + " or membership views never converge");
     }
 
     @Test

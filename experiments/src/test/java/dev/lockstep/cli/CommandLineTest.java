@@ -221,8 +221,9 @@ class CommandLineTest {
         assertThat(execute("list").out)
                 .contains("echo-test", "echoes for two seconds")
                 .contains("raft", "answers what it is asked")
-                .contains("twins", "is there twice")
-                .contains("of pbft", "equivocate-checkpoints", "bad-authenticators", "a client asks with codes");
+                .contains("twins", "runs a second copy")
+                .contains(
+                        "of pbft", "equivocate-checkpoints", "bad-authenticators", "a client sends requests with MACs");
     }
 
     @Test
@@ -260,9 +261,9 @@ class CommandLineTest {
                 "run echo-test --seed x | '--seed': x must be a whole number",
                 "run | Missing required parameter: 'SCENARIO'",
                 "run echo-test --set nodes | --set nodes must have the form path=value",
-                "run echo-test --set nodes=abc | nodes=abc must be a whole number",
+                "run echo-test --set nodes=abc | nodes=abc must be an integer",
                 "run echo-test --set nodes=0 | nodes=0 must be between 1 and 1000000",
-                "run echo-test --set nodes=2.5 | nodes=2.5 must be a whole number",
+                "run echo-test --set nodes=2.5 | nodes=2.5 must be an integer",
                 "run echo-test --set network.loss=2 | network.loss=2.0 must be a probability between 0 and 1",
                 "run echo-test --set network.lsos=0.1 | network.lsos=0.1 is unknown, did you mean loss?",
                 "run echo-test --set duration=-5s | duration=-5s must be above 0s",
@@ -271,8 +272,8 @@ class CommandLineTest {
                 "run echo-test --set options.breakAfter=-1 | options.breakAfter=-1 must not be negative",
                 "run echo-test --set options.brakeAfter=1 | options.brakeAfter=1 is unknown, did you mean breakAfter?",
                 "run echo-test --set protocol=paxos | protocol=paxos must be one of: anti-entropy, ",
-                "run echo-test --set faults.3={} | must have a number from 0 to 0 in place of 3",
-                "run echo-test --set nodes.x=3 | --set nodes.x=3 leads through nodes=3, which has no fields",
+                "run echo-test --set faults.3={} | must have an index from 0 to 0 instead of 3",
+                "run echo-test --set nodes.x=3 | --set nodes.x=3 descends into nodes=3, which has no fields",
                 "run echo-test --set faults.0={crash:{node:77,at:1s}} | node=77",
                 "run echo-test --set faults.0={crash:{node:leader,at:1s}} | node=leader",
                 "run echo-test --set faults.0={partition:{at:1s,groups:[[0],[9]]}} | node=9",
@@ -282,8 +283,8 @@ class CommandLineTest {
                 "run echo-test --set workload.openLoop.rate=-1 | workload.openLoop.rate=-1 must be above 0",
                 "run echo-test --set workload.openLoop.start=5s | workload.start=5s must be before the end of the run",
                 "run echo-test --set randomFaults={} | randomFaults.healAt=30s must be before the end of the run",
-                "run echo-test --set clients=99999999999 | clients=99999999999 must be a whole number of at most"
-                        + " 2147483647",
+                "run echo-test --set clients=99999999999 |"
+                        + " clients=99999999999 must be an integer of at most 2147483647",
                 "run echo-test --set network.topology={regions:{names:[moon],csv:no.csv}} | regions.csv=no.csv must be",
                 "run echo-test --set protocol=raft --set options.heartbeatInterval=2s | heartbeatInterval=2s must be"
                         + " below",
@@ -291,9 +292,10 @@ class CommandLineTest {
                 "run echo-test --set workload.openLoop.start=-1s | workload.openLoop.start=-1s must not be negative",
                 "run echo-test --set randomFaults.crashes=1000000000 | must be between 0 and 100000",
                 "run echo-test --seed 9223372036854775807 --trials 2 | must leave room for the seeds of 2 trials",
-                "run echo-test --set faults.0=null | faults[0]=null must be an object with one field out of: crash",
+                "run echo-test --set faults.0=null |"
+                        + " faults[0]=null must be an object with exactly one of these fields: crash",
                 "run echo-test --set faults.0={partition:{at:1s,groups:[[0],[null]]}} | faults[0].partition.groups",
-                "run echo-test --set network.topology={regions:{names:[null]}} | names[0]=null must be a text",
+                "run echo-test --set network.topology={regions:{names:[null]}} | names[0]=null must be a string",
                 "run echo-test --trials 0 | --trials 0 must be at least 1",
                 "run echo-test --json --trials x | x must be a whole number",
                 "run echo-test --json --set network.loss=2 | network.loss=2.0 must be a probability between 0 and 1",
@@ -330,7 +332,7 @@ class CommandLineTest {
 
     @Test
     void filesThatAreNoScenarioAreTold() throws IOException {
-        assertRefused(write("empty.yaml", ""), "the text is empty");
+        assertRefused(write("empty.yaml", ""), "the input is empty");
         assertRefused(
                 write("tab.yaml", "protocol: echo\n\tnodes: 3\n"), "line 2, column 1: the line is indented with a tab");
         assertRefused(write("two.yaml", "protocol: echo\n---\nprotocol: echo\n"), "only one value is allowed");
@@ -338,7 +340,7 @@ class CommandLineTest {
         assertRefused(folder, "must be a YAML file, but is a folder");
         Path binary = folder.resolve("binary.yaml");
         Files.write(binary, new byte[] {(byte) 0xff, (byte) 0xfe, 0, 1});
-        assertRefused(binary, "must be a text in UTF-8");
+        assertRefused(binary, "must be UTF-8 text");
     }
 
     private static void assertRefused(Path scenario, String message) {

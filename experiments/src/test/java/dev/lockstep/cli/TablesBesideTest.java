@@ -44,7 +44,7 @@ class TablesBesideTest {
         assertThat(result.get("notes"))
                 .extracting(JsonNode::textValue)
                 .containsExactly(
-                        "the measurements have no time within berlin, madrid: a round trip there takes 1 ms",
+                        "the measurements have no round-trip time within berlin, madrid: assuming 1 ms",
                         "1 of 3 operations of the trace are not invoked: they come after the end, at 3s");
         assertThat(execute("run", folder + "/s.yaml").out)
                 .containsOnlyOnce("note: 1 of 3 operations of the trace are not invoked");
@@ -80,7 +80,7 @@ class TablesBesideTest {
                                 "--most",
                                 "100")
                         .out)
-                .containsOnlyOnce("note: the measurements have no time within");
+                .containsOnlyOnce("note: the measurements have no round-trip time within");
     }
 
     @Test
@@ -89,15 +89,14 @@ class TablesBesideTest {
                 .contains("\n1 operations invoked");
         Output sweep = execute("sweep", folder + "/s.yaml", "--set", "workload.trace.csv=other.csv,trace.csv");
         assertThat(sweep.exitCode).isZero();
-        assertThat(sweep.out).containsOnlyOnce("note: the measurements have no time within");
+        assertThat(sweep.out).containsOnlyOnce("note: the measurements have no round-trip time within");
     }
 
     @Test
     void aTableThatIsMissingOrAllTooLateIsBadInput() {
         Output missing = execute("run", folder + "/s.yaml", "--set", "workload.trace.csv=none.csv");
         assertThat(missing.exitCode).isEqualTo(ExitCode.BAD_INPUT);
-        assertThat(missing.err)
-                .contains("workload.trace.csv=none.csv must be a file that can be read", folder + ", beside");
+        assertThat(missing.err).contains("workload.trace.csv=none.csv must be a readable file", folder + " (next to");
         Output late = execute("run", folder + "/s.yaml", "--set", "workload.trace.csv=late.csv");
         assertThat(late.exitCode).isEqualTo(ExitCode.BAD_INPUT);
         assertThat(late.err).contains("before the end of the run, duration=3s, but the first one is at 3s");

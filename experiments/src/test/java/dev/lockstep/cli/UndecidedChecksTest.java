@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Wherever a run is judged, a check that came to no answer is named, and not counted as one that held. */
 class UndecidedChecksTest {
 
-    private static final String TEXT = "never-marked is undecided on key 7 with ";
+    private static final String TEXT = "never-marked is undecided for key 7 (";
     private static final String VERDICT = "no check failed, but UNDECIDED: ";
 
     @TempDir
@@ -68,7 +68,7 @@ class UndecidedChecksTest {
         assertThat(output.exitCode).isEqualTo(1);
         assertThat(output.out).contains("violation of never-marked at event ", "checks.undecided=FAIL\nA CHECK FAILED");
         assertThat(execute("replay", folder.resolve("capsule-open-seed-1.json").toString()).out)
-                .contains("\nreproduced: undecided on key 7");
+                .contains("\nreproduced: undecided for key 7");
     }
 
     @Test

@@ -33,9 +33,9 @@ class HistoryCheckTest {
     @Test
     void aStaleReadIsNamedWithItsLinesAndWhatItContradicts() {
         assertThat(check(STALE).contradiction())
-                .isEqualTo("no order of the operations explains \"read\" of process 1, which gave 1 (lines 5 and 6): it"
-                        + " shows what \"write 1\" of process 0 (lines 1 and 2) wrote, but something else was there in"
-                        + " between, as \"write 2\" of process 0 (lines 3 and 4) tells");
+                .isEqualTo("no order of the operations explains \"read\" of process 1, which gave 1 (lines 5 and 6):"
+                        + " it observes what \"write 1\" of process 0 (lines 1 and 2) wrote,"
+                        + " but that value had been overwritten, as \"write 2\" of process 0 (lines 3 and 4) shows");
         assertThat(check(CURRENT).contradiction()).isNull();
     }
 

@@ -141,7 +141,7 @@ class LabServerTest {
                 Path.of("").toAbsolutePath().relativize(secret).toString())) {
             String answer = post("/api/check", QUORUMS.formatted("\"workload\": \"{trace: {csv: " + file + "}}\"", ""))
                     .body();
-            assertThat(answer).contains("must be a file below").doesNotContain("secret,1");
+            assertThat(answer).contains("must be a file inside").doesNotContain("secret,1");
         }
     }
 

@@ -29,12 +29,12 @@ public record ByzantineIntensity(int replicas, int faults, int clientFaults) {
     public int replicas(int survived) {
         if (replicas > survived) {
             throw new IllegalArgumentException("byzantine.replicas=" + replicas + " must be at most " + survived
-                    + ", which is what the protocol survives in this cluster; a plan of named faults may have more");
+                    + ", the number that the protocol tolerates in this cluster; list faults explicitly to exceed it");
         }
         if (faults > 0 && survived == 0) {
             throw new IllegalArgumentException("byzantine.faults=" + faults
-                    + " must be 0: the protocol survives no Byzantine replica in this cluster; a plan of named faults may"
-                    + " have some");
+                    + " must be 0: the protocol tolerates no Byzantine replica in this cluster;"
+                    + " list faults explicitly to inject one");
         }
         return replicas == 0 ? survived : replicas;
     }

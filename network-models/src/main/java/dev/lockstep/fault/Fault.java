@@ -94,7 +94,7 @@ public sealed interface Fault permits NodeFault, LinkFault, Fault.Heal, Fault.Ov
             nodes = nodes.stream().distinct().toList();
             if (nodes.isEmpty() ? count < 1 : count != 0) {
                 throw new IllegalArgumentException(
-                        "count=" + count + " must be at least 1, or be left out where nodes are named");
+                        "count=" + count + " must be at least 1, or omitted if nodes are listed");
             }
             requireSlower("cpuFactor", cpuFactor);
             requireSlower("diskFactor", diskFactor);

@@ -94,7 +94,7 @@ public final class FaultInjector {
         for (Fault fault : plan.faults()) {
             if (FaultType.of(fault).wrapper() == FaultType.Wrapper.HINDERED) {
                 throw new IllegalArgumentException(
-                        "fault=" + fault.text() + " must be one of a scenario, which wraps its nodes");
+                        "fault=" + fault.text() + " must be injected through a scenario, which wraps the nodes");
             }
         }
         return install(plan, cluster, roles, adversary, new Hindrances(plan, cluster), network, host);

@@ -76,7 +76,7 @@ public record FaultPlan(List<Fault> faults) {
                 if (!known) {
                     throw new IllegalArgumentException("faults[" + i + "]: node=" + target
                             + " must be a node id from 0 to " + (cluster.size() - 1)
-                            + (roleNames.isEmpty() ? "" : " or a role out of: " + String.join(", ", roleNames))
+                            + (roleNames.isEmpty() ? "" : " or one of these roles: " + String.join(", ", roleNames))
                             + ", in "
                             + fault.text());
                 }

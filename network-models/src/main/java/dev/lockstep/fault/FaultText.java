@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /** The phrases that descriptions of faults have in common. */
 final class FaultText {
 
-    static final String MESSAGES_FLOW = "messages get through again as before";
+    static final String MESSAGES_FLOW = "message delivery returns to normal";
 
     private FaultText() {}
 

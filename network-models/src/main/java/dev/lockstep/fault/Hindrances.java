@@ -55,7 +55,7 @@ public final class Hindrances implements Observer {
     Hindrance of(int node) {
         Hindrance hindrance = byNode.get(node);
         if (hindrance == null) {
-            throw new IllegalStateException("the plan has nothing that hinders node " + node);
+            throw new IllegalStateException("the plan has no fault that blocks node " + node);
         }
         return hindrance;
     }

@@ -59,13 +59,13 @@ final class LinkHandlers {
 
         @Override
         public String began(LinkFault.Partition fault) {
-            return "the network parts" + lasting(fault) + ": "
+            return "the network is partitioned" + lasting(fault) + ": "
                     + fault.groups().stream().map(FaultText::subjectList).collect(Collectors.joining(" | "));
         }
 
         @Override
         public String ended(LinkFault.Partition fault) {
-            return "the network is whole again";
+            return "the partition heals";
         }
 
         @Override
@@ -149,12 +149,12 @@ final class LinkHandlers {
 
         @Override
         public String began(LinkFault.Isolate fault) {
-            return subject(fault.node()) + " is cut off from all others" + lasting(fault);
+            return subject(fault.node()) + " is isolated" + lasting(fault);
         }
 
         @Override
         public String ended(LinkFault.Isolate fault) {
-            return subject(fault.node()) + " is connected again";
+            return subject(fault.node()) + " is reconnected";
         }
 
         @Override
@@ -182,7 +182,8 @@ final class LinkHandlers {
 
         @Override
         public String began(LinkFault.OneWay fault) {
-            return "nothing gets through from " + side(fault.from()) + " to " + side(fault.to()) + lasting(fault);
+            return "all messages from " + side(fault.from()) + " to " + side(fault.to()) + " are dropped"
+                    + lasting(fault);
         }
 
         @Override
@@ -267,7 +268,7 @@ final class LinkHandlers {
 
         @Override
         public String began(LinkFault.Degrade fault) {
-            return links(fault) + " get worse" + lasting(fault) + details(fault);
+            return links(fault) + " are degraded" + lasting(fault) + details(fault);
         }
 
         @Override

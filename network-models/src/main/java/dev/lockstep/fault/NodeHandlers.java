@@ -55,9 +55,9 @@ final class NodeHandlers {
             return subject(fault.node())
                     + switch (fault.disk()) {
                         case KEEP -> " crashes";
-                        case LOSE_UNSYNCED -> " crashes, and loses what was not synced to its disk";
-                        case TORN_TAIL -> " crashes, and its last writes are torn";
-                        case WIPE -> " crashes, and loses its disk";
+                        case LOSE_UNSYNCED -> " crashes and loses its unsynced writes";
+                        case TORN_TAIL -> " crashes with torn writes";
+                        case WIPE -> " crashes and loses its disk";
                     };
         }
 
@@ -174,12 +174,12 @@ final class NodeHandlers {
 
         @Override
         public String began(NodeFault.MemoryPressure fault) {
-            return subject(fault.node()) + " is short of memory" + lasting(fault) + details(fault);
+            return subject(fault.node()) + " is under memory pressure" + lasting(fault) + details(fault);
         }
 
         @Override
         public String ended(NodeFault.MemoryPressure fault) {
-            return subject(fault.node()) + " has enough memory again";
+            return subject(fault.node()) + " is no longer under memory pressure";
         }
 
         private static String details(NodeFault.MemoryPressure fault) {
@@ -206,7 +206,7 @@ final class NodeHandlers {
 
         @Override
         public String began(NodeFault.Slow fault) {
-            return subject(fault.node()) + " gets slow" + lasting(fault)
+            return subject(fault.node()) + " slows down" + lasting(fault)
                     + factors(fault.cpuFactor(), fault.diskFactor());
         }
 
@@ -242,7 +242,7 @@ final class NodeHandlers {
 
         @Override
         public String ended(Fault.Overload fault) {
-            return "the other work is over";
+            return "the competing load ends";
         }
 
         @Override
@@ -319,7 +319,7 @@ final class NodeHandlers {
         public String began(NodeFault.Clock fault) {
             String clock = "the clock of " + subject(fault.node());
             if (!fault.step().isZero()) {
-                return clock + " goes wrong" + lasting(fault) + details(fault);
+                return clock + " is skewed" + lasting(fault) + details(fault);
             }
             BigDecimal percent = new BigDecimal(Math.abs(fault.driftPartsPerMillion()) / 10_000, new MathContext(3));
             return clock + " runs " + percent.stripTrailingZeros().toPlainString() + " % "
@@ -389,7 +389,7 @@ final class NodeHandlers {
 
         @Override
         public String ended(NodeFault.DiskFull fault) {
-            return "the disk of " + subject(fault.node()) + " has room again";
+            return "the disk of " + subject(fault.node()) + " has free space again";
         }
     }
 
@@ -411,7 +411,7 @@ final class NodeHandlers {
 
         @Override
         public String began(NodeFault.Stall fault) {
-            return "messages from and to " + subject(fault.node()) + " wait" + lasting(fault);
+            return "messages from and to " + subject(fault.node()) + " are stalled" + lasting(fault);
         }
 
         @Override
@@ -464,7 +464,8 @@ final class NodeHandlers {
             boolean forClients = behaviours.named(fault.behaviour()).isForClients();
             int id = fault.node().id();
             if (fault.node().isRole() ? forClients : cluster.size() > id && cluster.isClient(id) != forClients) {
-                return "behaviour=" + fault.behaviour() + " must be that of a " + (forClients ? "client" : "replica");
+                return "behaviour=" + fault.behaviour() + " must be a behaviour of a "
+                        + (forClients ? "client" : "replica");
             }
             return null;
         }

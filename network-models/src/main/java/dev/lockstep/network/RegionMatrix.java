@@ -142,7 +142,8 @@ public final class RegionMatrix {
         if (trip == null && first.equals(second)) {
             return new RoundTrip(first, first, WITHIN, WITHIN);
         } else if (trip == null) {
-            throw new InvalidInputException("region=" + from + " must have a time to " + to + " in " + source);
+            throw new InvalidInputException(
+                    "region=" + from + " must have a round-trip time to " + to + " in " + source);
         }
         return trip;
     }

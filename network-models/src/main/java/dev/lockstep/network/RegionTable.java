@@ -28,7 +28,7 @@ final class RegionTable {
     private static final List<String> NOTHING = List.of("", "-", "\u2013", "\u2014", "n/a", "N/A");
 
     private static final String RULE = "must be the columns " + RegionMatrix.COLUMNS
-            + ", of which the last may be missing; or a region for each column of a grid that has a row for each, too";
+            + " (the last is optional), or the header of a matrix with one column and one row per region";
     private static final String TIME = "must be a time above 0";
     private static final BigDecimal LONGEST_NANOS = new BigDecimal("1e15");
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -52,7 +52,7 @@ final class RegionTable {
             reader.readGrid();
         }
         if (reader.trips.isEmpty()) {
-            throw table.refusedColumns("has columns, but must have a line for each pair below them");
+            throw table.refusedColumns("has only a header, but must have a line for each pair of regions");
         }
         return new RegionMatrix(text.source(), reader.names, reader.trips);
     }
@@ -139,7 +139,7 @@ final class RegionTable {
         RegionNames known = new RegionNames();
         for (Column column : regions) {
             if (!known.isNew(column.name())) {
-                throw table.refusedColumns("must not have a column for " + column.name() + " again");
+                throw table.refusedColumns("must not repeat the column for " + column.name());
             }
             known.add(column.name());
         }
@@ -147,7 +147,7 @@ final class RegionTable {
         for (Table.Row row : rows) {
             String from = row.cells().get(rowNames);
             if (known.isNew(from)) {
-                throw table.refused(row, "must have the name of a region that has a column, but has " + from);
+                throw table.refused(row, "must name a region from the header, but has " + from);
             }
             for (Column column : regions) {
                 if (!NOTHING.contains(row.cells().get(column.index()))) {
@@ -176,7 +176,7 @@ final class RegionTable {
         String pair = RegionMatrix.key(from, to);
         Integer before = lines.putIfAbsent(pair, row.line());
         if (before != null) {
-            throw table.refused(row, "must not name a pair again: " + from + " to " + to + " is in line " + before);
+            throw table.refused(row, "must not repeat a pair: " + from + " to " + to + " is already in line " + before);
         }
         trips.put(pair, new RoundTrip(from, to, middle, late));
     }

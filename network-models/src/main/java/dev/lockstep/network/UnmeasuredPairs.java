@@ -38,12 +38,12 @@ record UnmeasuredPairs(List<String> within, List<String> back) {
     List<String> notes() {
         List<String> notes = new ArrayList<>();
         if (!within.isEmpty()) {
-            notes.add("the measurements have no time within " + String.join(", ", within)
-                    + ": a round trip there takes " + RegionMatrix.WITHIN.toMillis() + " ms");
+            notes.add("the measurements have no round-trip time within " + String.join(", ", within) + ": assuming "
+                    + RegionMatrix.WITHIN.toMillis() + " ms");
         }
         if (!back.isEmpty()) {
-            notes.add("the measurements have one way only for " + back.size() + " of the pairs in use, such as "
-                    + back.get(0) + ": the other way takes as long");
+            notes.add("the measurements cover only one direction for " + back.size() + " of the pairs in use, such as "
+                    + back.get(0) + ": assuming symmetric delays");
         }
         return notes;
     }

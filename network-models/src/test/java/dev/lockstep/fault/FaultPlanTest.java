@@ -148,8 +148,9 @@ final class FaultPlanTest {
                 "[{oneWay: {at: 1s, lasts: 1s}}] | [0].oneWay.from=[] must name a node if to=[] names none",
                 "[{degrade: {at: 1s, loss: 1.5}}] | [0].degrade.loss=1.5 must be a probability",
                 "[{crsh: {node: 1, at: 1s}}] | [0].crsh={\"node\":1,\"at\":\"1s\"} is unknown, did you mean crash?",
-                "[{}] | [0]={} must be an object with one field out of: crash, restart, reboot, pause, slow, clock,",
-                "[crash] | [0]=crash must be an object with one field out of",
+                "[{}] | [0]={} must be an object with exactly one of these fields:"
+                        + " crash, restart, reboot, pause, slow, clock,",
+                "[crash] | [0]=crash must be an object with exactly one of these fields",
                 "{} | value={} must be a list"
             })
     void whatIsWrongIsNamed(String text, String message) {
@@ -163,16 +164,18 @@ final class FaultPlanTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "{crash: {node: 7, at: 1s}} | faults[0]: node=7 must be a node id from 0 to 6 or a role out of: leader",
-                "{crash: {node: follower, at: 1s}} | faults[0]: node=follower must be a node id from 0 to 6 or a role",
+                "{crash: {node: 7, at: 1s}} | faults[0]:"
+                        + " node=7 must be a node id from 0 to 6 or one of these roles: leader",
+                "{crash: {node: follower, at: 1s}} | faults[0]:"
+                        + " node=follower must be a node id from 0 to 6 or one of these roles",
                 "{partition: {at: 1s, groups: [[0, 9]]}} | faults[0]: node=9 must be a node id from 0 to 6",
                 "{degrade: {at: 1s, to: [8]}} | faults[0]: node=8 must be a node id from 0 to 6",
                 "{byzantine: {node: 7, at: 1s, behaviour: replay}} | faults[0]: node=7 must be a node id from 0 to 6",
                 "{byzantine: {node: 1, at: 1s, behaviour: replay, victims: [8]}} | faults[0]: node=8 must be a node id",
                 "{byzantine: {node: 1, at: 1s, behaviour: lie}} | faults[0]: behaviour=lie must be one of: silent,"
                         + " replay, twins",
-                "{byzantine: {node: 6, at: 1s, behaviour: replay}} | faults[0]: behaviour=replay must be that of a"
-                        + " replica"
+                "{byzantine: {node: 6, at: 1s, behaviour: replay}} | faults[0]:"
+                        + " behaviour=replay must be a behaviour of a replica"
             })
     void nodesAndRolesThatAreNotThereAreNamed(String fault, String message) {
         FaultPlan plan = FaultPlan.fromYaml("[" + fault + "]");

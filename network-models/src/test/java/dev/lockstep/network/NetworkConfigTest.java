@@ -101,7 +101,7 @@ final class NetworkConfigTest {
                 "{retransmission: {attempts: 31}} | retransmission.attempts=31 must be between 0 and 30",
                 "{retransmission: {longest: 1ms}} | retransmission.longest=1ms must not be below margin=200ms",
                 "{topology: {star: {}}} | topology.star={} is unknown (known: mesh, regions)",
-                "{topology: mesh} | topology=mesh must be an object with one field out of: mesh, regions",
+                "{topology: mesh} | topology=mesh must be an object with exactly one of these fields: mesh, regions",
                 "{topology: {regions: {names: []}}} | topology.regions.names=[] must not be empty",
                 "{topology: {mesh: {}}} | topology.mesh.delay is missing, must be",
                 "{topology: {regions: {names: [a], placement: {x: a}}}} | topology.regions.placement"

@@ -130,8 +130,8 @@ final class RegionMatrixTest {
                         + " from,to,rtt_p50_ms,rtt_p90_ms",
                 "from,to,rtt_p50_ms,rtt_p90_ms;a,b,0,1 | line 2: 'a,b,0,1' rtt_p50_ms=0 must be a time above 0",
                 "from,to,rtt_p50_ms,rtt_p90_ms;a,b,x,1 | line 2: 'a,b,x,1' rtt_p50_ms=x must be a time above 0",
-                "from,to,rtt_p50_ms,rtt_p90_ms;a,b,1,1;a,b,1,1 | line 3: 'a,b,1,1' must not name a pair again",
-                "from,to,rtt_p50_ms,rtt_p90_ms | must have a line for each pair below them"
+                "from,to,rtt_p50_ms,rtt_p90_ms;a,b,1,1;a,b,1,1 | line 3: 'a,b,1,1' must not repeat a pair",
+                "from,to,rtt_p50_ms,rtt_p90_ms | must have a line for each pair"
             })
     void aBadLineIsNamed(String lines, String message) {
         assertThatThrownBy(() -> RegionMatrix.parse("mine.csv", lines.replace(';', '\n')))
@@ -143,9 +143,10 @@ final class RegionMatrixTest {
     @Test
     void aPairThatWasNotMeasuredAndAFileThatIsNotThereAreNamed() {
         RegionMatrix matrix = RegionMatrix.parse("m.csv", "from,to,rtt_p50_ms,rtt_p90_ms\na,b,1,1\nc,b,1,1\n");
-        assertThatThrownBy(() -> matrix.oneWay("c", "a")).hasMessage("region=c must have a time to a in m.csv");
+        assertThatThrownBy(() -> matrix.oneWay("c", "a"))
+                .hasMessage("region=c must have a round-trip time to a in m.csv");
         assertThatThrownBy(() -> RegionMatrix.read("/no/such.csv"))
-                .hasMessage("csv=/no/such.csv must be a file that can be read");
+                .hasMessage("csv=/no/such.csv must be a readable file");
     }
 
     @Test
@@ -160,7 +161,7 @@ final class RegionMatrixTest {
         ModeledNetwork three = new ModeledNetwork(config, new Cluster(3, 0), 1);
         assertThat(FakeTransmission.send(three, 0, 2, 0, 1).delay()).isEqualTo(500_000);
         assertThat(config.topology().notes(new Cluster(3, 0)))
-                .containsExactly("the measurements have no time within a: a round trip there takes 1 ms");
+                .containsExactly("the measurements have no round-trip time within a: assuming 1 ms");
     }
 
     @Test

@@ -75,8 +75,8 @@ class RegionTableTest {
         assertThat(((Topology.Regions) topology).matrix().medianRoundTrip("b", "a"))
                 .isEqualTo(Duration.ofMillis(8));
         assertThat(topology.notes(new Cluster(2, 2)))
-                .containsExactly("the measurements have one way only for 1 of the pairs in use, such as b to a:"
-                        + " the other way takes as long");
+                .containsExactly("the measurements cover only one direction for 1 of the pairs in use, such as b to a:"
+                        + " assuming symmetric delays");
         assertThat(Topology.regions("us-east-1").notes(new Cluster(2, 2))).isEmpty();
     }
 
@@ -114,11 +114,11 @@ class RegionTableTest {
             delimiterString = ">>",
             value = {
                 "from,to,latency_ms/a,b,3/ >> line 1: 'from,to,latency_ms' must be the columns from,to,rtt_p50_ms",
-                "from,to,rtt,rtt/a,b,3,3/ >> must not have both rtt and rtt, which say the same",
-                ",a,b/a,,3/c,3,/ >> line 3: 'c,3,' must have the name of a region that has a column, but has c",
-                ",a,A/a,,3/ >> must not have a column for A again",
+                "from,to,rtt,rtt/a,b,3,3/ >> must not have both rtt and rtt, which are synonyms",
+                ",a,b/a,,3/c,3,/ >> line 3: 'c,3,' must name a region from the header, but has c",
+                ",a,A/a,,3/ >> must not repeat the column for A",
                 ",a,b/a,,0/b,3,/ >> line 2: 'a,,0' b=0 must be a time above 0",
-                "from,to,rtt/a,b,3/A,b,4/ >> line 3: 'A,b,4' must not name a pair again: a to b is in line 2",
+                "from,to,rtt/a,b,3/A,b,4/ >> line 3: 'A,b,4' must not repeat a pair: a to b is already in line 2",
                 "from,to,rtt/a,,3/ >> must name two regions"
             })
     void aTableThatIsNoMatrixIsRefused(String text, String message) {

@@ -63,10 +63,10 @@ public final class ConvergesWithin implements Invariant {
             return List.of();
         }
         String reason = agreement.isPossible()
-                ? "disturbed until " + undisturbedSinceNanos / NANOS_PER_SECOND + " s, it had less than "
-                        + boundNanos / NANOS_PER_SECOND + " s left before the run ended at "
-                        + endNanos / NANOS_PER_SECOND + " s"
-                : "some nodes know nothing of the others, and cannot find them";
+                ? "the last disturbance, at " + undisturbedSinceNanos / NANOS_PER_SECOND + " s, was less than "
+                        + boundNanos / NANOS_PER_SECOND + " s before the run ended at " + endNanos / NANOS_PER_SECOND
+                        + " s"
+                : "some nodes know no peers and cannot discover any";
         return List.of(new Undecided(name, "the end of the run", 0, reason));
     }
 
@@ -77,10 +77,9 @@ public final class ConvergesWithin implements Invariant {
                 undisturbedSinceNanos = timeNanos;
                 return;
             }
-            throw violation("more than " + boundNanos / NANOS_PER_SECOND + " s after "
-                            + undisturbedSinceNanos / NANOS_PER_SECOND
-                            + " s, when all faults had healed and nobody disturbed "
-                            + "any more, " + agreement.problem())
+            throw violation("more than " + boundNanos / NANOS_PER_SECOND
+                            + " s after the last fault or other disturbance at "
+                            + undisturbedSinceNanos / NANOS_PER_SECOND + " s, " + agreement.problem())
                     .rule("not-converged")
                     .nodes(agreement.dissenters());
         }

@@ -72,6 +72,6 @@ public final class EverybodyHears implements Agreement {
         long lacking = holders.values().stream()
                 .filter(holding -> !holding.isEmpty() && !holding.equals(up))
                 .count();
-        return lacking + " of " + holders.size() + " pieces of news are not everywhere";
+        return lacking + " of " + holders.size() + " updates have not reached every node";
     }
 }

@@ -49,8 +49,8 @@ public record Peers(Selection selection, double exponent, int viewSize) {
                     + " must be at most the number of members that a node knows, peers.viewSize=" + viewSize);
         }
         if (selection == Selection.SPATIAL && cluster.places().count() == 1) {
-            throw new IllegalArgumentException("peers.selection=SPATIAL must have a topology with at least two regions:"
-                    + " else nobody is nearer than others; RING places nodes by their ids");
+            throw new IllegalArgumentException("peers.selection=SPATIAL must have a topology with at least two regions,"
+                    + " because otherwise all peers are equally far; RING uses node ids as positions");
         }
     }
 

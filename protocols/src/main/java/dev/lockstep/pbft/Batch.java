@@ -93,7 +93,7 @@ public final class Batch {
         if (entries.get(position) instanceof Inline inline) {
             return inline.request();
         }
-        throw new IllegalStateException("request " + position + " of " + this + " is only named");
+        throw new IllegalStateException("the body of request " + position + " of " + this + " is missing");
     }
 
     /** Digest of all requests. */

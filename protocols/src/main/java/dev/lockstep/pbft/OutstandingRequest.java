@@ -165,7 +165,7 @@ final class OutstandingRequest {
     private Invoke underWay() {
         Invoke current = invoke;
         if (current == null) {
-            throw new IllegalStateException("lane " + number + " has no operation under way");
+            throw new IllegalStateException("lane " + number + " has no operation in flight");
         }
         return current;
     }

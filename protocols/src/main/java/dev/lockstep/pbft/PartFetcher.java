@@ -91,7 +91,7 @@ final class PartFetcher {
         }
         if (assembled.digest() != rootDigest) {
             throw new IllegalStateException(
-                    "replica " + replica.id + " put together another state than that of " + assembled.sequence());
+                    "replica " + replica.id + " assembled a state that does not match " + assembled.sequence());
         }
         return assembled;
     }

@@ -126,7 +126,7 @@ public record PbftOptions(
         }
         if (optimizations.readOnly() && asked > 0 && asked < safeReplyQuorum(quorums)) {
             throw new IllegalArgumentException("clients.replyQuorum=" + asked + " must be at least "
-                    + safeReplyQuorum(quorums) + " with optimizations.readOnly, or reads may miss answered writes");
+                    + safeReplyQuorum(quorums) + " with optimizations.readOnly, or reads may miss acknowledged writes");
         }
     }
 

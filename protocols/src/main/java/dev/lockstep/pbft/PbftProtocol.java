@@ -51,7 +51,7 @@ public final class PbftProtocol implements Protocol<PbftOptions> {
 
     @Override
     public String description() {
-        return "PBFT (Castro and Liskov 1999, 2002): a replicated key-value store that tolerates Byzantine replicas";
+        return "PBFT (Castro and Liskov 1999, 2002): Byzantine fault-tolerant store";
     }
 
     @Override

@@ -19,11 +19,11 @@ public record Quorums(int replicas, int faulty) {
     public Quorums {
         if (replicas < FEWEST_REPLICAS) {
             throw new IllegalArgumentException("replicas=" + replicas + " must be at least " + FEWEST_REPLICAS
-                    + ": with fewer, not even one may be faulty");
+                    + " to tolerate one faulty replica");
         }
         if (faulty < 1 || faulty > mostFaulty(replicas)) {
             throw new IllegalArgumentException("f=" + faulty + " must be between 1 and " + mostFaulty(replicas)
-                    + ", the most of n=" + replicas + " that may be faulty: n must be at least 3 f + 1");
+                    + " with n=" + replicas + ": n must be at least 3 f + 1");
         }
     }
 

@@ -50,7 +50,7 @@ public final class Configuration {
     @Internal
     public Configuration next() {
         if (!isJoint()) {
-            throw new IllegalStateException("nothing follows from " + this);
+            throw new IllegalStateException("no configuration follows " + this);
         }
         return new Configuration(nextVoters, new BitSet(), learners);
     }

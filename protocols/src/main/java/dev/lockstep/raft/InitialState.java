@@ -41,8 +41,7 @@ public record InitialState(long term, @Nullable Integer leader, List<Integer> lo
         }
         if (term == 0 && (leader != null || logLengths.stream().anyMatch(length -> length > 0))) {
             throw new IllegalArgumentException(
-                    "initialState.term=0 must be at least 1 if there is a leader or an entry,"
-                            + " as these are of some term");
+                    "initialState.term=0 must be at least 1 if there is a leader or a log entry");
         }
     }
 
@@ -58,9 +57,8 @@ public record InitialState(long term, @Nullable Integer leader, List<Integer> lo
         }
         for (int server = 0; server < logLengths.size(); server++) {
             if (logLengths.get(server) > 0 && !members.isMember(server)) {
-                throw new IllegalArgumentException("initialState.logLengths=" + logLengths
-                        + " must be 0 for server " + server
-                        + ", which is no member at first: membership.initialServers="
+                throw new IllegalArgumentException("initialState.logLengths=" + logLengths + " must be 0 for server "
+                        + server + ", which is not an initial member: membership.initialServers="
                         + members.voters().cardinality());
             }
         }
@@ -72,9 +70,9 @@ public record InitialState(long term, @Nullable Integer leader, List<Integer> lo
                     "initialState.leader=" + leader + " must be a server from 0 to " + (cluster.replicas() - 1));
         }
         if (!members.isVoter(leader)) {
-            throw new IllegalArgumentException("initialState.leader=" + leader
-                    + " must be a member at first: membership.initialServers="
-                    + members.voters().cardinality());
+            throw new IllegalArgumentException(
+                    "initialState.leader=" + leader + " must be an initial member: membership.initialServers="
+                            + members.voters().cardinality());
         }
         if (!logLengths.isEmpty() && logLengths.get(leader) < Collections.max(logLengths)) {
             throw new IllegalArgumentException("initialState.logLengths=" + logLengths + " must be largest at leader="

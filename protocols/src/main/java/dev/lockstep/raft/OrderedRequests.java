@@ -48,7 +48,7 @@ final class OrderedRequests {
             if (command instanceof Command.OpenSession open) {
                 return new Request(-1L - open.client(), open.nonce());
             }
-            throw new IllegalArgumentException("clients do not ask for " + command);
+            throw new IllegalArgumentException("unexpected client request: " + command);
         }
     }
 }

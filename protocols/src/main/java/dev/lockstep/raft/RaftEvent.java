@@ -116,7 +116,7 @@ public sealed interface RaftEvent extends ProtocolEvent {
         public EntriesApplied(long firstIndex, LogSlice entries, Result[] results, long[] stateHashes) {
             if (results.length != entries.size() || stateHashes.length != entries.size()) {
                 throw new IllegalArgumentException("results=" + results.length + " and stateHashes="
-                        + stateHashes.length + " must be as many as entries=" + entries.size());
+                        + stateHashes.length + " must match entries=" + entries.size() + " in length");
             }
             this.firstIndex = firstIndex;
             this.entries = entries;

@@ -70,8 +70,9 @@ public record RaftOptions(
         requireAtLeast("electionTimeoutMax", electionTimeoutMax, electionTimeoutMin, "electionTimeoutMin");
         requireAbove("heartbeatInterval", heartbeatInterval, Duration.ZERO, "zero");
         if (heartbeatInterval.compareTo(electionTimeoutMin) >= 0) {
-            throw new IllegalArgumentException("heartbeatInterval=" + heartbeatInterval
-                    + " must be below electionTimeoutMin=" + electionTimeoutMin + ", or followers always give up");
+            throw new IllegalArgumentException(
+                    "heartbeatInterval=" + heartbeatInterval + " must be below electionTimeoutMin=" + electionTimeoutMin
+                            + ", or followers time out between heartbeats");
         }
         requireAbove("retryTimeout", retryTimeout, Duration.ZERO, "zero");
         requireAbove("searchInterval", searchInterval, Duration.ZERO, "zero");
@@ -93,13 +94,13 @@ public record RaftOptions(
 
     private static void requireLease(ElectionOptions elections, Duration heartbeatInterval, long leaseNanos) {
         if (!elections.stickiness()) {
-            throw new IllegalArgumentException("reads.mode=LEASE must not be chosen with elections.stickiness=false:"
-                    + " a lease holds only if nobody votes for another leader meanwhile");
+            throw new IllegalArgumentException("reads.mode=LEASE must not be combined with elections.stickiness=false:"
+                    + " a lease is safe only if no server votes for another leader before it expires");
         }
         if (heartbeatInterval.toNanos() >= leaseNanos) {
             throw new IllegalArgumentException("reads.mode=LEASE needs heartbeatInterval=" + heartbeatInterval
                     + " below electionTimeoutMin / (1 + reads.clockDriftBound)=" + Duration.ofNanos(leaseNanos)
-                    + ", or no lease lasts until the next");
+                    + ", or leases expire before they are renewed");
         }
     }
 

@@ -51,7 +51,7 @@ public final class RaftProtocol implements Protocol<RaftOptions> {
 
     @Override
     public String description() {
-        return "Raft (Ongaro and Ousterhout 2014): a replicated key-value store behind an elected leader";
+        return "Raft (Ongaro and Ousterhout 2014): leader-based key-value store";
     }
 
     @Override
@@ -70,9 +70,9 @@ public final class RaftProtocol implements Protocol<RaftOptions> {
         options.initialState().validate(cluster, options.membership().initial(cluster));
         int sessions = options.sessions().capacity();
         if (cluster.clients() > sessions) {
-            throw new IllegalArgumentException("sessions.capacity=" + sessions
-                    + " must be at least the number of clients, " + cluster.clients()
-                    + ", or their sessions expire under each other");
+            throw new IllegalArgumentException(
+                    "sessions.capacity=" + sessions + " must be at least the number of clients, " + cluster.clients()
+                            + ", or sessions evict each other");
         }
     }
 

@@ -110,8 +110,8 @@ final class Server {
             case MAJORITY_OF_VOTES -> next instanceof Leader && role instanceof Candidate;
         };
         if (!legal) {
-            throw new IllegalStateException(
-                    "server " + id + ": no change from " + role.name() + " to " + next.name() + " for " + reason);
+            throw new IllegalStateException("server " + id + ": illegal transition from " + role.name() + " to "
+                    + next.name() + " for " + reason);
         }
         RoleName from = role.name();
         role = next;

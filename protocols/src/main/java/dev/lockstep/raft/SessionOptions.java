@@ -29,7 +29,7 @@ public record SessionOptions(int capacity, Duration timeout) {
         }
         if (timeout.isNegative()) {
             throw new IllegalArgumentException(
-                    "sessions.timeout=" + timeout + " must not be negative; 0 means for ever");
+                    "sessions.timeout=" + timeout + " must not be negative; 0 means no expiry");
         }
     }
 
@@ -46,8 +46,7 @@ public record SessionOptions(int capacity, Duration timeout) {
     void validate(Duration retryTimeout) {
         if (areTimed() && timeout.compareTo(retryTimeout.multipliedBy(TICKS)) < 0) {
             throw new IllegalArgumentException("sessions.timeout=" + timeout + " must be at least " + TICKS
-                    + " times retryTimeout=" + retryTimeout + ", or be 0: a client must be able to keep its session"
-                    + " though some requests are lost");
+                    + " times retryTimeout=" + retryTimeout + ", or be 0: a session must survive a few lost requests");
         }
     }
 }

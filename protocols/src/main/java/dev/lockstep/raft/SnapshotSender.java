@@ -79,7 +79,8 @@ final class SnapshotSender {
     private Transfer begin(Progress progress) {
         Snapshot snapshot = compaction.latest();
         if (snapshot == null) {
-            throw new IllegalStateException("entries up to " + server.log.baseIndex() + " are gone without a snapshot");
+            throw new IllegalStateException(
+                    "entries up to " + server.log.baseIndex() + " were removed without a snapshot");
         }
         Transfer transfer = new Transfer(snapshot);
         progress.snapshotBegins(transfer);

@@ -47,7 +47,7 @@ final class Execution {
     Outcome read(Operation operation) {
         if (!operation.isReadOnly()) {
             throw new IllegalArgumentException(
-                    "operation=" + operation + " must be read-only: others pass through the log");
+                    "operation=" + operation + " must be read-only: writes go through the log");
         }
         return machine.apply(operation);
     }

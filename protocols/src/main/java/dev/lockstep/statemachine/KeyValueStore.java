@@ -37,7 +37,7 @@ public final class KeyValueStore implements StateMachine {
             return Outcome.DONE;
         }
         throw new IllegalArgumentException(
-                "operation=" + operation + " must be a KeyValueOperation: a key-value store knows no others");
+                "operation=" + operation + " must be a KeyValueOperation: a key-value store supports no others");
     }
 
     /** Number of keys that have a value. */

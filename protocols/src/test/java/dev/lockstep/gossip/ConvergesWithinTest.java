@@ -56,8 +56,8 @@ class ConvergesWithinTest {
         check.finish(125);
         assertThat(check.undecided())
                 .singleElement()
-                .satisfies(undecided -> assertThat(undecided.reason())
-                        .isEqualTo("some nodes know nothing of the others, and cannot find them"));
+                .satisfies(undecided ->
+                        assertThat(undecided.reason()).isEqualTo("some nodes know no peers and cannot discover any"));
         agreement.isPossible = true;
         check.observe(130, 0, Tick.QUIET);
         assertThatThrownBy(() -> check.observe(131, 0, Tick.QUIET)).isInstanceOf(InvariantViolation.class);

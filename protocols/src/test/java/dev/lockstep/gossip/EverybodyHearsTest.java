@@ -17,7 +17,7 @@ class EverybodyHearsTest {
         start(1);
         assertThat(agreement.observe(0, new Heard(5))).isTrue();
         assertThat(agreement.holds()).isFalse();
-        assertThat(agreement.problem()).isEqualTo("1 of 1 pieces of news are not everywhere");
+        assertThat(agreement.problem()).isEqualTo("1 of 1 updates have not reached every node");
 
         assertThat(agreement.observe(1, new Heard(5))).isFalse();
         assertThat(agreement.holds()).isTrue();

@@ -38,7 +38,7 @@ class ByzantineInvariantsTest {
     void whatItSaidBeforeWasAPromiseStill() {
         commit(0, 0, Batch.NULL);
         compromise(0);
-        assertThatThrownBy(() -> commit(1, 0, batch)).hasMessageContaining("agreement: replica 1 committed another");
+        assertThatThrownBy(() -> commit(1, 0, batch)).hasMessageContaining("agreement: replica 1 committed a batch");
     }
 
     @Test
@@ -86,18 +86,18 @@ class ByzantineInvariantsTest {
         observe(0, recovered());
         commit(2, 0, batch);
         assertThatThrownBy(() -> commit(3, 0, Batch.NULL))
-                .hasMessageEndingWith("faulty in this run: replicas 0, 1, 3, of these at one time replicas 0, 1; "
-                        + "the fault plan exceeds f = 1 of n = 4");
+                .hasMessageEndingWith("faulty in this run: replicas 0, 1, 3, simultaneously replicas 0, 1;"
+                        + " the fault plan exceeds f = 1 of n = 4");
     }
 
     @Test
     void whoSaysTooEarlyThatItHasRecoveredIsFound() {
         observe(1, new PbftEvent.CheckpointTaken(8, 5));
         assertThatThrownBy(() -> observe(0, new PbftEvent.RecoveryCompleted(16, 8, 5, 9)))
-                .hasMessageStartingWith("recovered-is-stable: replica 0 says that it has recovered, but its stable"
-                        + " checkpoint is that behind batch 8 and its recovery point is 16");
+                .hasMessageStartingWith("recovered-is-stable: replica 0 reports that it has recovered,"
+                        + " but its stable checkpoint is at batch 8 and its recovery point is 16");
         assertThatThrownBy(() -> observe(0, new PbftEvent.RecoveryCompleted(8, 8, 6, 9)))
-                .hasMessageContaining("replica 0 has another state behind batch 8");
+                .hasMessageContaining("the state of replica 0 after batch 8 differs");
     }
 
     @Test
@@ -115,8 +115,8 @@ class ByzantineInvariantsTest {
         commit(2, 0, batch);
         vouch(3, MessageKind.COMMIT, 0, 1, Batch.NULL.digest(), 0, 1, 3);
         assertThatThrownBy(() -> commit(3, 0, Batch.NULL))
-                .hasMessageStartingWith("agreement: replica 3 committed another batch")
-                .hasMessageContaining("replicas 0, 1 vouched for different batches in one place")
+                .hasMessageStartingWith("agreement: replica 3 committed a batch")
+                .hasMessageContaining("replicas 0, 1 voted for different batches in the same slot")
                 .hasMessageEndingWith("faulty in this run: replicas 0, 1; the fault plan exceeds f = 1 of n = 4");
     }
 
@@ -126,8 +126,8 @@ class ByzantineInvariantsTest {
         compromise(1);
         vouch(2, MessageKind.PREPARE, 0, 1, batch.digest(), 0, 1, 2);
         vouch(3, MessageKind.COMMIT, 0, 1, Batch.NULL.digest(), 0, 1, 3);
-        breaks("replicas 0, 1 vouched for different batches in one place; "
-                + "faulty in this run: replicas 0, 1; the fault plan exceeds f = 1 of n = 4");
+        breaks("replicas 0, 1 voted for different batches in the same slot; faulty in this run:"
+                + " replicas 0, 1; the fault plan exceeds f = 1 of n = 4");
     }
 
     @Test
@@ -143,7 +143,7 @@ class ByzantineInvariantsTest {
 
         assertThatThrownBy(() -> observe(3, accepted(viewChange(0, List.of()))))
                 .isInstanceOf(InvariantViolation.class)
-                .hasMessageStartingWith("remembers-commits: replica 0 conceals in its view change for view 1");
+                .hasMessageStartingWith("remembers-commits: replica 0 omits a batch from its view change for view 1");
     }
 
     @Test
@@ -152,7 +152,7 @@ class ByzantineInvariantsTest {
         vouch(2, MessageKind.COMMIT, 0, 1, batch.digest(), 0, 1, 2);
         Prepared known = new Prepared(1, 0, batch.digest(), null);
         observe(3, accepted(viewChange(0, List.of()), viewChange(2, List.of(known)), viewChange(3, List.of())));
-        breaks("replica 0 concealed in a view change what they had committed to");
+        breaks("replica 0 concealed a batch in a view change after sending a commit for it");
     }
 
     @Test
@@ -172,7 +172,7 @@ class ByzantineInvariantsTest {
         ViewChange silent = viewChange(3, List.of());
         observe(3, accepted(1, batch.digest(), viewChange(0, List.of(known)), viewChange(2, List.of(known)), silent));
 
-        String wrong = "new-view-follows: replica 3 entered view 1, which orders again as batch 1 what ";
+        String wrong = "new-view-follows: replica 3 entered view 1, which assigns sequence number 1 to a batch that ";
         assertThatThrownBy(() -> observe(
                         3,
                         accepted(
@@ -181,7 +181,7 @@ class ByzantineInvariantsTest {
                                 viewChange(0, List.of(known)),
                                 viewChange(2, List.of(later)),
                                 silent)))
-                .hasMessageStartingWith(wrong + "no quorum agrees to");
+                .hasMessageStartingWith(wrong + "no quorum supports");
         assertThatThrownBy(() -> observe(
                         3,
                         accepted(
@@ -190,10 +190,10 @@ class ByzantineInvariantsTest {
                                 viewChange(0, List.of(known)),
                                 viewChange(2, List.of()),
                                 silent)))
-                .hasMessageStartingWith(wrong + "no quorum agrees to");
+                .hasMessageStartingWith(wrong + "no quorum supports");
         assertThatThrownBy(() ->
                         observe(3, accepted(1, 5, viewChange(0, List.of(later)), viewChange(2, List.of()), silent)))
-                .hasMessageStartingWith(wrong + "no correct replica has accepted there");
+                .hasMessageStartingWith(wrong + "no correct replica accepted in that slot");
     }
 
     @Test
@@ -201,7 +201,7 @@ class ByzantineInvariantsTest {
         observe(0, new PbftEvent.CheckpointTaken(8, 5));
         observe(1, new PbftEvent.CheckpointTaken(8, 5));
         assertThatThrownBy(() -> observe(0, new PbftEvent.CheckpointStable(8, 5)))
-                .hasMessageStartingWith("stable-is-held: replica 0 takes the checkpoint behind batch 8 for stable");
+                .hasMessageStartingWith("stable-is-held: replica 0 considers the checkpoint at batch 8 stable");
 
         observe(1, new PbftEvent.ViewEntered(1, 8, List.of()));
         assertThatNoException().isThrownBy(() -> observe(1, new PbftEvent.CheckpointStable(8, 5)));

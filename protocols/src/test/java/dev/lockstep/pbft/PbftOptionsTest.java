@@ -79,6 +79,6 @@ class PbftOptionsTest {
                 .isThrownBy(() -> protocol.validate(
                         options.withClients(ClientOptions.DEFAULTS.withReplyQuorum(2)), new Cluster(4, 1)))
                 .withMessage("clients.replyQuorum=2 must be at least 3 with optimizations.readOnly,"
-                        + " or reads may miss answered writes");
+                        + " or reads may miss acknowledged writes");
     }
 }

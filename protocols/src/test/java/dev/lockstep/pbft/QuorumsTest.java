@@ -50,8 +50,7 @@ class QuorumsTest {
     void moreFaultyReplicasThanAThirdAreRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> new Quorums(6, 2))
-                .withMessage("f=2 must be between 1 and 1, the most of n=6 that may be faulty: n must be at least"
-                        + " 3 f + 1");
+                .withMessage("f=2 must be between 1 and 1 with n=6: n must be at least 3 f + 1");
         assertThat(new Quorums(7, 2).quorum()).isEqualTo(5);
         assertThat(new Quorums(10, 1).quorum()).isEqualTo(6);
     }
@@ -65,7 +64,7 @@ class QuorumsTest {
     void fewerThanFourReplicasAreRefused() {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> Quorums.of(3))
-                .withMessage("replicas=3 must be at least 4: with fewer, not even one may be faulty");
+                .withMessage("replicas=3 must be at least 4 to tolerate one faulty replica");
     }
 
     @Test

@@ -84,7 +84,7 @@ class ConfigurationTest {
     void thereIsNothingBetweenAJointConfigurationAndAnother() {
         Configuration joint = voters(0, 1).jointWith(voters(1));
         assertThatThrownBy(() -> joint.jointWith(voters(2))).hasMessageContaining("no joint configuration of");
-        assertThatThrownBy(() -> voters(0).next()).hasMessageContaining("nothing follows from {0}");
+        assertThatThrownBy(() -> voters(0).next()).hasMessageContaining("no configuration follows {0}");
     }
 
     @Test

@@ -89,9 +89,10 @@ class InitialStateTest {
     void serversThatWaitToBeAddedNeitherLeadNorHaveALog() {
         Configuration three = Configuration.ofFirst(3);
         assertThatThrownBy(() -> new InitialState(1, 3, List.of()).validate(FIVE, three))
-                .hasMessageContaining("leader=3 must be a member at first: membership.initialServers=3");
+                .hasMessageContaining("leader=3 must be an initial member: membership.initialServers=3");
         assertThatThrownBy(() -> new InitialState(1, null, List.of(1, 1, 1, 1, 0)).validate(FIVE, three))
-                .hasMessageContaining("logLengths=[1, 1, 1, 1, 0] must be 0 for server 3, which is no member at first");
+                .hasMessageContaining(
+                        "logLengths=[1, 1, 1, 1, 0] must be 0 for server 3, which is not an initial member");
     }
 
     private static ServerUnderTest fresh(InitialState state) {

@@ -175,7 +175,7 @@ class LeaseTest {
     void aLeaseThatCannotHoldIsRefused() {
         assertThatThrownBy(() -> OPTIONS.withElections(ElectionOptions.PLAIN))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("reads.mode=LEASE must not be chosen with elections.stickiness=false");
+                .hasMessageStartingWith("reads.mode=LEASE must not be combined with elections.stickiness=false");
         assertThatThrownBy(() -> OPTIONS.withReads(new ReadOptions(ReadMode.LEASE, 9)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("reads.mode=LEASE needs heartbeatInterval=PT0.1S below"

@@ -66,7 +66,7 @@ class SessionClockTest {
                 .hasMessage("sessions.capacity=0 must be at least 1");
         assertThatThrownBy(() -> new SessionOptions(1, Duration.ofSeconds(-1)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("sessions.timeout=PT-1S must not be negative; 0 means for ever");
+                .hasMessage("sessions.timeout=PT-1S must not be negative; 0 means no expiry");
         assertThatThrownBy(() -> OPTIONS.withSessions(new SessionOptions(1, Duration.ofMillis(3999))))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("sessions.timeout=PT3.999S must be at least 4 times retryTimeout=PT1S");

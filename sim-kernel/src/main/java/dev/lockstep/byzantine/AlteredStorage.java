@@ -99,7 +99,7 @@ final class AlteredStorage implements Storage {
 
     private Storage host() {
         if (host == null) {
-            throw new IllegalStateException("a storage is valid during a callback only");
+            throw new IllegalStateException("storage is only valid during a callback");
         }
         return host;
     }

@@ -18,7 +18,7 @@ public final class Behaviours {
     public Behaviours(List<ByzantineBehaviour> ofProtocol) {
         for (ByzantineBehaviour behaviour : ofProtocol) {
             if (names().contains(behaviour.name()) || behaviour.name().equals(Medley.NAME)) {
-                throw new IllegalArgumentException("behaviour=" + behaviour.name() + " must not be there twice");
+                throw new IllegalArgumentException("behaviour=" + behaviour.name() + " must be registered only once");
             }
             all.add(behaviour);
         }

@@ -24,7 +24,7 @@ public abstract class ForwardingContext implements NodeContext {
     /** The context that was given to {@link #use}. */
     public final NodeContext host() {
         if (host == null) {
-            throw new IllegalStateException("a context is valid during a callback only");
+            throw new IllegalStateException("a context is only valid during a callback");
         }
         return host;
     }

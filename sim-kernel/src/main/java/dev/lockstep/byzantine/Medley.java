@@ -35,7 +35,7 @@ final class Medley implements ByzantineBehaviour {
 
     @Override
     public String description() {
-        return "mixes some of the behaviours that its protocol has: each message gets one of them";
+        return "mixes several of the protocol's behaviours, choosing one per message";
     }
 
     @Override

@@ -28,7 +28,7 @@ final class Outdated implements ByzantineBehaviour {
 
     @Override
     public String description() {
-        return "sends in the place of a message one of the same kind that it has sent to the same node before";
+        return "replaces a message with an earlier one of the same type to the same node";
     }
 
     @Override

@@ -23,7 +23,7 @@ final class ReplayAttack implements ByzantineBehaviour {
 
     @Override
     public String description() {
-        return "sends one of its last " + REMEMBERED + " messages again with each new one";
+        return "replays one of its last " + REMEMBERED + " messages with each new one";
     }
 
     @Override

@@ -17,7 +17,7 @@ final class Silent implements ByzantineBehaviour, Deviation {
 
     @Override
     public String description() {
-        return "sends nothing to the victims, though it hears them";
+        return "receives from the victims but sends them nothing";
     }
 
     @Override

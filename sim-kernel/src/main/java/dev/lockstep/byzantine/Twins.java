@@ -25,7 +25,7 @@ final class Twins implements ByzantineBehaviour {
 
     @Override
     public String description() {
-        return "is there twice; the victims talk with the second copy, which began with what was on the disk";
+        return "runs a second copy, started from its disk, that talks to the victims";
     }
 
     @Override

@@ -84,34 +84,35 @@ final class AnsweredOrder<O, R, S> {
             if (history.invokedNanos(order[i]) > history.completedNanos(failed)) {
                 return of(
                         failed,
-                        "answers show what it did behind what {1} did, which began only after it had ended",
+                        "responses order it after {1}, which was invoked only after it had completed",
                         order[i]);
             }
         }
-        return of(failed, "what answers show before it leads to another answer");
+        return of(failed, "the operations that responses order before it imply a different result");
     }
 
     private Contradiction<O, R> ofRead(int read, int[] order, int[] places) {
         int seen = writesSeenBy(read, order);
         if (seen < 0) {
-            return of(read, "it shows what no order of the others leads to");
+            return of(read, "no order of the other operations produces this result");
         }
         for (int i = seen; i < order.length; i++) {
             if (history.completedNanos(order[i]) < history.invokedNanos(read)) {
-                return of(read, "it does not show what {1} did, which had ended before it began", order[i]);
+                return of(read, "it misses the effect of {1}, which completed before it was invoked", order[i]);
             }
         }
         for (int i = 0; i < seen; i++) {
             if (history.invokedNanos(order[i]) > history.completedNanos(read)) {
-                return of(read, "it shows what {1} did, which began only after it had ended", order[i]);
+                return of(
+                        read, "it observes the effect of {1}, which was invoked only after it had completed", order[i]);
             }
         }
         for (int i = 0; i < reads.length; i++) {
             if (places[i] > seen && history.completedNanos(reads[i]) < history.invokedNanos(read)) {
-                return of(read, "it shows less than {1}, which had ended before it began", reads[i]);
+                return of(read, "it observes an older state than {1}, which completed before it was invoked", reads[i]);
             }
         }
-        return of(read, "it shows less than an answer before it");
+        return of(read, "it observes an older state than an earlier response");
     }
 
     /** After how many of the writes a read gives what it gave, or -1. */

@@ -77,7 +77,7 @@ public final class FailedCode {
                 .collect(Collectors.joining(", called by "));
         return new InvariantViolation(
                         NODE,
-                        "node " + node + ", " + does + ", does not come to an end"
+                        "node " + node + ", " + does + ", does not return"
                                 + (places.isEmpty() ? "" : ": it is in " + places))
                 .ruleAt("callback-never-returns", places)
                 .nodes(node);

@@ -170,7 +170,7 @@ public final class History<O, R> {
     private void complete(long id, Completion completion, @Nullable R result, long timeNanos) {
         int position = find(id);
         if (position < 0) {
-            throw new IllegalArgumentException("id=" + id + " must be that of an invoked operation");
+            throw new IllegalArgumentException("id=" + id + " must identify an invoked operation");
         }
         if (completion(position) != Completion.PENDING) {
             throw new IllegalArgumentException("id=" + id + " must be pending, but is " + completion(position));

@@ -14,7 +14,9 @@ public record Undecided(String check, String about, long operations, String reas
 
     /** What is undecided and why, in a line that does not name the check. */
     public String text() {
-        String size = operations == 0 ? "" : String.format(Locale.ROOT, " with %,d operations", operations);
-        return "undecided on " + about + size + ": " + reason;
+        String size = operations == 0
+                ? ""
+                : String.format(Locale.ROOT, " (%,d operation%s)", operations, operations == 1 ? "" : "s");
+        return "undecided for " + about + size + ": " + reason;
     }
 }

@@ -98,12 +98,12 @@ final class ValueIntervals<O, R> {
                 continue;
             }
             if (life.writers == 0 && !derived) {
-                return contradiction(life.firstEnd, "it shows a value that nobody wrote", life.firstEnd);
+                return contradiction(life.firstEnd, "it observes a value that was never written", life.firstEnd);
             }
             if (life.writer >= 0 && life.endNanos < history.invokedNanos(life.writer)) {
                 return contradiction(
                         life.firstEnd,
-                        "it shows what {1} wrote, which began only after it had ended",
+                        "it observes the value written by {1}, which was invoked only after it had completed",
                         life.firstEnd,
                         life.writer);
             }
@@ -143,16 +143,16 @@ final class ValueIntervals<O, R> {
     private Contradiction<O, R> overlap(Life one, Life other) {
         String what;
         if (one.isInitial) {
-            what = "what was there at the beginning";
+            what = "the initial value";
         } else {
-            what = one.firstEnd == one.writer ? "what {3} wrote" : "the same as {3}";
+            what = one.firstEnd == one.writer ? "what {3} wrote" : "the same value as {3}";
         }
         // one operation is enough if it lies in between as a whole
         boolean isWithin = other.firstEnd == other.lastBegin || history.invokedNanos(other.firstEnd) > one.endNanos;
         return contradiction(
                 one.lastBegin,
-                "it shows " + what + ", but something else was there in between, as "
-                        + (isWithin ? "{1} tells" : "{1} and {2} tell"),
+                "it observes " + what + ", but that value had been overwritten, as "
+                        + (isWithin ? "{1} shows" : "{1} and {2} show"),
                 one.lastBegin,
                 other.firstEnd,
                 other.lastBegin,

@@ -103,7 +103,7 @@ public interface Host {
      * @throws UnsupportedOperationException if this host cannot; those of Lockstep can
      */
     default void setDiskFailing(int node, boolean failing) {
-        throw new UnsupportedOperationException(getClass().getName() + " has no disks that fail");
+        throw new UnsupportedOperationException(getClass().getName() + " does not support disk faults");
     }
 
     /** Moves a node's time of day by this much, forward or back. Its monotonic clock and timers do not move. */

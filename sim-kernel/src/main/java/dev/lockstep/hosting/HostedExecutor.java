@@ -106,8 +106,8 @@ final class HostedExecutor extends AbstractExecutorService implements ScheduledE
     void requireDone(Future<?> future) {
         if (!future.isDone()) {
             throw new IllegalStateException("waiting for " + future
-                    + " would never end: a node does one thing at a time. Use its completion instead, as with"
-                    + " thenAccept");
+                    + " would deadlock, because a node is single-threaded. Use its completion instead,"
+                    + " for example with thenAccept");
         }
     }
 
@@ -215,7 +215,7 @@ final class HostedExecutor extends AbstractExecutorService implements ScheduledE
 
     private void requireOpen(HostedTask<?> task) {
         if (shutDown) {
-            throw new RejectedExecutionException("the executor was shut down, and takes no " + task);
+            throw new RejectedExecutionException("the executor was shut down and rejects " + task);
         }
     }
 

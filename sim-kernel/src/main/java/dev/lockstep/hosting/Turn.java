@@ -48,9 +48,9 @@ final class Turn {
         if (running != null && current == thread) {
             return running;
         }
-        IllegalStateException told = new IllegalStateException(user + " of node " + node
-                + " was used outside of its callbacks, by thread " + current.getName()
-                + ": this works only where a message is received, or in a task");
+        IllegalStateException told =
+                new IllegalStateException(user + " of node " + node + " was used outside its callbacks, by thread "
+                        + current.getName() + ": use it only in a message handler or a task");
         if (current != thread) {
             trespass = told;
         }

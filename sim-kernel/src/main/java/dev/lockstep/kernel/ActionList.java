@@ -26,7 +26,7 @@ final class ActionList {
     HostAction take(int place) {
         HostAction action = actions.get(place);
         if (action == null) {
-            throw new IllegalStateException("no action at place " + place);
+            throw new IllegalStateException("no action at index " + place);
         }
         actions.set(place, null);
         if (freeCount == free.length) {

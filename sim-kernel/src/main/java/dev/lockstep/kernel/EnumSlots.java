@@ -82,9 +82,8 @@ final class EnumSlots {
     }
 
     private IllegalArgumentException ofAnotherEnum(int node, Object constant, Enum<?> used) {
-        return new IllegalArgumentException(
-                what + "=" + constant + " at node " + node + " must be a constant of the one enum that the node uses, "
-                        + used.getDeclaringClass().getName());
+        return new IllegalArgumentException(what + "=" + constant + " at node " + node + " must be a constant of "
+                + used.getDeclaringClass().getName() + ", because a node may use only one enum");
     }
 
     private int kindOf(Object constant) {

@@ -252,7 +252,7 @@ final class Processor {
         try {
             object.timeout(callback, timer);
         } catch (Throwable failure) {
-            fail(node, "at its timer " + timer, failure, nowNanos);
+            fail(node, "handling timer " + timer, failure, nowNanos);
             return true;
         }
         finish(node, nowNanos);

@@ -382,7 +382,8 @@ public final class Simulation implements Host {
 
     private void beginDispatching() {
         if (dispatching) {
-            throw new IllegalStateException("the run is under way, or was ended by an exception: it cannot be driven");
+            throw new IllegalStateException(
+                    "the simulation cannot advance: it is already running, or an exception ended it");
         }
         dispatching = true;
     }
@@ -449,7 +450,8 @@ public final class Simulation implements Host {
 
     private void requireNotPast(long timeNanos) {
         if (timeNanos < nowNanos) {
-            throw new IllegalArgumentException("timeNanos=" + timeNanos + " must not be before now, " + nowNanos);
+            throw new IllegalArgumentException(
+                    "timeNanos=" + timeNanos + " must not be before the current time, " + nowNanos);
         }
     }
 
@@ -457,7 +459,7 @@ public final class Simulation implements Host {
         nodes.require(node);
         if (callback.isRunning()) {
             throw new IllegalStateException(
-                    "a callback is running: an observer must not act on node " + node + ", but schedule an action");
+                    "an observer must not act on node " + node + " during a callback: schedule an action instead");
         }
     }
 }

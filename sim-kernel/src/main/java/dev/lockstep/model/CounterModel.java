@@ -24,7 +24,7 @@ public final class CounterModel implements CallModel<Long> {
     public void validate(Call call) {
         CallModel.super.validate(call);
         if (call.function().equals(ADD) && !(call.argument() instanceof Number)) {
-            throw new IllegalArgumentException("argument=" + call.argument() + " of add must be a whole number");
+            throw new IllegalArgumentException("argument=" + call.argument() + " of add must be an integer");
         }
     }
 

@@ -150,6 +150,6 @@ public final class KeyValueModel implements ValueModel<Operation, Outcome, KeyVa
             return keyValue;
         }
         throw new IllegalArgumentException(
-                "operation=" + operation + " must be a KeyValueOperation: there is no model of others");
+                "operation=" + operation + " must be a KeyValueOperation: other operations have no model");
     }
 }

@@ -77,8 +77,8 @@ public interface NodeContext {
      */
     default long drawBetween(Purpose purpose, long minimum, long maximum) {
         if (maximum < minimum) {
-            throw new IllegalArgumentException(
-                    "maximum=" + maximum + " must not be below minimum=" + minimum + " (drawing for " + purpose + ")");
+            throw new IllegalArgumentException("maximum=" + maximum + " must not be below minimum=" + minimum
+                    + " (random value for " + purpose + ")");
         }
         return minimum + Draws.below(draw(purpose), maximum - minimum);
     }

@@ -96,7 +96,7 @@ final class RecordHash {
             RecordComponent[] components = type.getRecordComponents();
             if (components == null) {
                 throw new IllegalStateException(
-                        type.getName() + " is no record: override contentHash() with a hash of its content");
+                        type.getName() + " is not a record: override contentHash() with a hash of its content");
             }
             MethodHandle[] accessors = new MethodHandle[components.length];
             for (int i = 0; i < components.length; i++) {

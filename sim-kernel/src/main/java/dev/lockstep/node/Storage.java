@@ -30,7 +30,7 @@ public interface Storage {
      * @throws UnsupportedOperationException if this storage cannot; those of Lockstep can
      */
     default void remove(String cell) {
-        throw new UnsupportedOperationException(getClass().getName() + " removes no cells");
+        throw new UnsupportedOperationException(getClass().getName() + " does not support removing cells");
     }
 
     /**
@@ -39,7 +39,7 @@ public interface Storage {
      * @throws UnsupportedOperationException if this storage cannot tell; those of Lockstep can
      */
     default List<String> cells() {
-        throw new UnsupportedOperationException(getClass().getName() + " does not list its cells");
+        throw new UnsupportedOperationException(getClass().getName() + " does not support listing cells");
     }
 
     /** Appends a record at the end of the log. */

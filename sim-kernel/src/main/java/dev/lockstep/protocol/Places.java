@@ -48,7 +48,7 @@ public final class Places {
         for (double[] row : distances) {
             if (row.length != distances.length) {
                 throw new IllegalArgumentException(
-                        "distances=" + row.length + " must be as many as there are places, " + distances.length);
+                        "distances=" + row.length + " must equal the number of places, " + distances.length);
             }
         }
         for (int place : placeOf) {

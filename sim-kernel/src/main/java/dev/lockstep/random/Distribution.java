@@ -80,8 +80,8 @@ public interface Distribution {
      */
     static Distribution quantiles(double[] probabilities, double[] values) {
         if (probabilities.length != values.length) {
-            throw new IllegalArgumentException("values=" + Arrays.toString(values)
-                    + " must be as many as probabilities=" + Arrays.toString(probabilities));
+            throw new IllegalArgumentException("values=" + Arrays.toString(values) + " must match probabilities="
+                    + Arrays.toString(probabilities) + " in length");
         }
         List<Quantiles.Point> points = new ArrayList<>();
         for (int i = 0; i < values.length; i++) {
@@ -93,8 +93,8 @@ public interface Distribution {
     /** One of these distributions, with probabilities in proportion to the weights. */
     static Distribution mixture(double[] weights, Distribution... distributions) {
         if (weights.length != distributions.length) {
-            throw new IllegalArgumentException("weights=" + Arrays.toString(weights)
-                    + " must be as many as distributions=" + Arrays.toString(distributions));
+            throw new IllegalArgumentException("weights=" + Arrays.toString(weights) + " must match distributions="
+                    + Arrays.toString(distributions) + " in length");
         }
         List<Mixture.Part> parts = new ArrayList<>();
         for (int i = 0; i < weights.length; i++) {

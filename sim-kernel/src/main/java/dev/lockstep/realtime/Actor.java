@@ -295,7 +295,7 @@ final class Actor implements Runnable {
 
     private Node running() {
         if (node == null) {
-            throw new IllegalStateException("node " + context.id() + " has mail and is down");
+            throw new IllegalStateException("node " + context.id() + " is down but has queued messages");
         }
         return node;
     }

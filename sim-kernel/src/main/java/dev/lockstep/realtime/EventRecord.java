@@ -32,7 +32,7 @@ public final class EventRecord {
      */
     public void replay(Observer observer) {
         if (isForgotten) {
-            throw new IllegalStateException("the record was forgotten");
+            throw new IllegalStateException("the event record was discarded");
         }
         for (Chunk chunk : chunks) {
             chunk.replay(observer);

@@ -86,9 +86,9 @@ final class NodeThreads {
                     .filter(Thread::isAlive)
                     .count();
             throw new MachineLimitException(
-                    "the machine allows only " + begun + " of the "
+                    "the system allows only " + begun + " of the "
                             + crews.stream().mapToInt(Crew::size).sum()
-                            + " threads of this run: let the replicas share a small pool",
+                            + " threads that this run needs: run the replicas on a small thread pool",
                     refused);
         }
     }
@@ -119,7 +119,7 @@ final class NodeThreads {
         List<String> stuck =
                 all.stream().filter(Thread::isAlive).map(Thread::getName).toList();
         if (!stuck.isEmpty()) {
-            throw new IllegalStateException(stuck + ": a node there does not come back from a callback");
+            throw new IllegalStateException(stuck + ": a node callback on these threads does not return");
         }
     }
 

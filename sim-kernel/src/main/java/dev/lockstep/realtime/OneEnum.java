@@ -30,8 +30,8 @@ final class OneEnum {
             type = ofConstant;
             size = ofConstant.getEnumConstants().length;
         } else if (type != ofConstant) {
-            throw new IllegalArgumentException(what + "=" + constant + " at node " + node
-                    + " must be a constant of the one enum that the node uses, " + type.getName());
+            throw new IllegalArgumentException(what + "=" + constant + " at node " + node + " must be a constant of "
+                    + type.getName() + ", because a node may use only one enum");
         }
         return enumConstant.ordinal();
     }

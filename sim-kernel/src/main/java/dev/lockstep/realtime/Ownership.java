@@ -13,7 +13,7 @@ final class Ownership {
     /** The calling thread runs the host from now on. */
     void begin() {
         if (!runner.compareAndSet(null, Thread.currentThread())) {
-            throw new IllegalStateException("a host is run once, and this one was");
+            throw new IllegalStateException("this host has already run and cannot run again");
         }
     }
 
@@ -35,13 +35,13 @@ final class Ownership {
 
     void requireNotBegun() {
         if (runner.get() != null) {
-            throw new IllegalStateException("the run has begun: nodes are added before");
+            throw new IllegalStateException("nodes must be added before the run starts");
         }
     }
 
     void requireBegun() {
         if (runner.get() == null) {
-            throw new IllegalStateException("the run has not begun: schedule an action instead");
+            throw new IllegalStateException("the run has not started: schedule an action instead");
         }
     }
 

@@ -162,7 +162,7 @@ public final class RealTimeHost implements Host, AutoCloseable {
     public EventRecord record() {
         ownership.requireAccess();
         if (record == null) {
-            throw new IllegalStateException("no record is kept: keepRecord was not set");
+            throw new IllegalStateException("events were not recorded: keepRecord was not set");
         }
         return record;
     }
@@ -230,7 +230,7 @@ public final class RealTimeHost implements Host, AutoCloseable {
         ownership.requireAccess();
         if (atNanos < conductor.nowNanos()) {
             throw new IllegalArgumentException(
-                    "timeNanos=" + atNanos + " must not be before now, " + conductor.nowNanos());
+                    "timeNanos=" + atNanos + " must not be before the current time, " + conductor.nowNanos());
         }
         schedule.add(new Due(atNanos) {
             @Override

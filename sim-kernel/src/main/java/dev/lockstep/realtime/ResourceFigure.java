@@ -19,7 +19,7 @@ public enum ResourceFigure {
     /** CPU time of the garbage collector. */
     COLLECTOR_CPU("garbage collector", Unit.CORES),
     /** How many threads that were ready to run waited for a core, in the mean. */
-    WAITING_THREADS("threads that wait for a core", Unit.CORES),
+    WAITING_THREADS("threads waiting for a core", Unit.CORES),
     /** CPU time of other processes. */
     OTHERS_CPU("other processes", Unit.CORES),
     /** Heap in use at that moment, garbage included. */
@@ -33,11 +33,11 @@ public enum ResourceFigure {
     /** Bytes that the process had written to disks. */
     WRITTEN("written to disk", Unit.MEBIBYTES_PER_SECOND),
     /** Time for which the collector stopped all threads. */
-    PAUSED("pauses of the collector", Unit.MILLIS_PER_SECOND),
+    PAUSED("GC pauses", Unit.MILLIS_PER_SECOND),
     /** Collections that ended. */
     COLLECTIONS("collections", Unit.PER_SECOND),
     /** How often a thread got a core. */
-    SWITCHES("threads put on a core", Unit.PER_SECOND),
+    SWITCHES("context switches", Unit.PER_SECOND),
     /** Events that observers were told. */
     EVENTS("events", Unit.PER_SECOND),
     /** Threads of the JVM that Java knows. */
@@ -51,7 +51,7 @@ public enum ResourceFigure {
     /** Fsyncs of the files of replicas. */
     FSYNCS("fsyncs", Unit.PER_SECOND),
     /** How often a thread found a monitor taken, and had to wait. */
-    LOCK_WAITS("waits for a lock", Unit.PER_SECOND),
+    LOCK_WAITS("lock waits", Unit.PER_SECOND),
     /** Time of these waits, added up over the threads. */
     BLOCKED("waiting for locks", Unit.MILLIS_PER_SECOND),
     /** How often the JVM stopped all threads, for the collector or anything else. */
@@ -61,7 +61,7 @@ public enum ResourceFigure {
     /** Time that the compilations took which ended. */
     COMPILING("compiling", Unit.MILLIS_PER_SECOND),
     /** Load average of the machine over the last minute. */
-    LOAD("load of the machine", Unit.NUMBER),
+    LOAD("system load", Unit.NUMBER),
     /** CPU time of the whole JVM, for each operation that succeeded. */
     OPERATION_CPU("CPU of the whole JVM", Unit.MICROS_PER_OPERATION),
     /** CPU time of all replicas, for each. */
@@ -75,9 +75,9 @@ public enum ResourceFigure {
     /** Fsyncs, for each. */
     OPERATION_FSYNCS("fsyncs", Unit.PER_OPERATION),
     /** Threads that got a core, for each. */
-    OPERATION_SWITCHES("threads put on a core", Unit.PER_OPERATION),
+    OPERATION_SWITCHES("context switches", Unit.PER_OPERATION),
     /** Waits for a monitor, for each. */
-    OPERATION_LOCK_WAITS("waits for a lock", Unit.PER_OPERATION);
+    OPERATION_LOCK_WAITS("lock waits", Unit.PER_OPERATION);
 
     private final String label;
     private final Unit unit;

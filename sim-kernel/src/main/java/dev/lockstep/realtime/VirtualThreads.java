@@ -11,7 +11,7 @@ final class VirtualThreads {
     static void requireAvailable() {
         if (Runtime.version().feature() < 21) {
             throw new IllegalArgumentException(
-                    "Java " + Runtime.version().feature() + " has no virtual threads: they came with Java 21");
+                    "Java " + Runtime.version().feature() + " has no virtual threads: they require Java 21");
         }
     }
 

@@ -125,7 +125,7 @@ public final class RecordingStorage implements Storage {
     public Message completeSync() {
         PendingSync sync = pendingSyncs.poll();
         if (sync == null) {
-            throw new IllegalStateException("no sync is under way");
+            throw new IllegalStateException("no sync is in progress");
         }
         durableWrites = Math.max(durableWrites, sync.writes);
         return sync.completion;
@@ -143,8 +143,8 @@ public final class RecordingStorage implements Storage {
      */
     public RecordingStorage afterKeeping(int keptWrites) {
         if (keptWrites < durableWrites || keptWrites > writes.size()) {
-            throw new IllegalArgumentException("keptWrites=" + keptWrites + " must be from the " + durableWrites
-                    + " durable writes to all " + writes.size());
+            throw new IllegalArgumentException("keptWrites=" + keptWrites + " must be between " + durableWrites
+                    + " (the durable writes) and " + writes.size() + " (all writes)");
         }
         RecordingStorage survivor = new RecordingStorage();
         for (Write write : writes.subList(0, keptWrites)) {

@@ -220,7 +220,7 @@ final class CompromisesTest {
     @Test
     void namesAreUnique() {
         assertThatThrownBy(() -> new Behaviours(List.of(new Shout(), new Shout())))
-                .hasMessage("behaviour=shout must not be there twice");
+                .hasMessage("behaviour=shout must be registered only once");
         assertThatThrownBy(() -> new Behaviours(List.of()).named("lie"))
                 .hasMessage("behaviour=lie must be one of: silent, replay, twins, outdated, medley");
     }

@@ -47,6 +47,6 @@ class HistoryTest {
         history.ok(0, 11, 1);
         assertThatThrownBy(() -> history.invoke(0, 1, 12, "write")).hasMessage("id=0 must not be used twice");
         assertThatThrownBy(() -> history.fail(0, 13)).hasMessage("id=0 must be pending, but is OK");
-        assertThatThrownBy(() -> history.unknown(9)).hasMessage("id=9 must be that of an invoked operation");
+        assertThatThrownBy(() -> history.unknown(9)).hasMessage("id=9 must identify an invoked operation");
     }
 }

@@ -284,7 +284,7 @@ class FaultContractTest extends Play {
             assertThatThrownBy(() -> host.setClockDrift(0, 2e6)).hasMessageContaining("partsPerMillion=2000000.0");
             assertThatThrownBy(() -> host.crash(1, DiskFate.KEEP)).hasMessageContaining("node=1 must be between 0");
             assertThatThrownBy(() -> host.schedule(host.nowNanos() - 1, again -> {}))
-                    .hasMessageContaining("must not be before now, " + TICK_NANOS);
+                    .hasMessageContaining("must not be before the current time, " + TICK_NANOS);
             host.input(0, Text.of("end"));
         });
 

@@ -197,7 +197,7 @@ class HostingTest extends Play {
                 note(services, "end");
                 return "";
             });
-            assertThatThrownBy(never::join).hasMessageContaining("would never end");
+            assertThatThrownBy(never::join).hasMessageContaining("would deadlock");
         });
 
         assertThat(play()).containsExactly("0 true", "0 end");
@@ -349,7 +349,7 @@ class HostingTest extends Play {
 
         assertThatThrownBy(() -> kept.get().clock().millis())
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("the clock of node 0 was used outside of its callbacks");
+                .hasMessageContaining("the clock of node 0 was used outside its callbacks");
     }
 
     private static void write(Services services) {

@@ -85,7 +85,7 @@ class HostedNodeTest {
         });
 
         assertThatThrownBy(simulation::run)
-                .hasMessageContaining("the executor of node 0 was used outside of its callbacks, by thread stranger");
+                .hasMessageContaining("the executor of node 0 was used outside its callbacks, by thread stranger");
     }
 
     @Test

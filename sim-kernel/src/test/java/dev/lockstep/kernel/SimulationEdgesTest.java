@@ -127,7 +127,7 @@ class SimulationEdgesTest {
             public void timeout(NodeContext inner, Timer timer) {
                 assertThatThrownBy(() -> inner.cancelTimer(OtherAlarm.THIRD))
                         .isInstanceOf(IllegalArgumentException.class)
-                        .hasMessageContaining("timer=THIRD at node 0 must be a constant of the one enum");
+                        .hasMessageContaining("timer=THIRD at node 0 must be a constant of");
                 super.timeout(inner, timer);
             }
         });
@@ -211,7 +211,7 @@ class SimulationEdgesTest {
         Simulation simulation = Simulation.builder().build();
         simulation.schedule(5, host -> simulation.step());
 
-        assertThatThrownBy(simulation::run).hasMessageContaining("under way");
+        assertThatThrownBy(simulation::run).hasMessageContaining("already running");
     }
 
     @Test

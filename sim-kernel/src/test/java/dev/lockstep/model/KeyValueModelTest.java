@@ -35,7 +35,7 @@ class KeyValueModelTest {
         done(new Append("k", Value.of("a;")), 0, 20, Outcome.DONE);
         done(new Append("k", Value.of("b;")), 10, 15, Outcome.DONE);
         done(new Get("k"), 30, 40, read("b;"));
-        assertThat(words()).isEqualTo("it does not show what #0 did, which had ended before it began");
+        assertThat(words()).isEqualTo("it misses the effect of #0, which completed before it was invoked");
     }
 
     @Test
@@ -59,7 +59,7 @@ class KeyValueModelTest {
         done(new Put("k", Value.of("a")), 0, 10, Outcome.DONE);
         done(new Put("k", Value.of("b")), 20, 30, Outcome.DONE);
         done(new Get("k"), 40, 50, read("a"));
-        assertThat(words()).isEqualTo("it shows what #0 wrote, but something else was there in between, as #1 tells");
+        assertThat(words()).isEqualTo("it observes what #0 wrote, but that value had been overwritten, as #1 shows");
     }
 
     @Test

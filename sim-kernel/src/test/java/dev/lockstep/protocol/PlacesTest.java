@@ -34,7 +34,7 @@ class PlacesTest {
                 .hasMessage("placeOf=3 must be between 0 and 2");
         assertThatThrownBy(() -> Places.of(new int[] {0}, new double[][] {{0}, {1, 2}}))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("distances=1 must be as many as there are places, 2");
+                .hasMessage("distances=1 must equal the number of places, 2");
     }
 
     @Test

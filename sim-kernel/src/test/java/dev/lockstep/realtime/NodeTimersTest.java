@@ -47,7 +47,7 @@ class NodeTimersTest {
 
         assertThatThrownBy(() -> timers.set(OtherAlarm.FIRST, 1))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("timer=FIRST at node 4 must be a constant of the one enum that the node uses, "
-                        + Alarm.class.getName());
+                .hasMessage("timer=FIRST at node 4 must be a constant of " + Alarm.class.getName()
+                        + ", because a node may use only one enum");
     }
 }

@@ -258,19 +258,20 @@ class RealTimeHostTest {
 
         assertThatThrownBy(() -> host.crash(0, DiskFate.KEEP))
                 .isInstanceOf(IllegalStateException.class)
-                .hasMessage("the run has not begun: schedule an action instead");
+                .hasMessage("the run has not started: schedule an action instead");
         assertThatThrownBy(() -> host.run(Duration.ZERO)).hasMessage("duration=PT0S must be positive");
         assertThatThrownBy(() -> Threads.pool(0)).hasMessage("threads=0 must be at least 1");
         assertThatThrownBy(() -> RealTimeHost.builder().measureFrom(Duration.ofNanos(-1)))
                 .hasMessage("measureFrom=PT-0.000000001S must not be negative");
-        assertThatThrownBy(host::record).hasMessage("no record is kept: keepRecord was not set");
+        assertThatThrownBy(host::record).hasMessage("events were not recorded: keepRecord was not set");
 
         host.schedule(0, at -> {
             assertThatThrownBy(() -> at.setCpuFactor(0, 0.5))
                     .isInstanceOf(IllegalArgumentException.class)
                     .hasMessage("factor=0.5 must be at least 1 in real time: a thread cannot be made faster");
-            assertThatThrownBy(() -> host.addClient(context -> new Probe())).hasMessageContaining("has begun");
-            assertThatThrownBy(() -> host.run(LONG)).hasMessageContaining("a host is run once");
+            assertThatThrownBy(() -> host.addClient(context -> new Probe()))
+                    .hasMessageContaining("before the run starts");
+            assertThatThrownBy(() -> host.run(LONG)).hasMessageContaining("has already run");
             host.stop();
         });
         host.run(LONG);

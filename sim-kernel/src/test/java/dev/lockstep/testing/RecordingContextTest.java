@@ -108,7 +108,7 @@ class RecordingContextTest {
         assertThat(storage.afterLosingUnsynced().get("cell", Long.class)).isNull();
         assertThatThrownBy(() -> storage.afterKeeping(1))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("keptWrites=1 must be from the 2 durable writes to all 5");
+                .hasMessage("keptWrites=1 must be between 2 (the durable writes) and 5 (all writes)");
     }
 
     @Test

@@ -53,8 +53,8 @@ record FailureNote(List<String> lines) implements Store.CloseOnReset {
         Run run = Runner.prepare(tried.scenario(), tried.seed());
         RunResult result = run.execute(ProgressListener.NONE);
         if (result.held() && failure instanceof ViolationError) {
-            return List.of("no capsule: the same scenario and seed ran again, and no check failed. Something in the run"
-                    + " depends on more than the two");
+            return List.of("no capsule: no check failed when the same scenario and seed ran again,"
+                    + " so the run is nondeterministic");
         }
         Capsule capsule = result.held() ? Capsule.ofAssertion(run, result, text(failure)) : Capsule.of(run, result);
         try {

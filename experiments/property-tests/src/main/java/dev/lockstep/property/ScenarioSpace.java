@@ -57,7 +57,7 @@ record ScenarioSpace(
 
     ScenarioSpace {
         if (sizes.isEmpty() || sizes.get(0) < 1) {
-            throw new IllegalArgumentException("nodes=" + sizes + " must have numbers from 1");
+            throw new IllegalArgumentException("nodes=" + sizes + " must list cluster sizes of at least 1");
         }
         if (clients < 1) {
             throw new IllegalArgumentException("clients=" + clients + " must be at least 1");
@@ -69,10 +69,10 @@ record ScenarioSpace(
             throw new IllegalArgumentException("actions=" + actions + " must not be negative");
         }
         if (kinds.isEmpty() && faults > 0) {
-            throw new IllegalArgumentException("kinds={} must have a kind of fault unless faults=0");
+            throw new IllegalArgumentException("kinds={} must not be empty unless faults=0");
         }
         if (orderings.isEmpty()) {
-            throw new IllegalArgumentException("orderings={} must have one");
+            throw new IllegalArgumentException("orderings={} must not be empty");
         }
         Duration least = LEAST_BEFORE_TAIL.plus(tail(recovery));
         if (duration.compareTo(least) < 0) {

@@ -82,7 +82,8 @@ class FailureHookTest {
     void aRunThatCannotBeRepeatedIsSaidToBeSo() throws IOException {
         PropertyRun run = run(Broken.Unsteady.class);
 
-        assertThat(Iterables.getLast(run.lines())).startsWith("no capsule: the same scenario and seed ran again");
+        assertThat(Iterables.getLast(run.lines()))
+                .startsWith("no capsule: no check failed when the same scenario and seed ran again");
         assertThat(files()).isEmpty();
     }
 

@@ -118,7 +118,7 @@ public final class LinearizableClients implements Invariant {
                     NAME,
                     "all keys",
                     history.entries().size(),
-                    "client " + liar + " is Byzantine, and what it wrote is in no history"));
+                    "client " + liar + " is Byzantine, so its writes are missing from the operation history"));
             responses = 0;
             return;
         }
@@ -135,7 +135,7 @@ public final class LinearizableClients implements Invariant {
                         NAME,
                         "key " + open.part(),
                         open.operations(),
-                        "the search looked at " + open.configurations() + " ways to order them, and gave up at "
+                        "the search tried " + open.configurations() + " orderings and stopped at its limit of "
                                 + CONFIGURATION_LIMIT))
                 .toList();
         Contradiction<Operation, Outcome> contradiction = judgement.contradiction();
@@ -168,15 +168,15 @@ public final class LinearizableClients implements Invariant {
     private static String text(Contradiction<Operation, Outcome> contradiction) {
         Entry<Operation, Outcome> entry = contradiction.unexplained();
         String words = contradiction.words(LinearizableClients::name);
-        return "no order of the operations on key " + contradiction.part() + " explains what " + name(entry)
-                + ", gave: " + shortened(String.valueOf(entry.result())) + (words.isEmpty() ? "" : "; " + words);
+        return "no order of the operations on key " + contradiction.part() + " explains the result of " + name(entry)
+                + ": " + shortened(String.valueOf(entry.result())) + (words.isEmpty() ? "" : "; " + words);
     }
 
     private static String name(Entry<Operation, Outcome> entry) {
         return entry.operation().kind() + " " + entry.id() + " of node " + entry.client() + ", from "
                 + DurationText.formatNanos(entry.invokedNanos())
                 + (entry.completedNanos() == Long.MAX_VALUE
-                        ? " without an end"
+                        ? " and never completed"
                         : " to " + DurationText.formatNanos(entry.completedNanos()));
     }
 

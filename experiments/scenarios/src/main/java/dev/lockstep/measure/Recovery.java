@@ -99,7 +99,7 @@ public final class Recovery implements Invariant {
             return List.of();
         }
         String reason =
-                "none succeeded, and none was due, before the run ended at " + DurationText.formatNanos(endNanos);
+                "none succeeded or reached its deadline before the run ended at " + DurationText.formatNanos(endNanos);
         String about = "operations invoked after " + DurationText.formatNanos(healedNanos);
         return List.of(new Undecided(name(), about, invoked, reason));
     }

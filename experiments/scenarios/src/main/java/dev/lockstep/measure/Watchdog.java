@@ -140,16 +140,15 @@ public final class Watchdog implements Invariant {
     private List<Undecided> stall(ServedOperations operations, String symptom) {
         String since = DurationText.formatNanos(isReachable ? operations.unservedFromNanos() : reachChangedNanos);
         return List.of(new Undecided(
-                NAME, "the time from " + since + " on", totalInFlight, isReachable ? symptom : whyUnreachable()));
+                NAME, "the period since " + since, totalInFlight, isReachable ? symptom : whyUnreachable()));
     }
 
     private String whyUnreachable() {
         int connected = reach.most();
-        return "no progress was possible: "
-                + (connected >= quorum
-                        ? "no client could reach a quorum"
-                        : "at most " + connected + " of " + cluster.replicas()
-                                + " replicas were up and heard each other, and it takes " + quorum);
+        return connected >= quorum
+                ? "no client could reach a quorum"
+                : "no quorum (at most " + connected + " of " + cluster.replicas() + " replicas connected, " + quorum
+                        + " required)";
     }
 
     private void followClient(long timeNanos, int node, ProtocolEvent event) {
@@ -205,9 +204,8 @@ public final class Watchdog implements Invariant {
     private void check(long timeNanos) {
         long sinceNanos = Math.max(waitingSinceNanos, reachChangedNanos);
         if (totalInFlight > 0 && isReachable && timeNanos - sinceNanos > timeoutNanos) {
-            throw violation("no progress since " + DurationText.formatNanos(sinceNanos) + ", with "
-                            + totalInFlight + " operations under way; the watchdog allows "
-                            + DurationText.formatNanos(timeoutNanos))
+            throw violation("no progress since " + DurationText.formatNanos(sinceNanos) + ", with " + totalInFlight
+                            + " operations pending; the watchdog timeout is " + DurationText.formatNanos(timeoutNanos))
                     .rule("stalled")
                     .nodes(waitingClients());
         }

@@ -25,7 +25,7 @@ public final class QueueProtocol implements Protocol<QueueOptions> {
 
     @Override
     public String description() {
-        return "servers that take a random time for each operation: queues whose mean wait is known in closed form";
+        return "queues with random service times and a closed-form mean wait";
     }
 
     @Override
@@ -47,8 +47,8 @@ public final class QueueProtocol implements Protocol<QueueOptions> {
     @Override
     public void validate(QueueOptions options, Cluster cluster) {
         if (options.capacity() != null && cluster.replicas() == 1) {
-            throw new IllegalArgumentException("capacity=" + options.capacity()
-                    + " must be null with nodes=1: it takes a door, node 0 of at least 2, to turn operations away");
+            throw new IllegalArgumentException("capacity=" + options.capacity() + " must be null with nodes=1:"
+                    + " rejecting operations requires a dispatcher, which is node 0 of at least 2");
         }
     }
 

@@ -125,7 +125,7 @@ public final class QueueTheory {
     private static double requireLoad(double load) {
         if (!(load > 0 && load < 1)) {
             throw new IllegalArgumentException(
-                    "load=" + load + " must be above 0 and below 1: else the wait has no end");
+                    "load=" + load + " must be above 0 and below 1, or the queue grows without bound");
         }
         return load;
     }

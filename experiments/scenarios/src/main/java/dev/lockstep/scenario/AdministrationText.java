@@ -43,7 +43,7 @@ final class AdministrationText {
         Class<? extends AdministrativeAction> family = protocol.actions();
         if (family == null) {
             throw new InvalidInputException(
-                    path + "=" + item + " must not be there: protocol " + protocol.name() + " has no actions");
+                    path + "=" + item + " must be omitted: protocol " + protocol.name() + " has no actions");
         }
         if (!item.isObject() || !item.has(AT) || !item.has(ACTION)) {
             throw new InvalidInputException(path + "=" + item + " must be an object with at and action");

@@ -175,7 +175,7 @@ final class CallbackWatch implements AutoCloseable {
         }
         String does = switch (frames.get(caller).getMethodName()) {
             case "handleMessage" -> "receiving a message";
-            case "handleTimer" -> "at a timer";
+            case "handleTimer" -> "handling a timer";
             default -> "starting";
         };
         List<StackTraceElement> ofNode = new ArrayList<>(frames.subList(caller + 1, frames.size()));

@@ -187,9 +187,9 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
             throw new IllegalArgumentException("options." + DurationText.readable(String.valueOf(e.getMessage())), e);
         }
         if (guarantees.isEmpty() && livenessBound(synchrony) == null) {
-            throw new IllegalArgumentException("checks.synchronousHop=" + DurationText.format(synchrony.hop())
-                    + " must not be set with protocol=" + protocol.name()
-                    + ", which has no bound of its own; checks.recovery takes one");
+            throw new IllegalArgumentException(
+                    "checks.synchronousHop=" + DurationText.format(synchrony.hop()) + " must not be set with protocol="
+                            + protocol.name() + ", which defines no liveness bound; set one with checks.recovery");
         }
         return guarantees;
     }

@@ -131,7 +131,7 @@ final class FaultTimes {
                 .sorted(Comparator.comparing(Fault::at))
                 .toList();
         if (endless.isEmpty()) {
-            return "more replicas may be Byzantine than the protocol survives";
+            return "more replicas may be Byzantine than the protocol tolerates";
         }
         if (together(endless, cluster) < quorum) {
             // each takes somebody away or nobody, so that the first one with which too few are left is found by halving
@@ -145,10 +145,10 @@ final class FaultTimes {
                     enough = middle;
                 }
             }
-            return "no progress was possible from "
-                    + DurationText.format(endless.get(tooMany - 1).at()) + " on: at most "
+            return "no quorum since "
+                    + DurationText.format(endless.get(tooMany - 1).at()) + " (at most "
                     + together(endless.subList(0, tooMany), cluster) + " of " + cluster.replicas()
-                    + " replicas were up and heard each other, and it takes " + quorum;
+                    + " replicas connected, " + quorum + " required)";
         }
         return "a fault never heals: " + endless.get(0).text();
     }

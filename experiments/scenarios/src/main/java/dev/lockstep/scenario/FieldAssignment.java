@@ -26,7 +26,7 @@ record FieldAssignment(List<String> path, JsonNode value, String text) {
         }
         List<String> path = List.of(text.substring(0, equals).trim().split("\\.", -1));
         if (path.contains("")) {
-            throw refused(text, "must name a field between each two dots");
+            throw refused(text, "must not have an empty field name in its path");
         }
         String value = text.substring(equals + 1);
         try {
@@ -37,7 +37,8 @@ record FieldAssignment(List<String> path, JsonNode value, String text) {
                             : LockstepMapper.yaml().readTree(value),
                     text);
         } catch (InvalidInputException e) {
-            throw new InvalidInputException("--set " + text + ": the value is no YAML (" + e.getMessage() + ")", e);
+            throw new InvalidInputException(
+                    "--set " + text + ": the value is not valid YAML (" + e.getMessage() + ")", e);
         }
     }
 
@@ -74,7 +75,7 @@ record FieldAssignment(List<String> path, JsonNode value, String text) {
         } else {
             throw refused(
                     text,
-                    "leads through " + String.join(".", path.subList(0, depth)) + "=" + owner
+                    "descends into " + String.join(".", path.subList(0, depth)) + "=" + owner
                             + ", which has no fields");
         }
     }
@@ -86,7 +87,7 @@ record FieldAssignment(List<String> path, JsonNode value, String text) {
         }
         throw refused(
                 text,
-                "must have a number from 0 to " + list.size() + " in place of " + step + ", as "
+                "must have an index from 0 to " + list.size() + " instead of " + step + ", because "
                         + String.join(".", path.subList(0, depth)) + " is a list");
     }
 

@@ -16,7 +16,7 @@ public final class LostRunException extends RuntimeException {
 
     LostRunException(Run run, RunResult result) {
         super("scenario " + result.scenario() + ", seed " + result.seed() + ": "
-                + result.violations().get(0).text() + "; only the end of this process ends it");
+                + result.violations().get(0).text() + "; its thread cannot be stopped until this process exits");
         this.run = run;
         this.result = result;
     }

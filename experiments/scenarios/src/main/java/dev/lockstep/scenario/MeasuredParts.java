@@ -46,7 +46,7 @@ public final class MeasuredParts {
         } catch (InvalidInputException e) {
             String writer = field.equals("pauses") ? "real --out" : "calibrate";
             throw new InvalidInputException(
-                    field + "=" + name + " must be an object, or name what 'lockstep " + writer + "' wrote: "
+                    field + "=" + name + " must be an object, or a file written by 'lockstep " + writer + "': "
                             + e.getMessage(),
                     e);
         }

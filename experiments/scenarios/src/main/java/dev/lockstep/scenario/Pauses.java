@@ -68,9 +68,9 @@ public record Pauses(DurationDistribution every, DurationDistribution lasts) {
         }
         double count = (double) replicas * duration.toNanos() * ESTIMATE_DRAWS / nanos;
         if (count > MOST) {
-            throw new IllegalArgumentException("pauses.every makes about " + Math.round(count) + " pauses of "
-                    + replicas + " replicas in duration=" + DurationText.format(duration) + ", and must make at most "
-                    + MOST);
+            throw new IllegalArgumentException("pauses.every generates about " + Math.round(count) + " pauses of "
+                    + replicas + " replicas in duration=" + DurationText.format(duration)
+                    + ", but must generate at most " + MOST);
         }
     }
 

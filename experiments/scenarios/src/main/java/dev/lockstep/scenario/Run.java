@@ -251,7 +251,7 @@ public final class Run {
         if (reason == StopReason.EVENT_LIMIT) {
             throw atEnd(new InvariantViolation(
                             "event-limit",
-                            "the run was cut off after eventLimit=" + scenario().eventLimit() + " events")
+                            "the run was stopped after eventLimit=" + scenario().eventLimit() + " events")
                     .rule("limit-reached"));
         }
         return reason;

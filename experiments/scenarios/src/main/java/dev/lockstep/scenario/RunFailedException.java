@@ -7,7 +7,7 @@ public final class RunFailedException extends RuntimeException {
 
     RunFailedException(String scenario, long seed, long timeNanos, long events, RuntimeException cause) {
         super(
-                "scenario " + scenario + " with seed " + seed + " failed behind event " + events + ", at " + timeNanos
+                "scenario " + scenario + " with seed " + seed + " failed after event " + events + ", at " + timeNanos
                         + " ns: " + cause,
                 cause);
     }

@@ -46,7 +46,7 @@ final class ScenarioValidation {
         }
         if (!scenario.administration().isEmpty() || scenario.randomAdministration() != null) {
             throw new IllegalArgumentException("groups=" + scenario.groups()
-                    + " must be 1 where there is administration: an action does not say which group it is for");
+                    + " must be 1 with administration, because an action cannot name a group");
         }
         if (scenario.clients() > 0) {
             scenario.workload().requireGroups(scenario.groups());
@@ -57,7 +57,8 @@ final class ScenarioValidation {
         List<ScheduledAction> administration = scenario.administration();
         boolean isAdministered = !administration.isEmpty() || scenario.randomAdministration() != null;
         if (isAdministered && scenario.clients() == 0) {
-            throw new IllegalArgumentException("clients=0 must be at least 1: a client sees to what is administered");
+            throw new IllegalArgumentException(
+                    "clients=0 must be at least 1, because a client submits the administrative actions");
         }
         Class<?> known = Protocols.named(scenario.protocol()).actions();
         for (int i = 0; i < administration.size(); i++) {

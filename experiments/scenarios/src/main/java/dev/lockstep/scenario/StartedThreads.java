@@ -57,16 +57,16 @@ final class StartedThreads extends InheritableThreadLocal<StartedThreads> implem
                 .map(Thread::getName)
                 .forEach(names::add);
         String alive = names.isEmpty()
-                ? "and have ended"
-                : "and go on: "
+                ? "which have ended"
+                : "which are still running: "
                         + String.join(", ", names.stream().limit(MOST_NAMES).toList())
                         + (names.size() > MOST_NAMES ? " and others" : "");
         return Optional.of(new Undecided(
                 CHECK,
                 "the whole run",
                 0,
-                "nodes started threads of their own, made at " + String.join(", ", places) + ", " + alive
-                        + "; what such a thread does comes at another moment in each run"));
+                "nodes started their own threads, created at " + String.join(", ", places) + ", " + alive
+                        + "; the timing of such threads is nondeterministic"));
     }
 
     @Override

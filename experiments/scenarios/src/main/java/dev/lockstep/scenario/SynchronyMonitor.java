@@ -176,7 +176,7 @@ final class SynchronyMonitor implements Observer {
             }
             excused = new Undecided(
                     name(),
-                    "the time from " + DurationText.formatNanos(nowNanos) + " on",
+                    "the period since " + DurationText.formatNanos(nowNanos),
                     0,
                     "a bound was missed, but node " + overloadedNode + " was overloaded at "
                             + DurationText.formatNanos(overloadedNanos) + ": its queues exceeded checks.synchronousHop="

@@ -263,7 +263,7 @@ final class TypeSchemas {
         try {
             return Optional.of(method.get().invoke(null));
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("the " + name + " of " + type.getName() + " cannot be had", e);
+            throw new IllegalStateException("cannot access the " + name + " of " + type.getName(), e);
         }
     }
 

@@ -35,7 +35,7 @@ public final class MannWhitney {
     public static double probability(double[] first, double[] other) {
         if (first.length == 0 || other.length == 0) {
             throw new IllegalArgumentException(
-                    "samples of " + first.length + " and " + other.length + " values must both have some");
+                    "samples of " + first.length + " and " + other.length + " values must both be non-empty");
         }
         int[] ranks = doubledRanks(first, other);
         double[] ways = waysBySum(ranks, other.length);

@@ -53,7 +53,7 @@ public final class AtomicFiles {
     static String read(Path file) {
         try {
             if (Files.isDirectory(file)) {
-                throw new InvalidInputException("file=" + file + " must be a file, but is a folder");
+                throw new InvalidInputException("file=" + file + " must be a file, but is a directory");
             }
             return Files.readString(file);
         } catch (IOException e) {
@@ -87,8 +87,8 @@ public final class AtomicFiles {
         return switch (e.getClass().getSimpleName()) {
             case "NoSuchFileException" -> "there is no such file";
             case "AccessDeniedException" -> "access is denied";
-            case "FileAlreadyExistsException" -> e.getMessage() + " is a file, but must be a folder";
-            case "MalformedInputException" -> "it is no text";
+            case "FileAlreadyExistsException" -> e.getMessage() + " is a file, but must be a directory";
+            case "MalformedInputException" -> "it is not a text file";
             default -> String.valueOf(e.getMessage());
         };
     }

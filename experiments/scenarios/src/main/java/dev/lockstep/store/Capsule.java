@@ -87,7 +87,7 @@ public record Capsule(
      */
     public static Capsule of(Run run, RunResult result) {
         if (result.held()) {
-            throw new IllegalArgumentException("violations=[] must have one to make a capsule of");
+            throw new IllegalArgumentException("violations=[] must not be empty: a capsule reproduces a violation");
         }
         return of(run, result.violations().get(0));
     }

@@ -25,7 +25,8 @@ public record FileFormat(String name, int version) {
             tree = LockstepMapper.json().readTree(text);
         } catch (InvalidInputException e) {
             throw new InvalidInputException(
-                    "file=" + file + " must be a " + name + ", but is cut off or no JSON: " + e.getMessage(), e);
+                    "file=" + file + " must be a " + name + ", but is truncated or not valid JSON: " + e.getMessage(),
+                    e);
         }
         return bind("file=" + file, tree, type);
     }
@@ -41,7 +42,7 @@ public record FileFormat(String name, int version) {
         try {
             return LockstepMapper.json().bind(tree, type);
         } catch (InvalidInputException e) {
-            throw new InvalidInputException(place + " is a damaged " + name + ": " + e.getMessage(), e);
+            throw new InvalidInputException(place + " is a corrupted " + name + ": " + e.getMessage(), e);
         }
     }
 
@@ -59,17 +60,17 @@ public record FileFormat(String name, int version) {
         String found = tree.path("format").asText();
         if (!found.equals(name)) {
             throw new InvalidInputException(place + " must be a " + name + ", but "
-                    + (found.isEmpty() ? "does not say what it is" : "is a " + found));
+                    + (found.isEmpty() ? "declares no format" : "is a " + found));
         }
         int foundVersion = tree.path("formatVersion").asInt();
         if (foundVersion > version) {
-            throw new InvalidInputException(place + " has formatVersion=" + foundVersion
-                    + ", written by lockstep " + tree.path("lockstepVersion").asText() + "; this one, "
-                    + LockstepVersion.current() + ", understands versions up to " + version);
+            throw new InvalidInputException(place + " has formatVersion=" + foundVersion + ", written by lockstep "
+                    + tree.path("lockstepVersion").asText() + "; this release, " + LockstepVersion.current()
+                    + ", supports versions up to " + version);
         }
         if (tree.path("formatVersion").isInt() && foundVersion < 1) {
             throw new InvalidInputException(
-                    place + " is a damaged " + name + ": formatVersion=" + foundVersion + " must be at least 1");
+                    place + " is a corrupted " + name + ": formatVersion=" + foundVersion + " must be at least 1");
         }
     }
 }

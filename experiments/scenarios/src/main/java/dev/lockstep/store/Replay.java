@@ -46,7 +46,7 @@ public record Replay(RunResult result, List<String> differences) {
             List<CheckpointText> before, List<CheckpointText> now, List<String> differences) {
         for (int i = 0; i < Math.min(before.size(), now.size()); i++) {
             if (!before.get(i).equals(now.get(i))) {
-                differences.add("the runs part before event " + before.get(i).events() + " ("
+                differences.add("the runs diverge before event " + before.get(i).events() + " ("
                         + DurationText.formatNanos(before.get(i).timeNanos()) + " of virtual time)"
                         + (i == 0
                                 ? ""

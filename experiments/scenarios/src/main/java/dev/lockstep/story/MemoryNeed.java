@@ -26,10 +26,9 @@ final class MemoryNeed {
         }
         long heap = Runtime.getRuntime().maxMemory();
         if (events > heap / BYTES_PER_EVENT) {
-            throw new InvalidInputException(name + " " + events + " needs some "
-                    + events * BYTES_PER_EVENT / BYTES_PER_MEGABYTE + " MB, and the heap may have "
-                    + heap / BYTES_PER_MEGABYTE + " MB: keep at most " + heap / BYTES_PER_EVENT
-                    + ", or give it more with -Xmx");
+            throw new InvalidInputException(name + " " + events + " needs about "
+                    + events * BYTES_PER_EVENT / BYTES_PER_MEGABYTE + " MB, but the maximum heap is "
+                    + heap / BYTES_PER_MEGABYTE + " MB: use at most " + heap / BYTES_PER_EVENT + ", or raise -Xmx");
         }
     }
 }

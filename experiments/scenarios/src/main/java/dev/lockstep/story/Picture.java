@@ -44,7 +44,7 @@ final class Picture {
                 .replace("{title}", escaped(recording.result().scenario()))
                 .replace("{subtitle}", escaped(subtitle(recording, dispatches)))
                 .replace("{verdict}", verdict(recording))
-                .replace("{heading}", recording.violation() == null ? "What happened" : "How it came to this")
+                .replace("{heading}", recording.violation() == null ? "Main events" : "Causal trace")
                 .replace("{style}", resource("picture.css"))
                 .replace("{script}", script)
                 .replace("{story}", story(story, recording.violation() != null))
@@ -61,7 +61,7 @@ final class Picture {
                 recording.result().virtualSeconds(),
                 dispatches.size() == events
                         ? ""
-                        : String.format(Locale.ROOT, ", of which the last %,d are drawn", dispatches.size()));
+                        : String.format(Locale.ROOT, ", of which the last %,d are shown", dispatches.size()));
     }
 
     private static String verdict(Recording recording) {

@@ -91,8 +91,8 @@ record PictureHead(
 
     private static String words(DropReason reason) {
         return switch (reason) {
-            case LOSS -> "by chance";
-            case PARTITION -> "no way through";
+            case LOSS -> "packet loss";
+            case PARTITION -> "partition";
             case QUEUE_FULL -> "queue full";
             case RECEIVER_DOWN -> "receiver down";
         };

@@ -48,7 +48,7 @@ public enum RunFormat {
             }
         }
         throw new InvalidInputException(
-                "file=" + file + " must end in .html, for a page, in .json, for Perfetto, or in .shiviz, for ShiViz");
+                "file=" + file + " must end in .html (space-time diagram), .json (Perfetto) or .shiviz (ShiViz)");
     }
 
     abstract String text(Recording recording, int events);

@@ -54,7 +54,7 @@ final class Silence {
             return "";
         }
         long millis = Math.max(1, (timeout.timeNanos() - last[missed]) / NANOS_PER_MILLISECOND);
-        return ", having heard nothing from node " + missed + " for "
+        return ", having received nothing from node " + missed + " for "
                 + DurationText.formatNanos(millis * NANOS_PER_MILLISECOND);
     }
 }

@@ -70,7 +70,7 @@ final class Wording {
 
     private static Telling lifecycle(NodeLifecycle event) {
         if (event instanceof NodeLifecycle.Started started) {
-            return started.restart() ? Telling.turn("starts again") : Telling.DETAIL;
+            return started.restart() ? Telling.turn("restarts") : Telling.DETAIL;
         } else if (event instanceof NodeLifecycle.Failed failed) {
             return Telling.turn("fails: " + failed.detail());
         } else if (event instanceof NodeLifecycle.Crashed crashed && crashed.fate() == DiskFate.KEEP) {
@@ -98,15 +98,15 @@ final class Wording {
     private static String client(ClientEvent event) {
         String operation = "operation " + event.operationId();
         if (event instanceof ClientEvent.Invoked invoked) {
-            return "asks for " + operation + ", " + asked(invoked.operation());
+            return "invokes " + operation + ", " + asked(invoked.operation());
         } else if (event instanceof ClientEvent.Succeeded succeeded) {
-            return "is told that " + operation + " " + outcome(succeeded.outcome());
+            return "learns that " + operation + " " + outcome(succeeded.outcome());
         } else if (event instanceof ClientEvent.Failed failed) {
-            return "is told that " + operation + " failed: " + failed.reason();
+            return "learns that " + operation + " failed: " + failed.reason();
         } else if (event instanceof ClientEvent.Abandoned abandoned) {
-            return "gives " + operation + " up: " + abandoned.reason();
+            return "abandons " + operation + ": " + abandoned.reason();
         }
-        throw new IllegalStateException("no words for " + event);
+        throw new IllegalStateException("no description for " + event);
     }
 
     private static String asked(Operation operation) {
@@ -118,19 +118,19 @@ final class Wording {
 
     private static String outcome(Outcome outcome) {
         if (outcome.equals(Outcome.DONE)) {
-            return "is done, with no value";
+            return "completed with no value";
         }
-        return (outcome.applied() ? "gives " : "was refused, and finds ")
+        return (outcome.applied() ? "returned " : "was not applied and found ")
                 + (outcome.value() == null ? "nothing" : shortened(outcome.value()));
     }
 
     private static String administration(AdministrationEvent event) {
         if (event instanceof AdministrationEvent.Requested requested) {
-            return "is asked to " + shortened(requested.action());
+            return "receives a request to " + shortened(requested.action());
         } else if (event instanceof AdministrationEvent.Refused refused) {
-            return "hears that request " + refused.requestId() + " is refused: " + refused.reason();
+            return "learns that request " + refused.requestId() + " was rejected: " + refused.reason();
         }
-        return "hears that request " + event.requestId() + " is carried out";
+        return "learns that request " + event.requestId() + " was executed";
     }
 
     /** Such as {@code became primary (view 1, sequence 57)} for {@code BecamePrimary[view=1, sequence=57]}. */

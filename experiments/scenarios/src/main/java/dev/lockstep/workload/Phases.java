@@ -22,7 +22,7 @@ public record Phases(List<Workload> phases) implements Workload {
         Quantities.requireNotEmpty("phases", phases);
         for (int i = 0; i < phases.size(); i++) {
             if (phases.get(i) instanceof Phases) {
-                throw new IllegalArgumentException("phases[" + i + "] must not be made of phases itself");
+                throw new IllegalArgumentException("phases[" + i + "] must not contain nested phases");
             }
             if (i > 0) {
                 requireAfter(i, phases.get(i - 1).stop(), phases.get(i).start());
@@ -72,7 +72,7 @@ public record Phases(List<Workload> phases) implements Workload {
         }
         if (start.compareTo(stop) < 0) {
             throw new IllegalArgumentException("phases[" + phase + "].start=" + DurationText.format(start)
-                    + " must not be before the phase in front of it stops, " + DurationText.format(stop));
+                    + " must not be before the previous phase stops, " + DurationText.format(stop));
         }
     }
 }

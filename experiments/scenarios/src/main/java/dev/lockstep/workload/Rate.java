@@ -104,7 +104,7 @@ public sealed interface Rate {
             double last = from + steps * step;
             if (!(last >= 0 && last <= 1e9)) {
                 throw new IllegalArgumentException(
-                        "step=" + step + " must lead to a last stair of 0 to 1e9 operations per second");
+                        "step=" + step + " must give a final rate of 0 to 1e9 operations per second");
             }
             requireSome(from, last, "from=0 and step=0");
             Quantities.requirePositive("every", every);
@@ -185,7 +185,7 @@ public sealed interface Rate {
 
     private static void requireSome(double rate, double other, String what) {
         if (rate == 0 && other == 0) {
-            throw new IllegalArgumentException(what + " must not be all of the rate: nothing would ever arrive");
+            throw new IllegalArgumentException(what + " must not be combined: no operation would ever arrive");
         }
     }
 }

@@ -46,7 +46,7 @@ public record Trace(String csv, Duration start, @Nullable Duration stop, Operati
     @Override
     public void requireGroups(int groups) {
         throw new IllegalArgumentException(
-                "groups=" + groups + " must be 1 with a trace: its lines name keys, and not whose they are");
+                "groups=" + groups + " must be 1 with a trace, because a trace does not assign keys to groups");
     }
 
     @Override

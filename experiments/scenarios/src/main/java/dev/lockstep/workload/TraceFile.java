@@ -75,7 +75,7 @@ final class TraceFile {
         TraceLines lines = new TraceFile(table, at).read();
         if (lines.rows().isEmpty()) {
             throw new InvalidInputException(
-                    "csv=" + text.source() + " has columns, but must have a line for each operation below them");
+                    "csv=" + text.source() + " has only a header, but must have a line for each operation");
         }
         return lines;
     }
@@ -118,10 +118,10 @@ final class TraceFile {
                 .collect(Collectors.joining(", "));
         List<String> notes = new ArrayList<>();
         if (!unread.isEmpty()) {
-            notes.add("columns of the trace that are not read: " + unread);
+            notes.add("ignored columns of the trace: " + unread);
         }
         if (!isSorted) {
-            notes.add("the trace has lines that are earlier than the one above them: they were sorted by time");
+            notes.add("the lines of the trace were out of order and have been sorted by time");
         }
         return List.copyOf(notes);
     }
@@ -147,7 +147,7 @@ final class TraceFile {
         if (column == null || cell.isEmpty()) {
             return otherwise;
         }
-        String rule = "must be a whole number from 0 to " + most;
+        String rule = "must be an integer from 0 to " + most;
         BigDecimal number = numerals.read(row, column, rule);
         boolean isWhole = number.signum() == 0 || number.stripTrailingZeros().scale() <= 0;
         if (!isWhole || number.signum() < 0 || number.compareTo(BigDecimal.valueOf(most)) > 0) {

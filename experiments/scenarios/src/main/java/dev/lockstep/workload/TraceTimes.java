@@ -61,7 +61,7 @@ final class TraceTimes {
         if (least == null) {
             areDates = isDate;
         } else if (isDate != areDates) {
-            throw refused(row, "must be a " + (areDates ? "date" : "number") + ", as the times above it are");
+            throw refused(row, "must be a " + (areDates ? "date" : "number") + ", like the times above it");
         }
         BigDecimal value = isDate ? date(row, cell) : numerals.readTime(row, column, unit(), rule());
         if (least == null || value.compareTo(from) < 0) {
@@ -95,12 +95,13 @@ final class TraceTimes {
             unit = unitSince1970(from);
             zero = from;
             if (rounded != null) {
-                throw refused(
-                        rounded, "must have all of its digits: show the column as whole numbers, and save it again");
+                throw refused(rounded, "must have all of its digits: format the column as integers and save it again");
             }
         }
         if (isAbsolute(to.subtract(zero), unit)) {
-            throw refused(greatest, "must be a time as the others are: line " + least.line() + " has " + cell(least));
+            throw refused(
+                    greatest,
+                    "must be the same kind of time as the others: line " + least.line() + " has " + cell(least));
         }
         long[] nanos = new long[values.size()];
         for (int i = 0; i < nanos.length; i++) {

@@ -179,7 +179,7 @@ function followForm(view) {
 
 async function begin() {
   if (typeof DecompressionStream === "undefined") {
-    byId("note").textContent = "This browser cannot draw the picture: it takes one of 2023 or later. The story is there all the same.";
+    byId("note").textContent = "The diagram requires a browser from 2023 or later. The causal trace is still available.";
     return;
   }
   const run = await readRun();
@@ -215,7 +215,7 @@ async function begin() {
       if (event >= 0 && event < run.count) {
         view.select(event, true);
       } else {
-        byId("note").textContent = "That was before the events that are kept here.";
+        byId("note").textContent = "That event precedes the recorded part of the run.";
         byId("note").hidden = false;
         setTimeout(() => (byId("note").hidden = true), 4000);
       }
@@ -237,5 +237,5 @@ async function begin() {
 
 begin().catch((failure) => {
   byId("note").hidden = false;
-  byId("note").textContent = "The picture could not be drawn: " + failure.message;
+  byId("note").textContent = "The diagram could not be drawn: " + failure.message;
 });

@@ -103,7 +103,7 @@ class GroupsTest {
         assertRefused(
                 "workload: {openLoop: {operations: {keys: {count: 2}}}}", "keys.count=2 must be at least groups=3");
         assertRefused("workload: {trace: {csv: \"at_s\\n1\\n\"}}", "groups=3 must be 1 with a trace");
-        assertRefused("randomAdministration: {until: 5s}", "groups=3 must be 1 where there is administration");
+        assertRefused("randomAdministration: {until: 5s}", "groups=3 must be 1 with administration");
     }
 
     @Test

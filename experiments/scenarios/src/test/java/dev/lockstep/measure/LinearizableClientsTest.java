@@ -38,7 +38,7 @@ class LinearizableClientsTest {
         assertThatThrownBy(() -> check.finish(50))
                 .isInstanceOf(InvariantViolation.class)
                 .hasMessageContaining(
-                        "linearizability: no order of the operations on key k explains what get 1 of node 3");
+                        "linearizability: no order of the operations on key k explains the result of get 1 of node 3");
     }
 
     @Test
@@ -52,7 +52,10 @@ class LinearizableClientsTest {
         assertThat(check.isProven()).isFalse();
         assertThat(check.undecided())
                 .containsExactly(new Undecided(
-                        "linearizability", "all keys", 0, "client 3 is Byzantine, and what it wrote is in no history"));
+                        "linearizability",
+                        "all keys",
+                        0,
+                        "client 3 is Byzantine, so its writes are missing from the operation history"));
     }
 
     @Test
@@ -70,7 +73,7 @@ class LinearizableClientsTest {
         assertThat(check.undecided()).singleElement().satisfies(undecided -> {
             assertThat(undecided.about()).isEqualTo("key k");
             assertThat(undecided.operations()).isEqualTo(80);
-            assertThat(undecided.reason()).contains("gave up at 1000000");
+            assertThat(undecided.reason()).contains("stopped at its limit of 1000000");
         });
     }
 

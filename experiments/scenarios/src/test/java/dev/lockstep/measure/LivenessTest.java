@@ -83,7 +83,7 @@ class LivenessTest {
             }
             assertThatThrownBy(() -> watchdog.finish(42 * SECOND_NANOS))
                     .isInstanceOf(InvariantViolation.class)
-                    .hasMessageContaining("no progress since 36.000000001s, with 1 operations under way");
+                    .hasMessageContaining("no progress since 36.000000001s, with 1 operations pending");
         }
 
         @Test
@@ -96,8 +96,8 @@ class LivenessTest {
             assertThat(ofMajorities.undecided())
                     .singleElement()
                     .extracting(Undecided::text)
-                    .isEqualTo("undecided on the time from 3s on with 1 operations: no progress was possible: at most 1"
-                            + " of 3 replicas were up and heard each other, and it takes 2");
+                    .isEqualTo("undecided for the period since 3s (1 operation):"
+                            + " no quorum (at most 1 of 3 replicas connected, 2 required)");
         }
 
         @Test

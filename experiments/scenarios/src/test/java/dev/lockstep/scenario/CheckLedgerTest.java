@@ -92,7 +92,7 @@ class CheckLedgerTest {
 
         assertThat(twoGroups(second).undecided())
                 .extracting(Undecided::about)
-                .containsExactly("group 1, the time from 2s on");
+                .containsExactly("group 1, the period since 2s");
         assertThat(twoGroups(LOST_QUORUM.formatted(0, 1) + ", " + second).undecided())
                 .hasSize(2);
         assertThat(twoGroups(LOST_QUORUM.formatted(2, 5)).status()).isEqualTo(PASSED);

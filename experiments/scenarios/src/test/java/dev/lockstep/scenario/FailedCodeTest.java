@@ -57,8 +57,8 @@ class FailedCodeTest {
             isAViolationThatReplaysTheSame(
                     bug,
                     "node-failed",
-                    ", receiving a message, does not come to an end: it is in dev.lockstep.scenario.FaultyProtocol."
-                            + method + ", called by ");
+                    ", receiving a message, does not return: it is in dev.lockstep.scenario.FaultyProtocol." + method
+                            + ", called by ");
         } finally {
             System.clearProperty(CallbackWatch.PROPERTY);
         }
@@ -84,8 +84,8 @@ class FailedCodeTest {
         assertThat(result.undecided()).singleElement().satisfies(undecided -> {
             assertThat(undecided.check()).isEqualTo("repeatable");
             assertThat(undecided.reason())
-                    .contains("made at dev.lockstep.scenario.FaultyProtocol.startThread(FaultyProtocol.java:")
-                    .contains("and go on: planted-thread;");
+                    .contains("created at dev.lockstep.scenario.FaultyProtocol.startThread(FaultyProtocol.java:")
+                    .contains("which are still running: planted-thread;");
         });
     }
 

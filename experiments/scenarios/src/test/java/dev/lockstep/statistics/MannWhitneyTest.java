@@ -80,6 +80,6 @@ class MannWhitneyTest {
     void anEmptySampleIsRefused() {
         assertThatThrownBy(() -> MannWhitney.probability(new double[0], new double[] {1}))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("samples of 0 and 1 values must both have some");
+                .hasMessage("samples of 0 and 1 values must both be non-empty");
     }
 }

@@ -53,7 +53,7 @@ class AtomicFilesTest {
     void aFolderIsNoFile() {
         assertThatThrownBy(() -> AtomicFiles.read(folder))
                 .isInstanceOf(InvalidInputException.class)
-                .hasMessage("file=" + folder + " must be a file, but is a folder");
+                .hasMessage("file=" + folder + " must be a file, but is a directory");
     }
 
     private static void writeHalfAndFail(FileChannel channel) throws IOException {

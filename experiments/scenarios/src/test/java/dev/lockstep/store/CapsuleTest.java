@@ -139,7 +139,7 @@ class CapsuleTest {
         String text = Files.readString(file).strip();
         for (int length = 0; length < text.length(); length += 1 + text.length() / 50) {
             Files.writeString(file, text.substring(0, length));
-            assertRefused(file, "cut off or no JSON");
+            assertRefused(file, "truncated or not valid JSON");
         }
     }
 
@@ -149,9 +149,9 @@ class CapsuleTest {
         Files.writeString(file, "{\"format\": \"lockstep-run\"}");
         assertRefused(file, "must be a lockstep-capsule, but is a lockstep-run");
         Files.writeString(file, "{\"a\": 1}");
-        assertRefused(file, "does not say what it is");
+        assertRefused(file, "declares no format");
         Files.write(file, new byte[] {(byte) 0xff, (byte) 0xfe, 0, 1});
-        assertRefused(file, "it is no text");
+        assertRefused(file, "it is not a text file");
     }
 
     @Test
@@ -167,7 +167,7 @@ class CapsuleTest {
     void aDamagedFieldIsNamed() throws IOException {
         Path file = doomedCapsule().write(folder);
         Files.writeString(file, Files.readString(file).replace("\"seed\":1", "\"seed\":\"one\""));
-        assertRefused(file, "seed=one must be a whole number");
+        assertRefused(file, "seed=one must be an integer");
     }
 
     @Test

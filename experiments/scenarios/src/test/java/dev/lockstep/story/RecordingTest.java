@@ -157,7 +157,7 @@ class RecordingTest {
     void moreThanMemoryHasRoomForIsRefused() {
         assertThatThrownBy(() -> Recording.requireRoom("--picture-events", Integer.MAX_VALUE))
                 .isInstanceOf(InvalidInputException.class)
-                .hasMessageStartingWith("--picture-events 2147483647 needs some ");
+                .hasMessageStartingWith("--picture-events 2147483647 needs about ");
     }
 
     @Test

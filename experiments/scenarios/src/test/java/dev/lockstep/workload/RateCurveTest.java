@@ -68,7 +68,7 @@ class RateCurveTest {
     void aRateThatLetsNothingArriveIsRefused() {
         assertThatThrownBy(() -> new Rate.Ramp(0, 0, Duration.ofSeconds(1))).hasMessageContaining("from=0 and to=0");
         assertThatThrownBy(() -> new Rate.Stairs(10, -6, 2, Duration.ofSeconds(1)))
-                .hasMessageContaining("step=-6.0 must lead to a last stair of 0 to 1e9");
+                .hasMessageContaining("step=-6.0 must give a final rate of 0 to 1e9");
         assertThatThrownBy(() -> new Rate.Burst(1, 2, Duration.ofSeconds(1), Duration.ofSeconds(1)))
                 .hasMessageContaining("every=1s must be above lasts=1s");
     }

@@ -50,12 +50,12 @@ class TraceFormsTest {
             value = {
                 "time|0|2026-01-31T12:00:00Z >> line 3: '2026-01-31T12:00:00Z' time=2026-01-31T12:00:00Z must be a"
                         + " number",
-                "time|2026-01-31|5 >> line 3: '5' time=5 must be a date, as the times above it are",
+                "time|2026-01-31|5 >> line 3: '5' time=5 must be a date, like the times above it",
                 "time|2026-02-30 >> time=2026-02-30 must be a date such as 2026-01-31T12:00:00.5Z",
                 "time|31/01/2026 12:00 >> time=31/01/2026 12:00 must be a date such as 2026-01-31T12:00:00.5Z",
                 "time|12:00:05 >> time=12:00:05 must be a date such as",
-                "at_s|0|1700158623 >> line 3: '1700158623' at_s=1700158623 must be a time as the others are: line 2"
-                        + " has 0",
+                "at_s|0|1700158623 >> line 3:"
+                        + " '1700158623' at_s=1700158623 must be the same kind of time as the others: line 2 has 0",
                 "at_ms|-1 >> at_ms=-1 must be a number of milliseconds from the start of the workload, at least 0",
                 "timestamp|1.70016E+12 >> timestamp=1.70016E+12 must have all of its digits",
                 "at_s,at_ms|0,0 >> must not have both at_s and at_ms"
@@ -110,7 +110,7 @@ class TraceFormsTest {
         assertThat(trace("at_s,client,bytes|0,1.0,5000.0|0,,|").rows())
                 .containsExactly(new TraceRow(0, 1, null, null, 5_000), TraceRow.ANY);
         assertThatThrownBy(() -> trace("at_s,client|0,1.5|"))
-                .hasMessageContaining("client=1.5 must be a whole number from 0 to 1000000");
+                .hasMessageContaining("client=1.5 must be an integer from 0 to 1000000");
     }
 
     @Test
@@ -118,8 +118,8 @@ class TraceFormsTest {
         Trace trace = trace("at_s,kind,status,key,user|5,put,200,a,x|0,put,200,b,y|1,get,200,a,x|");
         assertThat(trace.notes(Duration.ofSeconds(3)))
                 .containsExactly(
-                        "columns of the trace that are not read: status, user",
-                        "the trace has lines that are earlier than the one above them: they were sorted by time",
+                        "ignored columns of the trace: status, user",
+                        "the lines of the trace were out of order and have been sorted by time",
                         "1 of 3 operations of the trace are not invoked: they come after the end, at 3s");
         assertThat(trace("at_s|0|1|").notes(Duration.ofSeconds(3))).isEmpty();
         // the workload begins after a second, and what comes at its end is not invoked

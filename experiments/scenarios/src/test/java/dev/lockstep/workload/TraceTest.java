@@ -69,8 +69,8 @@ class TraceTest {
                 "at_s,client;0,0;x,0             | line 3: 'x,0' at_s=x must be a number of seconds",
                 "at_s,key;0                      | line 2: '0' must have 2 cells: at_s,key",
                 "when,size;0,1                   | line 1: 'when,size' must name the columns at_s and any of client",
-                "at_s,bytes;0,-1                 | line 2: '0,-1' bytes=-1 must be a whole number from 0 to 1073741824",
-                "at_s;                           | must have a line for each operation below them"
+                "at_s,bytes;0,-1                 | line 2: '0,-1' bytes=-1 must be an integer from 0 to 1073741824",
+                "at_s;                           | must have a line for each operation"
             })
     void aBadLineIsToldByItsNumber(String lines, String message) {
         assertThatThrownBy(() -> trace(lines.replace(";", "\n") + "\n"))

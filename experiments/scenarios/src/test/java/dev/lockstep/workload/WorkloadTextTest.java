@@ -50,7 +50,7 @@ class WorkloadTextTest {
         assertThat(OperationMix.presets()).hasSize(6);
         assertThatThrownBy(() -> LockstepMapper.yaml().read("openLoop: {operations: YCSB_G}", Workload.class))
                 .hasMessageContaining(
-                        "openLoop.operations=YCSB_G must be an object with fields out of: keys, readShare")
+                        "openLoop.operations=YCSB_G must be an object with any of these fields: keys, readShare")
                 .hasMessageContaining("or one of: YCSB_A, YCSB_B, YCSB_C, YCSB_D, YCSB_E, YCSB_F");
     }
 
@@ -70,10 +70,10 @@ class WorkloadTextTest {
         Workload late = new ClosedLoop(
                 1, DurationDistribution.ZERO, Duration.ofSeconds(5), Duration.ofSeconds(6), OperationMix.defaults());
         assertThatThrownBy(() -> new Phases(List.of(late, open)))
-                .hasMessage("phases[1].start=1s must not be before the phase in front of it stops, 6s");
+                .hasMessage("phases[1].start=1s must not be before the previous phase stops, 6s");
         assertThatThrownBy(() -> new Phases(List.of(endless, late))).hasMessageContaining("phases[0].stop is missing");
         assertThatThrownBy(() -> new Phases(List.of(new Phases(List.of(open)), late)))
-                .hasMessageContaining("phases[0] must not be made of phases itself");
+                .hasMessageContaining("phases[0] must not contain nested phases");
         assertThat(new Phases(List.of(open, late)).stop()).isEqualTo(Duration.ofSeconds(6));
     }
 }

@@ -115,7 +115,7 @@ class ShrinkCommandTest {
         refuses("--budget 0s must be above 0", capsule.toString(), "--budget", "0s");
         refuses("--parallel 0 must be between", capsule.toString(), "--parallel", "0");
         refuses("there is no such file", folder.resolve("none.json").toString());
-        refuses("understands versions up to 1", changed("\"formatVersion\":1", "\"formatVersion\":9"));
+        refuses("supports versions up to 1", changed("\"formatVersion\":1", "\"formatVersion\":9"));
         refuses("protocol=gone", changed("\"protocol\":\"echo\"", "\"protocol\":\"gone\""));
     }
 

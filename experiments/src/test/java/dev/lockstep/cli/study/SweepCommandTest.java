@@ -187,7 +187,7 @@ class SweepCommandTest {
                         line -> assertThat(line).startsWith("  --parallel -2 must be between 1 and 1024"),
                         line -> assertThat(line).startsWith("  --set nodes must be there once"),
                         line -> assertThat(line).startsWith("  network.loss=2.0 must be a probability"),
-                        line -> assertThat(line).startsWith("  nodes=abc must be a whole number"),
+                        line -> assertThat(line).startsWith("  nodes=abc must be an integer"),
                         line -> assertThat(line).startsWith("  --measure nonsense is unknown"));
         assertThat(out).doesNotExist();
     }

@@ -52,7 +52,7 @@ class SpooledSessionProperties {
         assertThatThrownBy(() -> read(newer))
                 .isInstanceOf(InvalidInputException.class)
                 .hasMessageContaining("formatVersion=2")
-                .hasMessageContaining("understands versions up to 1");
+                .hasMessageContaining("supports versions up to 1");
     }
 
     private static byte[] sessionOfFiveRuns() {

@@ -44,7 +44,7 @@ class FailureShapeTest {
         FailureShape shape = shape(FailedCode.ofNode(1, "starting", negative));
 
         assertThat(shape.words()).startsWith("java.lang.IllegalStateException ");
-        assertThat(shape(FailedCode.ofNode(2, "at a timer", catchThrowable(() -> handle(-2)))))
+        assertThat(shape(FailedCode.ofNode(2, "handling a timer", catchThrowable(() -> handle(-2)))))
                 .isEqualTo(shape);
         assertThat(shape(FailedCode.ofNode(1, "starting", new RuntimeException(negative))))
                 .isEqualTo(shape);

@@ -34,7 +34,7 @@ class ExperimentRunTest {
     @Test
     void whatTheExperimentRefusesIsToldBeforeAnythingRuns() {
         assertThat(problems("3", "0")).containsExactly("experiment.replicas=0 must be at least 1");
-        assertThat(problems("3", "x")).containsExactly("experiment.replicas=x must be a whole number");
+        assertThat(problems("3", "x")).containsExactly("experiment.replicas=x must be an integer");
     }
 
     @Test

@@ -45,7 +45,7 @@ class SweepPlanTest {
                         "duration=2s,5parsecs",
                         "options.breakAfter=-1"))
                 .satisfiesExactlyInAnyOrder(
-                        line -> assertThat(line).startsWith("nodes=abc must be a whole number"),
+                        line -> assertThat(line).startsWith("nodes=abc must be an integer"),
                         line -> assertThat(line).startsWith("nodes=0 must be between 1"),
                         line -> assertThat(line).startsWith("network.loss=2.0 must be a probability"),
                         line -> assertThat(line).startsWith("network.lsos=1 is unknown, did you mean loss?"),
@@ -66,7 +66,7 @@ class SweepPlanTest {
         assertThat(problems("nodes=200,x", "options.throwAfter=5", "clients=-1"))
                 .satisfiesExactlyInAnyOrder(
                         line -> assertThat(line).startsWith("clients=-1 must be between 0"),
-                        line -> assertThat(line).startsWith("nodes=x must be a whole number"),
+                        line -> assertThat(line).startsWith("nodes=x must be an integer"),
                         line -> assertThat(line).startsWith("options.throwAfter=5 must be 0 with so many replicas"));
     }
 
@@ -74,8 +74,7 @@ class SweepPlanTest {
     void aPathThatLeadsNowhereDoesNotHideTheValuesItLeadsThrough() {
         assertThat(problems("nodes=3,abc", "nodes.x=1"))
                 .containsExactly(
-                        "--set nodes.x=1 leads through nodes=3, which has no fields",
-                        "nodes=abc must be a whole number");
+                        "--set nodes.x=1 descends into nodes=3, which has no fields", "nodes=abc must be an integer");
     }
 
     @Test

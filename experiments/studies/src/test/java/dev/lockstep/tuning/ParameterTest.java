@@ -34,7 +34,7 @@ class ParameterTest {
                 "options.replication.maxBatchEntry=1..4"
                         + "|options.replication.maxBatchEntry=1 is unknown, did you mean maxBatchEntries?",
                 "optoins.f=1..4|is unknown, did you mean options?",
-                "nodes.count=1..4|leads through nodes=5, which has no fields",
+                "nodes.count=1..4|descends into nodes=5, which has no fields",
                 "nodes=9..3|must rise: write nodes=3..9",
                 "nodes=3..3|must have two values at least: write --set nodes=3",
                 "options.batching=a..b|--over options.batching=a..b must be a range of whole numbers",

@@ -79,8 +79,8 @@ final class CsvRowReader implements Iterator<Table.Row> {
             throw text.refused(
                     line,
                     isOpen
-                            ? "or one of the lines below it opens a quote that is never closed"
-                            : "must have nothing but a separator behind a closing quote");
+                            ? "or a later line opens a quote that is never closed"
+                            : "must have a separator directly after a closing quote");
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -59,7 +59,7 @@ public final class DurationText {
             long whole = nanos.longValueExact();
             return isNegative ? -whole : whole;
         } catch (ArithmeticException e) {
-            throw refused(text, "must be a whole number of nanoseconds, at most 292 years");
+            throw refused(text, "must be an integer number of nanoseconds, at most 292 years");
         }
     }
 
@@ -140,7 +140,7 @@ public final class DurationText {
             return "0s";
         }
         if (nanos == Long.MIN_VALUE) {
-            throw new IllegalArgumentException("nanos=" + nanos + " must be above the smallest long");
+            throw new IllegalArgumentException("nanos=" + nanos + " must be above Long.MIN_VALUE");
         }
         StringBuilder text = new StringBuilder(nanos < 0 ? "-" : "");
         long rest = Math.abs(nanos);

@@ -63,12 +63,12 @@ public final class FilesBeside {
                 return beside.toString();
             }
         } catch (InvalidPathException e) {
-            throw new InvalidInputException(path + "=" + name + " must be the name of a file, or lines of a table", e);
+            throw new InvalidInputException(path + "=" + name + " must be a file name or an inline table", e);
         }
         Path folder = document.toAbsolutePath().getParent();
         boolean isSame = TextFiles.workingFolder().equals(folder);
-        throw new InvalidInputException(path + "=" + name + " must be a file that can be read, but there is none in "
-                + (isSame ? "" : folder + ", beside " + document.getFileName() + ", nor in ")
-                + "the working folder, " + TextFiles.workingFolder());
+        throw new InvalidInputException(path + "=" + name + " must be a readable file, but was not found in "
+                + (isSame ? "" : folder + " (next to " + document.getFileName() + ") or in ")
+                + "the working directory, " + TextFiles.workingFolder());
     }
 }

@@ -68,13 +68,13 @@ final class InputErrors {
     /** The rule for values of a type: {@code must be ...}. */
     static String allowed(Class<?> type) {
         if (type == int.class || type == long.class || type == Integer.class || type == Long.class) {
-            return "must be a whole number";
+            return "must be an integer";
         } else if (type == double.class || type == Double.class) {
             return "must be a number";
         } else if (type == boolean.class || type == Boolean.class) {
             return "must be true or false";
         } else if (type == String.class) {
-            return "must be a text";
+            return "must be a string";
         } else if (type == Duration.class) {
             return DurationText.ALLOWED;
         } else if (type == BitRate.class) {
@@ -89,12 +89,13 @@ final class InputErrors {
         } else if (Collection.class.isAssignableFrom(type)) {
             return "must be a list";
         } else if (ValueModule.isOneOf(type)) {
-            return "must be an object with one field out of: " + String.join(", ", OneOfDeserializer.names(type));
+            return "must be an object with exactly one of these fields: "
+                    + String.join(", ", OneOfDeserializer.names(type));
         } else if (ValueModule.isPlainRecord(type)) {
             String presets = RecordType.of(type).presets().keySet().stream()
                     .map(String::valueOf)
                     .collect(Collectors.joining(", "));
-            return "must be an object with fields out of: " + String.join(", ", RecordDeserializer.names(type))
+            return "must be an object with any of these fields: " + String.join(", ", RecordDeserializer.names(type))
                     + (presets.isEmpty() ? "" : "; or one of: " + presets);
         }
         return JsonNode.class.isAssignableFrom(type) ? "must be an object" : "must be a " + type.getSimpleName();

@@ -74,7 +74,7 @@ final class JsonText {
                         parser.currentTokenLocation().getLineNr());
             }
         } catch (IOException e) {
-            throw new InvalidInputException("the text is no JSON", e);
+            throw new InvalidInputException("invalid JSON", e);
         }
     }
 

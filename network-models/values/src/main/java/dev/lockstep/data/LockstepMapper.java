@@ -77,7 +77,7 @@ public final class LockstepMapper {
         String marked = text.startsWith("\ufeff") ? text.substring(1) : text;
         JsonNode tree = isYaml ? readYaml(marked) : JsonText.read(marked);
         if (tree.isMissingNode()) {
-            throw new InvalidInputException("the text is empty");
+            throw new InvalidInputException("the input is empty");
         }
         return tree;
     }
@@ -129,7 +129,7 @@ public final class LockstepMapper {
         try {
             return mapper.writeValueAsString(value);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("no text for " + value, e);
+            throw new IllegalStateException("cannot serialize " + value, e);
         }
     }
 

@@ -85,7 +85,7 @@ public final class Numerals {
             throw table.refused(
                     row,
                     column.name() + "=" + cell + " must be written as " + plain.replace(",", "") + " or as "
-                            + plain.replace(',', '.') + ": a comma before three digits may mean either");
+                            + plain.replace(',', '.') + ": a comma before three digits is ambiguous");
         }
         BigDecimal number = isNumeric(plain) ? parse(withComma == null ? plain : swapped(plain)) : null;
         if (number == null) {
@@ -127,7 +127,7 @@ public final class Numerals {
             Table.Row second = isPointFirst ? withComma : withPoint;
             throw table.refused(
                     second,
-                    "must have the decimal mark that line " + first.line() + " has: a "
+                    "must use the same decimal separator as line " + first.line() + ": a "
                             + (isPointFirst ? "point" : "comma"));
         }
     }

@@ -82,7 +82,8 @@ final class OneOfDeserializer extends StdDeserializer<Object> {
             if (rule == null) {
                 throw e;
             }
-            String others = ", or an object with one field out of: " + String.join(", ", names(handledType()));
+            String others =
+                    ", or an object with exactly one of these fields: " + String.join(", ", names(handledType()));
             throw new FieldException(context.getParser(), FieldException.Kind.VALUE, rule + others);
         }
     }

@@ -102,7 +102,7 @@ public final class Quantities {
             throw refused(
                     name,
                     Arrays.toString(probabilities),
-                    "must be points with rising probabilities and values that do not fall");
+                    "must be points with increasing probabilities and non-decreasing values");
         }
     }
 

@@ -108,7 +108,7 @@ final class RecordType {
         try {
             return method.invoke(null);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("the " + method.getName() + " of " + type.getName() + " cannot be had", e);
+            throw new IllegalStateException("cannot access the " + method.getName() + " of " + type.getName(), e);
         }
     }
 

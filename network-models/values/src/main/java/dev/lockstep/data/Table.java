@@ -117,7 +117,7 @@ public final class Table implements Iterable<Table.Row> {
         Matcher error = SPREADSHEET_ERROR.matcher(text.text());
         if (text.text().indexOf('#') >= 0 && error.find()) {
             int line = (int) text.text().substring(0, error.start()).lines().count() + 1;
-            throw text.refused(line, "must have a value where the spreadsheet had an error");
+            throw text.refused(line, "must not contain a spreadsheet error");
         }
     }
 
@@ -172,7 +172,7 @@ public final class Table implements Iterable<Table.Row> {
             throw refused(
                     header,
                     "must not have both " + chosen.get(0).name() + " and "
-                            + chosen.get(1).name() + ", which say the same");
+                            + chosen.get(1).name() + ", which are synonyms");
         }
         return chosen.isEmpty() ? null : chosen.get(0);
     }

@@ -42,11 +42,11 @@ record TextEncoding(String text, String name) {
             try {
                 TextEncoding read = strict(bytes, charset);
                 if (read.text.chars().noneMatch(sign -> sign < ASCII)) {
-                    throw new Unreadable("but has none of the signs that tables and scenarios are made of");
+                    throw new Unreadable("but does not look like a table or a scenario");
                 }
                 return read;
             } catch (MalformedInputException e) {
-                throw new Unreadable("but is damaged " + charset.name());
+                throw new Unreadable("but is malformed " + charset.name());
             }
         }
         try {
@@ -64,7 +64,7 @@ record TextEncoding(String text, String name) {
     private static TextEncoding strict(byte[] bytes, Charset charset) throws CharacterCodingException {
         String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
         if (text.indexOf('\0') >= 0) {
-            throw new Unreadable("but has zeros, as no text has");
+            throw new Unreadable("but contains NUL bytes");
         }
         return new TextEncoding(text.indexOf(MARK) == 0 ? text.substring(1) : text, charset.name());
     }

@@ -74,13 +74,13 @@ public final class TextFiles {
             Path folder = ONLY_BELOW.get();
             if (folder != null && !real(Path.of(path)).startsWith(real(folder))) {
                 throw new InvalidInputException(
-                        field + "=" + path + " must be a file below " + folder.toAbsolutePath());
+                        field + "=" + path + " must be a file inside " + folder.toAbsolutePath());
             }
             return TextEncoding.decode(Files.readAllBytes(Path.of(path)));
         } catch (CharacterCodingException e) {
-            throw new InvalidInputException(field + "=" + path + " must be a text in UTF-8, " + e.getMessage(), e);
+            throw new InvalidInputException(field + "=" + path + " must be UTF-8 text, " + e.getMessage(), e);
         } catch (IOException | InvalidPathException e) {
-            throw new InvalidInputException(field + "=" + path + " must be a file that can be read" + why(path), e);
+            throw new InvalidInputException(field + "=" + path + " must be a readable file" + why(path), e);
         }
     }
 
@@ -88,10 +88,10 @@ public final class TextFiles {
         try {
             Path file = Path.of(path);
             if (Files.isDirectory(file)) {
-                return ", but is a folder";
+                return ", but is a directory";
             }
             boolean isElsewhere = !file.isAbsolute() && !Files.exists(file);
-            return isElsewhere ? ", but there is none in the working folder, " + workingFolder() : "";
+            return isElsewhere ? ", but was not found in the working directory, " + workingFolder() : "";
         } catch (InvalidPathException e) {
             return "";
         }

@@ -40,14 +40,14 @@ public final class TextLimits {
                         + MOST_CHARACTERS + " characters");
             }
         } catch (IOException e) {
-            throw new InvalidInputException(field + "=" + file + " must be a file that can be read", e);
+            throw new InvalidInputException(field + "=" + file + " must be a readable file", e);
         }
     }
 
     static void requireShort(String text) {
         if (text.length() > MOST_CHARACTERS) {
             throw new InvalidInputException(
-                    "the text has " + text.length() + " characters, but must have at most " + MOST_CHARACTERS);
+                    "the input has " + text.length() + " characters, but must have at most " + MOST_CHARACTERS);
         }
     }
 }

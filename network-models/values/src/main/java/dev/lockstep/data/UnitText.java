@@ -71,7 +71,7 @@ final class UnitText {
             return amount.longValueExact();
         } catch (ArithmeticException e) {
             throw new IllegalArgumentException(
-                    name + "=" + text + " must be a whole number of " + units[units.length - 1] + " below 2^63");
+                    name + "=" + text + " must be an integer number of " + units[units.length - 1] + " below 2^63");
         }
     }
 

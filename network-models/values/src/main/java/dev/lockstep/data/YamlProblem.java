@@ -27,10 +27,10 @@ final class YamlProblem {
         String indentation =
                 line.substring(0, line.length() - line.stripLeading().length());
         if (indentation.indexOf('\t') >= 0) {
-            return where + "the line is indented with a tab, but YAML allows only blanks there";
+            return where + "the line is indented with a tab, but YAML allows only spaces";
         }
         if (line.startsWith(FENCE)) {
-            return where + "the line is the fence of a code block of Markdown: leave out the lines with " + FENCE;
+            return where + "the line is a Markdown code fence: remove the lines with " + FENCE;
         }
         String hard = hardBlank(text, mark.getLine());
         return hard == null ? where + reason.replaceAll("\\s*\\R\\s*", " ") : hard;
@@ -43,8 +43,7 @@ final class YamlProblem {
             Matcher blank = HARD_BLANK.matcher(lines.get(i));
             if (blank.find()) {
                 return "line " + (i + 1) + ", column " + (blank.start() + 2)
-                        + ": there is a blank that does not break lines, as web pages have it, and YAML takes it for a"
-                        + " letter: type a plain one";
+                        + ": YAML does not treat a non-breaking space as whitespace: replace it with a regular space";
             }
         }
         return null;

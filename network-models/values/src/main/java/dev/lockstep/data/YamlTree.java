@@ -71,7 +71,7 @@ final class YamlTree {
             throw new InvalidInputException(YamlProblem.of(e, text), e);
         } catch (YAMLException e) {
             String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-            throw new InvalidInputException("the text is no YAML: " + reason, e);
+            throw new InvalidInputException("invalid YAML: " + reason, e);
         }
     }
 
@@ -118,18 +118,21 @@ final class YamlTree {
         String name = alias.getAnchor();
         Anchored named = anchors.get(name);
         if (named == null) {
-            throw refused(alias, "*" + name + " repeats what &" + name + " names, but there is no &" + name + " above");
+            throw refused(
+                    alias,
+                    "alias *" + name + " refers to anchor &" + name + ", but &" + name + " is not defined above it");
         }
         JsonNode tree = named.tree();
         if (tree == null) {
-            throw refused(alias, "*" + name + " stands inside of what &" + name + " names");
+            throw refused(alias, "alias *" + name + " is inside its own anchor &" + name);
         }
         values += named.values();
         repeated += named.values();
         if (repeated > TextLimits.MOST_REPEATED) {
             throw refused(
                     alias,
-                    "aliases such as *" + name + " repeat more than " + TextLimits.MOST_REPEATED + " values in all");
+                    "aliases such as *" + name + " expand to more than " + TextLimits.MOST_REPEATED
+                            + " values in total");
         }
         return tree.deepCopy();
     }
@@ -168,14 +171,14 @@ final class YamlTree {
         while (!events.checkEvent(Event.ID.MappingEnd)) {
             Event key = events.getEvent();
             if (!(key instanceof ScalarEvent name)) {
-                throw refused(key, "the name of a field must be a text");
+                throw refused(key, "a field name must be a string");
             }
             if (name.isPlain() && name.getValue().equals(MERGE)) {
                 merge(name, value(path, depth + 1), merged);
                 continue;
             }
             if (object.has(name.getValue())) {
-                throw refused(key, "Duplicate field '" + name.getValue() + "': it must be there once");
+                throw refused(key, "Duplicate field '" + name.getValue() + "': it must appear only once");
             }
             String below = path;
             if (lines != null) {
@@ -216,8 +219,7 @@ final class YamlTree {
     }
 
     private static InvalidInputException unknownTag(Event event, String tag) {
-        return refused(
-                event, "the tag " + tag.replace("tag:yaml.org,2002:", "!!") + " has no meaning here: leave it out");
+        return refused(event, "the tag " + tag.replace("tag:yaml.org,2002:", "!!") + " is not supported: remove it");
     }
 
     private static InvalidInputException refused(Event event, String problem) {

@@ -71,13 +71,13 @@ final class DurationDistributionTest {
                 "{pareto: {scale: 1ms, shape: x}} | pareto.shape=x must be a number",
                 "{empirical: {samples: []}} | empirical.samples=[] must not be empty",
                 "{empirical: {samples: [1ms, 2]}} | empirical.samples[1]=2 must be a duration",
-                "{quantiles: []} | quantiles=[] must be points with rising probabilities",
+                "{quantiles: []} | quantiles=[] must be points with increasing probabilities",
                 "{mixture: []} | mixture=[] must not be empty",
                 "{mixture: [{weight: 0, of: 1ms}]} | mixture[0].weight=0.0 must be a finite number above 0",
                 "{unifrom: {min: 1ms, max: 2ms}} | did you mean uniform?",
                 "{uniform: {minimum: 1ms, max: 2ms}} | uniform.minimum=1ms is unknown (known: min, max)",
                 "5 | value=5 must be a duration with units",
-                "5 | or an object with one field out of: constant, uniform",
+                "5 | or an object with exactly one of these fields: constant, uniform",
                 "[5ms] | must be a duration with units",
                 "-5ms | value=-5ms must not be negative"
             })

@@ -101,7 +101,7 @@ final class DurationTextTest {
 
     @Test
     void whatIsFinerThanANanosecondOrTooLongIsRefused() {
-        assertThatThrownBy(() -> DurationText.parse("0.5ns")).hasMessageContaining("whole number of nanoseconds");
+        assertThatThrownBy(() -> DurationText.parse("0.5ns")).hasMessageContaining("integer number of nanoseconds");
         assertThatThrownBy(() -> DurationText.parse("200000d")).hasMessageContaining("at most 292 years");
     }
 

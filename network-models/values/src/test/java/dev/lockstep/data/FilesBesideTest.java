@@ -33,9 +33,8 @@ class FilesBesideTest {
         JsonNode tree = LockstepMapper.yaml().readTree("network: {topology: {regions: {csv: none.csv}}}");
         assertThatThrownBy(() -> FilesBeside.resolve(tree, folder.resolve("s.yaml")))
                 .isInstanceOf(InvalidInputException.class)
-                .hasMessage(
-                        "network.topology.regions.csv=none.csv must be a file that can be read, but there is none in "
-                                + folder + ", beside s.yaml, nor in the working folder, "
-                                + Path.of("").toAbsolutePath());
+                .hasMessage("network.topology.regions.csv=none.csv must be a readable file, but was not found in "
+                        + folder + " (next to s.yaml) or in the working directory, "
+                        + Path.of("").toAbsolutePath());
     }
 }

@@ -89,20 +89,20 @@ final class LockstepMapperTest {
                 "{share: null} | share=null must be a number",
                 "{share: [1]} | share=[1] must be a number",
                 "{isOn: 1} | isOn=1 must be true or false",
-                "{part: 7} | part=7 must be an object with fields out of: name, count, every, colour",
-                "{part: {count: 1.5}} | part.count=1.5 must be a whole number",
-                "{part: {count: 12345678901}} | part.count=12345678901 must be a whole number",
+                "{part: 7} | part=7 must be an object with any of these fields: name, count, every, colour",
+                "{part: {count: 1.5}} | part.count=1.5 must be an integer",
+                "{part: {count: 12345678901}} | part.count=12345678901 must be an integer",
                 "{part: {count: -1}} | part.count=-1 must be at least 0",
-                "{part: {name: 5}} | part.name=5 must be a text",
+                "{part: {name: 5}} | part.name=5 must be a string",
                 "{part: {every: 5 parsecs}} | part.every=5 parsecs must be a duration with units",
                 "{part: {colour: BLUE}} | part.colour=BLUE must be one of RED, GREEN",
                 "{part: {colour: 0}} | part.colour=0 must be one of RED, GREEN",
                 "{more: {}} | more={} must be a list",
-                "{more: [{name: x, count: 1}, {name: y}]} | more[1].count is missing, must be a whole number",
+                "{more: [{name: x, count: 1}, {name: y}]} | more[1].count is missing, must be an integer",
                 "{share: 0.1, share: 0.2} | Duplicate",
                 "{share: 0.1 | line 1, column",
                 "{share: 0.1} x | line 1, column",
-                "\" \" | the text is empty",
+                "\" \" | the input is empty",
             })
     void whatIsWrongIsNamedInOneLine(String text, String message) {
         assertThatThrownBy(() -> YAML.read(text, Whole.class))
@@ -140,8 +140,8 @@ final class LockstepMapperTest {
                 .isInstanceOf(InvalidInputException.class)
                 .hasMessageContaining("Duplicate");
         assertThatThrownBy(() -> json.read("{} {}", Whole.class)).isInstanceOf(InvalidInputException.class);
-        assertThatThrownBy(() -> json.read("", Whole.class)).hasMessage("the text is empty");
+        assertThatThrownBy(() -> json.read("", Whole.class)).hasMessage("the input is empty");
         assertThatThrownBy(() -> json.read("[]", Whole.class))
-                .hasMessage("value=[] must be an object with fields out of: share, isOn, part, more");
+                .hasMessage("value=[] must be an object with any of these fields: share, isOn, part, more");
     }
 }

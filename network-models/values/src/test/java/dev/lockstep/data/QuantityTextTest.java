@@ -87,7 +87,7 @@ final class QuantityTextTest {
 
     @Test
     void whatIsNoWholeAmountIsRefused() {
-        assertThatThrownBy(() -> ByteSize.parse("0.5B")).hasMessageContaining("whole number of B");
+        assertThatThrownBy(() -> ByteSize.parse("0.5B")).hasMessageContaining("integer number of B");
         assertThatThrownBy(() -> ByteSize.parse("many")).hasMessageEndingWith("such as 64KiB");
         assertThatThrownBy(() -> BitRate.parse("0bps")).hasMessage("rate=0bps must be at least 1bps");
     }

@@ -69,10 +69,9 @@ class TableTest {
                 "name;size/a/ >> line 2: 'a' must have 2 cells: name;size",
                 "name,Size,size/a,1,2/ >> line 1: 'name,Size,size' must not have both Size and size",
                 "title/colour,size/a,1/ >> line 1: 'title' must name name",
-                "name,size/a,1/#DIV/0!,2/ >> must have a value where the spreadsheet had an error",
-                "name,size/a,1/\"b,2/ >> line 3: '\"b,2' or one of the lines below it opens a quote that is never"
-                        + " closed",
-                "name,size/\"a\"b,1/ >> line 2: '\"a\"b,1' must have nothing but a separator behind a closing quote"
+                "name,size/a,1/#DIV/0!,2/ >> must not contain a spreadsheet error",
+                "name,size/a,1/\"b,2/ >> line 3: '\"b,2' or a later line opens a quote that is never closed",
+                "name,size/\"a\"b,1/ >> line 2: '\"a\"b,1' must have a separator directly after a closing quote"
             })
     void aTableThatIsNoneIsRefusedWithItsLine(String example) {
         String[] parts = example.replace("#DIV/0!", "#NUM!").split(" >> ", 2);
@@ -107,9 +106,8 @@ class TableTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "1,234;2 >> size=1,234 must be written as 1234 or as 1.234: a comma before three digits may mean"
-                        + " either",
-                "1,5;2.5 >> line 3: 'b;2.5' must have the decimal mark that line 2 has: a comma",
+                "1,234;2 >> size=1,234 must be written as 1234 or as 1.234: a comma before three digits is ambiguous",
+                "1,5;2.5 >> line 3: 'b;2.5' must use the same decimal separator as line 2: a comma",
                 "1.5;12,34,5 >> size=12,34,5 must be a number",
                 "NaN;1 >> size=NaN must be a number",
                 "1.2.3;1 >> size=1.2.3 must be a number"

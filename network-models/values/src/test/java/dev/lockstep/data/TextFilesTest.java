@@ -41,25 +41,23 @@ class TextFilesTest {
     void otherCodePagesAreNotTakenForWindows(String encoding) throws IOException {
         Path file = write("from,to\n\u4E2D\u00FC,b\u00FCb\n".getBytes(Charset.forName(encoding)));
         assertThatThrownBy(() -> TextFiles.read("csv", file.toString()))
-                .hasMessage(
-                        "csv=" + file + " must be a text in UTF-8, but has bytes of another encoding, first in line 2");
+                .hasMessage("csv=" + file + " must be UTF-8 text, but has bytes of another encoding, first in line 2");
     }
 
     @Test
     void whatIsNoTextIsToldForWhatItIs() throws IOException {
         assertRefused(new byte[] {'P', 'K', 3, 4, 0}, "but is a spreadsheet or an archive: save its table as CSV");
         assertRefused(new byte[] {0x1F, (byte) 0x8B, 8}, "but is compressed: unpack it first");
-        assertRefused(new byte[] {'a', 0, 'b', 'c'}, "but has zeros, as no text has");
-        assertThatThrownBy(() -> TextFiles.read("csv", folder.toString())).hasMessageEndingWith(", but is a folder");
+        assertRefused(new byte[] {'a', 0, 'b', 'c'}, "but contains NUL bytes");
+        assertThatThrownBy(() -> TextFiles.read("csv", folder.toString())).hasMessageEndingWith(", but is a directory");
         assertThatThrownBy(() -> TextFiles.read("csv", "no-such.csv"))
-                .hasMessageContaining(
-                        "csv=no-such.csv must be a file that can be read, but there is none in the working");
+                .hasMessageContaining("csv=no-such.csv must be a readable file, but was not found in the working");
     }
 
     private void assertRefused(byte[] bytes, String reason) throws IOException {
         Path file = write(bytes);
         assertThatThrownBy(() -> TextFiles.read("csv", file.toString()))
-                .hasMessage("csv=" + file + " must be a text in UTF-8, " + reason);
+                .hasMessage("csv=" + file + " must be UTF-8 text, " + reason);
     }
 
     private Path write(byte[] bytes) throws IOException {

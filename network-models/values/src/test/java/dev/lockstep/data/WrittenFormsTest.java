@@ -114,20 +114,20 @@ final class WrittenFormsTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "count: 010 | count=010 must be a whole number; write 10 or 8",
-                "count: 1:30 | count=1:30 must be a whole number",
-                "count: 1,000 | count=1,000 must be a whole number; write 1.000 or 1000",
-                "count: '3.5' | count=3.5 must be a whole number",
-                "count: 3e10 | count=3.0E10 must be a whole number of at most 2147483647",
-                "count: three | count=three must be a whole number",
-                "count: | count=null must be a whole number",
+                "count: 010 | count=010 must be an integer; write 10 or 8",
+                "count: 1:30 | count=1:30 must be an integer",
+                "count: 1,000 | count=1,000 must be an integer; write 1.000 or 1000",
+                "count: '3.5' | count=3.5 must be an integer",
+                "count: 3e10 | count=3.0E10 must be an integer of at most 2147483647",
+                "count: three | count=three must be an integer",
+                "count: | count=null must be an integer",
                 "factor: 1,5 | factor=1,5 must be a number; write 1.5 or 15",
                 "factor: 5% | factor=5% must be a number without %; write 0.05 or 5",
                 "loss: '5' | loss=5 must be a percentage, such as 1%, or a number from 0 to 1; write 5%",
                 "loss: 101% | loss=101% must be a percentage, such as 1%, or a number from 0 to 1",
                 "isOn: y | isOn=y must be true or false",
                 "isOn: '1' | isOn=1 must be true or false",
-                "name: 3 | name=3 must be a text; write \"3\"",
+                "name: 3 | name=3 must be a string; write \"3\"",
                 "disk: KEPT | disk=KEPT must be one of KEEP, LOSE_UNSYNCED",
                 "duration: 10 | duration=10 must be a duration with units ns, us, ms, s, m, h or d,"
                         + " such as 250us, 1.5ms or 2m30s; write 10s or 10ms",
@@ -158,7 +158,7 @@ final class WrittenFormsTest {
         String yaml = "count: 1\ninner:\n  every: 1s\n  ids:\n    - 1\n    - x\n";
         assertThat(SourceLines.locate(yaml, "inner.ids[1]=x must be")).isEqualTo("line 6: inner.ids[1]=x must be");
         assertThat(SourceLines.locate(yaml, "inner.more is missing")).isEqualTo("line 2: inner.more is missing");
-        assertThat(SourceLines.locate(yaml, "the text is empty")).isEqualTo("the text is empty");
+        assertThat(SourceLines.locate(yaml, "the input is empty")).isEqualTo("the input is empty");
         assertThat(SourceLines.locate("{\n\t\"count\": 1,\n\t\"inner\": {\"ids\": [1,\n2]}}", "inner.ids[1]=2 must be"))
                 .isEqualTo("line 4: inner.ids[1]=2 must be");
     }

@@ -33,19 +33,18 @@ final class YamlTreeTest {
             delimiter = '|',
             quoteCharacter = '`',
             value = {
-                "a: *n | line 1, column 4: *n repeats what &n names, but there is no &n above",
-                "a: &n {b: *n} | line 1, column 11: *n stands inside of what &n names",
+                "a: *n | line 1, column 4: alias *n refers to anchor &n, but &n is not defined above it",
+                "a: &n {b: *n} | line 1, column 11: alias *n is inside its own anchor &n",
                 "{a: {<<: 1}} | line 1, column 6: << must be followed by an object, such as *name, or by a list of"
                         + " them",
-                "a: !env HOME | line 1, column 4: the tag !env has no meaning here: leave it out",
-                "{[a]: 1} | line 1, column 2: the name of a field must be a text",
+                "a: !env HOME | line 1, column 4: the tag !env is not supported: remove it",
+                "{[a]: 1} | line 1, column 2: a field name must be a string",
                 "`a: 1\n---\na: 2` | line 2, column 1: only one value is allowed, but a second document begins",
-                "`a: 1\nb: 1\na: 2` | line 3, column 1: Duplicate field 'a': it must be there once",
-                "`a:\n\tb: 1` | line 2, column 1: the line is indented with a tab, but YAML allows only blanks there",
-                "`# nothing\n` | the text is empty",
-                "`a:\u00a01\n"
-                        + "b: 2` | line 1, column 3: there is a blank that does not break lines, as web pages have it, and"
-                        + " YAML takes it for a letter: type a plain one",
+                "`a: 1\nb: 1\na: 2` | line 3, column 1: Duplicate field 'a': it must appear only once",
+                "`a:\n\tb: 1` | line 2, column 1: the line is indented with a tab, but YAML allows only spaces",
+                "`# nothing\n` | the input is empty",
+                "`a:\u00a01\nb: 2` | line 1, column 3: YAML does not treat a non-breaking space as whitespace:"
+                        + " replace it with a regular space",
             })
     void whatHasNoMeaningIsRefusedWithItsLine(String yaml, String message) {
         assertThatThrownBy(() -> LockstepMapper.yaml().readTree(yaml))
@@ -56,7 +55,7 @@ final class YamlTreeTest {
     @Test
     void theFenceOfACodeBlockIsNamed() {
         assertThatThrownBy(() -> LockstepMapper.yaml().readTree("```yaml\na: 1\n```\n"))
-                .hasMessageStartingWith("line 1, column 1: the line is the fence of a code block of Markdown");
+                .hasMessageStartingWith("line 1, column 1: the line is a Markdown code fence");
     }
 
     @Test
@@ -71,7 +70,7 @@ final class YamlTreeTest {
                     .append("]\n");
         }
         assertThatThrownBy(() -> LockstepMapper.yaml().readTree(laughs.toString()))
-                .hasMessageContaining("repeat more than 1000000 values in all");
+                .hasMessageContaining("expand to more than 1000000 values in total");
         assertThatThrownBy(() -> LockstepMapper.yaml().readTree("[".repeat(5_000) + "]".repeat(5_000)))
                 .hasMessageContaining("100");
         assertThatThrownBy(() -> LockstepMapper.yaml().readTree("a: " + "[".repeat(5_000)))
@@ -82,7 +81,7 @@ final class YamlTreeTest {
     void aTextIsAsLongAsTheLimitAndNoLonger() {
         String comment = " ".repeat(TextLimits.MOST_CHARACTERS - 4);
         assertThatThrownBy(() -> LockstepMapper.yaml().readTree("a: 1" + comment + "!"))
-                .hasMessage("the text has 100000001 characters, but must have at most 100000000");
+                .hasMessage("the input has 100000001 characters, but must have at most 100000000");
         // the parser's own limit would be three million; it takes quadratic time in the length of one word
         String letters = ("x".repeat(99) + " ").repeat(40_000) + "x";
         assertThat(LockstepMapper.yaml().readTree("a: " + letters).path("a").textValue())

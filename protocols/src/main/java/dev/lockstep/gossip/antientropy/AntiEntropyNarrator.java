@@ -11,13 +11,13 @@ final class AntiEntropyNarrator implements Narrator {
     public Telling tell(int node, ProtocolEvent event) {
         if (event instanceof AntiEntropyEvent.Stored stored) {
             String what = (stored.isCertificate() ? "the deletion of " : "") + stored.key();
-            return Telling.step((stored.isWrite() ? "writes " : "hears of ") + what + ", version "
+            return Telling.step((stored.isWrite() ? "writes " : "receives ") + what + ", version "
                     + stored.version().timeNanos() + " of node "
                     + stored.version().node());
         } else if (event instanceof AntiEntropyEvent.CertificateAwakened awakened) {
-            return Telling.step("meets " + awakened.key() + ", which it remembers to be deleted");
+            return Telling.step("receives " + awakened.key() + ", for which it has a death certificate");
         } else if (event instanceof AntiEntropyEvent.CertificatesForgotten forgotten) {
-            return Telling.step("forgets " + forgotten.certificates() + " deletions, as their time is over");
+            return Telling.step("discards " + forgotten.certificates() + " expired death certificates");
         }
         return Telling.DETAIL;
     }

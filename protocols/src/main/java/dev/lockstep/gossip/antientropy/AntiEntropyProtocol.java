@@ -32,7 +32,7 @@ public final class AntiEntropyProtocol implements Protocol<AntiEntropyOptions> {
 
     @Override
     public String description() {
-        return "anti-entropy (Demers et al. 1987): replicas of a map become equal by comparing hash trees at random";
+        return "anti-entropy (Demers et al. 1987): replica repair with hash trees";
     }
 
     @Override

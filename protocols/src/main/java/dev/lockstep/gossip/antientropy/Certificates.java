@@ -25,11 +25,12 @@ public record Certificates(Duration lifetime, Duration dormantLifetime, int rete
 
     /** Checks each value by itself. */
     public Certificates {
-        requireNotNegative("lifetime", lifetime, "for ever");
-        requireNotNegative("dormantLifetime", dormantLifetime, "that they do not sleep");
+        requireNotNegative("lifetime", lifetime, "no expiry");
+        requireNotNegative("dormantLifetime", dormantLifetime, "no dormant phase");
         if (!dormantLifetime.isZero() && lifetime.isZero()) {
-            throw new IllegalArgumentException("certificates.dormantLifetime=" + dormantLifetime
-                    + " must be zero with certificates.lifetime=PT0S: who is active for ever never sleeps");
+            throw new IllegalArgumentException(
+                    "certificates.dormantLifetime=" + dormantLifetime + " must be zero with certificates.lifetime=PT0S:"
+                            + " a certificate that never expires never becomes dormant");
         }
         if (retentionSites < 1) {
             throw new IllegalArgumentException("certificates.retentionSites=" + retentionSites + " must be at least 1");

@@ -38,9 +38,9 @@ public final class ConvergenceBound {
      */
     public static Duration of(AntiEntropyOptions options, int replicas, Duration hop) {
         if (options.peers().selection() != Selection.UNIFORM) {
-            throw new IllegalArgumentException("peers.selection="
-                    + options.peers().selection()
-                    + " must be UNIFORM with checks.synchronousHop: the bound holds for nothing else");
+            throw new IllegalArgumentException(
+                    "peers.selection=" + options.peers().selection()
+                            + " must be UNIFORM with checks.synchronousHop: the bound assumes uniform selection");
         }
         // it may begin at each of them
         int rounds = Epidemics.roundsToAllBound(replicas, CHANCE / replicas);

@@ -65,7 +65,7 @@ final class VersionsAdvance implements Invariant {
             }
         } else if (event instanceof AntiEntropyEvent.DigestChanged changed) {
             if (advanced.get(node) && changed.digest() == digests[node]) {
-                throw violation("node " + node + " has stored a newer version, and its digest is the same as before")
+                throw violation("node " + node + " stored a newer version, but its digest did not change")
                         .rule("digest-unchanged")
                         .nodes(node);
             }

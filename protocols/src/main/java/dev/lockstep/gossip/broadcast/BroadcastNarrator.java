@@ -14,7 +14,7 @@ final class BroadcastNarrator implements Narrator {
         } else if (event instanceof BroadcastEvent.Delivered delivered) {
             return Telling.step("delivers message " + delivered.message());
         } else if (event instanceof BroadcastEvent.Grafted grafted) {
-            return Telling.step("has to ask for message " + grafted.message() + ", which did not come by itself");
+            return Telling.step("requests missing message " + grafted.message());
         }
         return Telling.DETAIL;
     }

@@ -35,8 +35,7 @@ public final class BroadcastProtocol implements Protocol<BroadcastOptions> {
 
     @Override
     public String description() {
-        return "broadcast over HyParView's partial views: by flooding, as a rumor, or over a Plumtree (Leitao et al."
-                + " 2007)";
+        return "HyParView broadcast (Leitao et al. 2007): flooding, rumor or Plumtree";
     }
 
     @Override

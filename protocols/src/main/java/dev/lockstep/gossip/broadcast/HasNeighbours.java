@@ -41,6 +41,6 @@ final class HasNeighbours implements Agreement {
 
     @Override
     public String problem() {
-        return "nodes " + alone + " have no neighbours that are up";
+        return "nodes " + alone + " have no live neighbours";
     }
 }

@@ -115,8 +115,8 @@ final class LinksAreMutual implements Invariant {
             }
             inOrder.removeFirst();
             if (beginNanos != null) {
-                throw violation("node " + link.from + " has had node " + link.to + " for a neighbour for more than "
-                                + boundNanos / NANOS_PER_SECOND + " s, which does not take it for one")
+                throw violation("node " + link.from + " has had a one-sided link to node " + link.to + " for more than "
+                                + boundNanos / NANOS_PER_SECOND + " s")
                         .rule("one-sided-link")
                         .nodes(link.from, link.to);
             }

@@ -104,7 +104,8 @@ final class ReachesNeighbours implements Invariant {
         connected.andNot(holders.getOrDefault(sent.message, new BitSet()));
         if (!connected.isEmpty()) {
             throw violation("message " + sent.message + " of node " + sent.origin + " has not reached nodes "
-                            + connected + " after " + boundNanos / NANOS_PER_SECOND + " s, though links lead there")
+                            + connected + " after " + boundNanos / NANOS_PER_SECOND
+                            + " s, although the overlay connects them")
                     .rule("not-delivered")
                     .nodes(sent.origin)
                     .nodes(connected)

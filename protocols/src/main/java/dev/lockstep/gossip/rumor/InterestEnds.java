@@ -50,7 +50,7 @@ final class InterestEnds implements Invariant {
                 up.set(node, event instanceof NodeLifecycle.Started);
             }
         } else if (event instanceof RumorEvent.Told && isDue(timeNanos)) {
-            throw violation("node " + node + " still tells rumors " + boundNanos / NANOS_PER_SECOND
+            throw violation("node " + node + " still spreads rumors " + boundNanos / NANOS_PER_SECOND
                             + " s after the last new one, at " + lastNewsNanos / NANOS_PER_SECOND + " s")
                     .rule("still-spreading")
                     .nodes(node);

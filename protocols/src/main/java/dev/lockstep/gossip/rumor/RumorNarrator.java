@@ -10,11 +10,11 @@ final class RumorNarrator implements Narrator {
     @Override
     public Telling tell(int node, ProtocolEvent event) {
         if (event instanceof RumorEvent.Injected injected) {
-            return Telling.step("brings rumor " + injected.rumor() + " into the world");
+            return Telling.step("originates rumor " + injected.rumor());
         } else if (event instanceof RumorEvent.Delivered delivered) {
             return Telling.step("delivers rumor " + delivered.rumor());
         } else if (event instanceof RumorEvent.InterestLost lost) {
-            return Telling.step("loses interest in rumor " + lost.rumor());
+            return Telling.step("stops spreading rumor " + lost.rumor());
         }
         return Telling.DETAIL;
     }

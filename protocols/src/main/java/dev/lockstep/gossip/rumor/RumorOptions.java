@@ -69,8 +69,8 @@ public record RumorOptions(
         requireAtLeast("connectionLimit", connectionLimit, 0);
         requireAtLeast("hunting", hunting, 0);
         if (hunting > 0 && connectionLimit == 0) {
-            throw new IllegalArgumentException(
-                    "hunting=" + hunting + " must be 0 without a connectionLimit: nobody is ever turned away");
+            throw new IllegalArgumentException("hunting=" + hunting
+                    + " must be 0 without a connectionLimit, because no connection is ever rejected");
         }
         requirePositive("period", period);
         if (!(jitter >= 0 && jitter < 1)) {

@@ -35,7 +35,7 @@ public final class RumorProtocol implements Protocol<RumorOptions> {
 
     @Override
     public String description() {
-        return "rumor mongering (Demers et al. 1987): news spreads like an epidemic, until nobody cares any more";
+        return "rumor mongering (Demers et al. 1987): epidemic spread of updates";
     }
 
     @Override

@@ -33,7 +33,7 @@ final class SpreadBound {
         Selection selection = options.peers().selection();
         if (selection != Selection.UNIFORM) {
             throw new IllegalArgumentException("peers.selection=" + selection
-                    + " must be UNIFORM with checks.synchronousHop: the bound holds for nothing else");
+                    + " must be UNIFORM with checks.synchronousHop: the bound assumes uniform selection");
         }
         int replicas = cluster.replicas();
         Duration cycle = Duration.ofNanos((long) (options.period().toNanos() * (1 + options.jitter())))

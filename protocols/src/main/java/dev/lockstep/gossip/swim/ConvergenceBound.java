@@ -47,7 +47,7 @@ public final class ConvergenceBound {
     public static Duration of(SwimOptions options, int members, Duration hop) {
         if (options.pingTimeout().compareTo(hop.multipliedBy(HOPS)) < 0) {
             throw new IllegalArgumentException("pingTimeout=" + options.pingTimeout()
-                    + " must be at least twice checks.synchronousHop=" + hop + ": else views never come to rest");
+                    + " must be at least twice checks.synchronousHop=" + hop + ", or membership views never converge");
         }
         SwimOptions.Lifeguard lifeguard = options.lifeguard();
         return options.reconnectInterval()

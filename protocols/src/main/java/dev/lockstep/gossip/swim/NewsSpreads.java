@@ -127,9 +127,8 @@ final class NewsSpreads implements Invariant {
                 knowing.and(up);
                 int know = knowing.cardinality();
                 if (2 * know < up.cardinality()) {
-                    throw violation("no more than " + know + " of " + up.cardinality() + " members take member "
-                                    + member + " for dead, " + boundNanos / NANOS_PER_SECOND
-                                    + " s after the first one declared it")
+                    throw violation("only " + know + " of " + up.cardinality() + " members consider member " + member
+                                    + " dead, " + boundNanos / NANOS_PER_SECOND + " s after the first one declared it")
                             .rule("death-not-disseminated")
                             .nodes(member);
                 }

@@ -36,8 +36,8 @@ final class OwnIncarnations implements Invariant {
         } else if (event instanceof SwimEvent.BeliefChanged changed) {
             updates++;
             if (changed.incarnation() > taken[changed.member()]) {
-                throw violation("node " + node + " believes in incarnation " + changed.incarnation() + " of member "
-                                + changed.member() + ", which has taken " + taken[changed.member()] + " at most")
+                throw violation("node " + node + " has recorded incarnation " + changed.incarnation() + " of member "
+                                + changed.member() + ", whose highest incarnation is " + taken[changed.member()])
                         .rule("unknown-incarnation")
                         .nodes(node, changed.member())
                         .term(changed.incarnation(), taken[changed.member()]);

@@ -49,8 +49,8 @@ final class Precedence implements Invariant {
             }
             Integer before = known.remove(changed.member());
             if (before != null && (changed.now() != Status.ALIVE || changed.incarnation() <= before)) {
-                throw violation("node " + node + " takes member " + changed.member() + " for " + changed.now()
-                                + " in incarnation " + changed.incarnation() + ", which it took for " + changed.before()
+                throw violation("node " + node + " marks member " + changed.member() + " as " + changed.now()
+                                + " in incarnation " + changed.incarnation() + ", overriding " + changed.before()
                                 + " in incarnation " + before)
                         .rule("stale-update")
                         .nodes(node, changed.member())

@@ -148,7 +148,7 @@ final class RightViews implements Agreement {
 
     @Override
     public String problem() {
-        return wrong + (wrong == 1 ? " view of a member" : " views of members") + " by others are wrong";
+        return wrong + (wrong == 1 ? " membership entry is" : " membership entries are") + " wrong";
     }
 
     /** How many views of one member by another are wrong. */

@@ -11,16 +11,16 @@ final class SwimNarrator implements Narrator {
     @Override
     public Telling tell(int node, ProtocolEvent event) {
         if (event instanceof SwimEvent.BeliefChanged changed) {
-            return Telling.step("takes node " + changed.member() + " for "
+            return Telling.step("marks node " + changed.member() + " as "
                     + changed.now().name().toLowerCase(Locale.ROOT)
-                    + (changed.isOwnFinding() ? ", as it found out itself" : ""));
+                    + (changed.isOwnFinding() ? ", based on its own probe" : ""));
         } else if (event instanceof SwimEvent.ProbeFailed failed) {
-            return Telling.step("gets no answer from node " + failed.target());
+            return Telling.step("gets no response from node " + failed.target());
         } else if (event instanceof SwimEvent.Refuted refuted) {
-            return Telling.turn(
-                    "hears that it is taken for dead, and refutes it with incarnation " + refuted.incarnation());
+            return Telling.turn("learns that it is suspected or declared dead, and refutes it with incarnation "
+                    + refuted.incarnation());
         } else if (event instanceof SwimEvent.Departed) {
-            return Telling.turn("says goodbye");
+            return Telling.turn("announces that it is leaving");
         } else if (event instanceof SwimEvent.Joined joined) {
             return Telling.step("is a member, with incarnation " + joined.incarnation());
         }

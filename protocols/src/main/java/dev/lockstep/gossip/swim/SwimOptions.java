@@ -67,8 +67,8 @@ public record SwimOptions(
         requirePositive("period", period);
         requirePositive("pingTimeout", pingTimeout);
         if (pingTimeout.compareTo(period) >= 0) {
-            throw new IllegalArgumentException(
-                    "pingTimeout=" + pingTimeout + " must be below period=" + period + ", or nobody is asked for help");
+            throw new IllegalArgumentException("pingTimeout=" + pingTimeout + " must be below period=" + period
+                    + ", to leave time for indirect probes");
         }
         requireAtLeast("k", k, 1);
         requireFactor("lambda", lambda);
@@ -78,8 +78,8 @@ public record SwimOptions(
         requireAtLeast("initialMembers", initialMembers, 0);
         if (!suspicion && (lifeguard.dynamicSuspicion() || lifeguard.buddies())) {
             throw new IllegalArgumentException(
-                    "suspicion=false must not be chosen with lifeguard.dynamicSuspicion or lifeguard.buddies:"
-                            + " they are about suspects");
+                    "suspicion=false must not be combined with lifeguard.dynamicSuspicion or lifeguard.buddies,"
+                            + " which require suspicion");
         }
     }
 

@@ -31,7 +31,7 @@ public final class SwimProtocol implements Protocol<SwimOptions> {
 
     @Override
     public String description() {
-        return "SWIM membership (Das et al. 2002) with Lifeguard's extensions (Dadgar et al. 2018)";
+        return "SWIM membership (Das et al. 2002) with Lifeguard (Dadgar et al. 2018)";
     }
 
     @Override

@@ -16,95 +16,87 @@ public final class PbftBehaviours {
         return List.of(
                 replica(
                         "equivocate",
-                        "orders other batches with the victims, and agrees to them in all phases",
+                        "orders conflicting batches with the victims and votes for them in all phases",
                         () -> new Equivocation(EnumSet.of(Subject.PRE_PREPARE, Subject.PREPARE, Subject.COMMIT))),
                 replica(
                         "equivocate-pre-prepares",
-                        "as primary, assigns other batches of the same requests, or null ones, to the victims",
+                        "as primary, sends the victims different batches of the same requests, or null batches",
                         () -> new Equivocation(EnumSet.of(Subject.PRE_PREPARE))),
                 replica(
                         "equivocate-prepares",
-                        "prepares something else with the victims",
+                        "sends the victims conflicting prepares",
                         () -> new Equivocation(EnumSet.of(Subject.PREPARE))),
                 replica(
                         "equivocate-commits",
-                        "commits to something else with the victims",
+                        "sends the victims conflicting commits",
                         () -> new Equivocation(EnumSet.of(Subject.COMMIT))),
                 replica(
                         "equivocate-checkpoints",
-                        "tells the victims of another state",
+                        "reports a different state to the victims",
                         () -> new Equivocation(EnumSet.of(Subject.CHECKPOINT))),
                 replica(
                         "equivocate-new-views",
-                        "as primary, begins views with the victims in a way that does not follow from the view changes",
+                        "as primary, sends the victims new-views that do not follow from the view changes",
                         () -> NewViewLies::otherNewView),
-                replica("contradict", "says the truth, and then something else to the same replica", SecondWord::new),
-                replica("wrong-digests", "says digests that are of nothing", () -> OrderingLies::wrongDigest),
-                replica("wrong-views", "says views close to the right one", () -> OrderingLies::wrongView),
-                replica(
-                        "wrong-sequences",
-                        "says sequence numbers close to the right one",
-                        () -> OrderingLies::wrongSequence),
+                replica("contradict", "sends a replica the correct message, then a conflicting one", SecondWord::new),
+                replica("wrong-digests", "sends digests that match nothing", () -> OrderingLies::wrongDigest),
+                replica("wrong-views", "sends slightly wrong view numbers", () -> OrderingLies::wrongView),
+                replica("wrong-sequences", "sends slightly wrong sequence numbers", () -> OrderingLies::wrongSequence),
                 replica(
                         "huge-sequences",
-                        "says sequence numbers far beyond the watermarks, or below zero",
+                        "sends sequence numbers that are negative or far beyond the watermarks",
                         () -> OrderingLies::hugeSequence),
-                replica("gaps", "as primary, keeps a quarter of the pre-prepares back", () -> OrderingLies::gap),
+                replica("gaps", "as primary, withholds a quarter of the pre-prepares", () -> OrderingLies::gap),
                 replica(
                         "selective",
-                        "says each thing about the order to half of the replicas only, each time to others",
+                        "sends each ordering message to a different half of the replicas",
                         () -> OrderingLies::selective),
                 replica(
                         "made-up-requests",
-                        "as primary, orders requests that their clients did not make",
+                        "as primary, orders forged client requests",
                         () -> OrderingLies::madeUpRequests),
                 replica("usurp", "as backup, orders null batches as if it were the primary", Usurpation::new),
                 replica(
                         "forged-certificates",
-                        "in view changes, claims batches or checkpoints that nobody prepared or has",
+                        "in view changes, claims batches or checkpoints that do not exist",
                         () -> ViewChangeLies::forgedCertificates),
                 replica(
                         "omitted-certificates",
-                        "in view changes, conceals batches that are prepared",
+                        "in view changes, conceals prepared batches",
                         () -> ViewChangeLies::omittedCertificates),
                 replica(
                         "belated-certificates",
-                        "in view changes, conceals what is prepared until something else may have taken its place, and"
-                                + " then shows that",
+                        "in view changes, conceals a prepared batch and reveals it once it may have been replaced",
                         BelatedCertificates::new),
                 replica(
                         "equivocate-view-changes",
-                        "in view changes, conceals from the victims what it tells others to be prepared, or claims"
-                                + " more",
+                        "in view changes, reports fewer or more prepared batches to the victims than to others",
                         () -> AcknowledgmentLies::otherViewChange),
                 replica(
                         "doubtful-view-changes",
-                        "in view changes, uses codes that only some replicas find right",
+                        "in view changes, uses MACs that only some replicas can verify",
                         () -> AcknowledgmentLies::doubtfulCodes),
                 replica(
                         "false-acknowledgments",
-                        "acknowledges view changes that nobody sent, and others than those that came",
+                        "acknowledges view changes that were never sent or differ from those received",
                         () -> AcknowledgmentLies::falseAcknowledgment),
-                replica("view-change-floods", "asks for ever new views with each message", ViewChangeFlood::new),
+                replica("view-change-floods", "requests a higher view with each message", ViewChangeFlood::new),
                 replica(
                         "corrupt-storage",
-                        "puts lies on its own disk, to be believed after a restart, and misleads who recovers",
+                        "corrupts the state that it will restart from, and misleads recovering replicas",
                         CorruptStorage::new),
-                replica(
-                        "wrong-states",
-                        "leaves something out of the states that it sends",
-                        () -> StateLies::lackingState),
-                replica("wrong-replies", "makes up results", () -> ClientLies::wrongReply),
-                replica("outdated-replies", "answers reads with what they gave before", OutdatedReplies::new),
-                replica("censorship", "does not hear the requests of clients among the victims", Censorship::new),
-                replica("mutations", "changes one field of each message a little", () -> Mutation::mutate),
+                replica("wrong-states", "omits data from state transfers", () -> StateLies::lackingState),
+                replica("wrong-replies", "fabricates results", () -> ClientLies::wrongReply),
+                replica("outdated-replies", "returns stale results for reads", OutdatedReplies::new),
+                replica("censorship", "ignores requests from clients among the victims", Censorship::new),
+                replica("mutations", "slightly mutates one field of each message", () -> Mutation::mutate),
                 client(
                         "bad-authenticators",
-                        "asks with codes that only some replicas find right",
+                        "sends requests with MACs that only some replicas can verify",
                         () -> ClientLies::badAuthenticator),
                 client(
                         "conflicting-requests",
-                        "asks the victims for another operation under the same timestamp",
+                        "sends the victims a different operation with the same timestamp",
                         () -> ClientLies::conflictingRequest));
     }
 

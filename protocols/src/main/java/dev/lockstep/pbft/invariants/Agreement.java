@@ -19,8 +19,8 @@ final class Agreement extends PbftInvariant {
         if (event instanceof PbftEvent.Committed commit) {
             long known = committed.commit(commit.sequence(), commit.view(), commit.digest());
             if (known != 0 && known != commit.digest()) {
-                throw violation("replica " + node + " committed another batch with sequence number "
-                                + commit.sequence() + " in view " + commit.view() + " than was committed in view "
+                throw violation("replica " + node + " committed a batch with sequence number " + commit.sequence()
+                                + " in view " + commit.view() + " that differs from the one committed in view "
                                 + committed.view(commit.sequence()))
                         .rule("different-batch")
                         .nodes(node)

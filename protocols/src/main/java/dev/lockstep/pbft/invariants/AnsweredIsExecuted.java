@@ -24,8 +24,8 @@ final class AnsweredIsExecuted extends PbftInvariant {
         if (event instanceof PbftEvent.Answered answered && answered.ordered()) {
             long mark = OutcomeDigest.of(answered.outcome());
             if (!requests.isAnswer(node, answered.lane(), answered.timestamp(), mark)) {
-                throw violation("client " + node + " was told that operation " + answered.operationId() + " gave "
-                                + answered.outcome() + ", but it gave something else")
+                throw violation("client " + node + " completed operation " + answered.operationId() + " with "
+                                + answered.outcome() + ", which differs from the executed result")
                         .rule("reply-contradicts-execution")
                         .nodes(node)
                         .operation(answered.operationId());
@@ -34,7 +34,7 @@ final class AnsweredIsExecuted extends PbftInvariant {
         Request contradicted = requests.contradicted();
         if (contradicted != null) {
             throw violation("request " + contradicted.timestamp() + " of lane " + contradicted.lane() + " of client "
-                            + contradicted.client() + " was answered with something else than it gave: "
+                            + contradicted.client() + " got a reply that differs from the executed result: "
                             + contradicted.operation())
                     .rule("execution-contradicts-reply")
                     .nodes(node, contradicted.client())

@@ -28,8 +28,8 @@ final class CheckpointAgreement extends PbftInvariant {
     void check(int node, long sequence, long digest) {
         Long known = digests.putIfAbsent(sequence, digest);
         if (known != null && known != digest) {
-            throw violation("replica " + node + " has another state behind batch " + sequence
-                            + " than another replica has")
+            throw violation("the state of replica " + node + " after batch " + sequence
+                            + " differs from that of another replica")
                     .rule("different-state")
                     .nodes(node)
                     .index(sequence);

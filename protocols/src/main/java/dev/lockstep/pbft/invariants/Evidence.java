@@ -101,8 +101,8 @@ final class Evidence {
                 .filter(this::isUnfounded)
                 .forEach(accepted -> misleading.set(accepted.newView().replica()));
         List<String> sentences = new ArrayList<>();
-        addSentence(sentences, contradicting, "vouched for different batches in one place");
-        addSentence(sentences, concealing, "concealed in a view change what they had committed to");
+        addSentence(sentences, contradicting, "voted for different batches in the same slot");
+        addSentence(sentences, concealing, "concealed a batch in a view change after sending a commit for it");
         addSentence(sentences, twofold, "sent different view changes for one view");
         addSentence(sentences, misleading, "began a view in a way that does not follow from its view changes");
         return sentences;

@@ -20,7 +20,7 @@ final class ExactlyOnce extends PbftInvariant {
         Request repeated = requests.repeated();
         if (repeated != null) {
             throw violation("request " + repeated.timestamp() + " of lane " + repeated.lane() + " of client "
-                            + repeated.client() + " was executed twice, or behind a later one: " + repeated.operation())
+                            + repeated.client() + " was executed twice, or after a later one: " + repeated.operation())
                     .rule("executed-twice")
                     .nodes(node, repeated.client())
                     .index(requests.executedUpTo());

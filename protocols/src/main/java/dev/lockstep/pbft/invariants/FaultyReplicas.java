@@ -105,13 +105,13 @@ public final class FaultyReplicas {
         int f = quorums.faulty();
         String limit = "f = " + f + " of n = " + quorums.replicas();
         if (ever.isEmpty()) {
-            return "no replica was faulty in this run, " + limit + " may be";
+            return "no replica was faulty in this run; the limit is " + limit;
         }
         String who = "faulty in this run: " + Evidence.names(ever);
         if (areTooMany()) {
             boolean others = !tooMany.equals(ever);
-            return who + (others ? ", of these at one time " + Evidence.names(tooMany) : "")
-                    + "; the fault plan exceeds " + limit;
+            return who + (others ? ", simultaneously " + Evidence.names(tooMany) : "") + "; the fault plan exceeds "
+                    + limit;
         }
         return who + (ever.cardinality() > f ? ", at no time more than " : ", no more than ") + limit;
     }

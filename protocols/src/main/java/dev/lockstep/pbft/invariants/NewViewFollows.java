@@ -61,7 +61,7 @@ final class NewViewFollows extends PbftInvariant {
             }
         }
         if (!isQuorum(most)) {
-            throw wrongChoice(node, begun, chosen, "no quorum agrees to").rule("no-quorum");
+            throw wrongChoice(node, begun, chosen, "no quorum supports").rule("no-quorum");
         }
         Set<Long> acceptedThere = accepted.get(chosen.sequence());
         boolean isKnown = isNull
@@ -69,15 +69,15 @@ final class NewViewFollows extends PbftInvariant {
                 || !accepted.reachesBackTo(chosen.sequence())
                 || (acceptedThere != null && acceptedThere.contains(chosen.digest()));
         if (!isKnown) {
-            throw wrongChoice(node, begun, chosen, "no correct replica has accepted there")
+            throw wrongChoice(node, begun, chosen, "no correct replica accepted in that slot")
                     .rule("never-accepted");
         }
     }
 
     private InvariantViolation wrongChoice(int node, PbftEvent.NewViewAccepted begun, Chosen chosen, String reason) {
         long view = begun.newView().view();
-        return violation("replica " + node + " entered view " + view + ", which orders again as batch "
-                        + chosen.sequence() + " what " + reason)
+        return violation("replica " + node + " entered view " + view + ", which assigns sequence number "
+                        + chosen.sequence() + " to a batch that " + reason)
                 .nodes(node)
                 .index(chosen.sequence())
                 .term(view);

@@ -77,9 +77,9 @@ public final class PatienceDoubles implements Invariant {
             boolean isAlone = replica.isAlone(started.view());
             viewChanges += replica.givenUp > 0 && isAlone ? 1 : 0;
             if (replica.givenUp > 0 && isAlone && FASTEST_CLOCK * waited < least) {
-                throw violation("replica " + node + " gave up view " + (started.view() - 1) + " after "
-                                + waited / NANOS_PER_SECOND + " s, though it had given up " + replica.givenUp
-                                + " views since it last executed anything, and must wait " + least / NANOS_PER_SECOND
+                throw violation("replica " + node + " abandoned view " + (started.view() - 1) + " after "
+                                + waited / NANOS_PER_SECOND + " s, but with " + replica.givenUp
+                                + " views abandoned since its last execution it must wait " + least / NANOS_PER_SECOND
                                 + " s")
                         .rule("timeout-too-short")
                         .nodes(node)

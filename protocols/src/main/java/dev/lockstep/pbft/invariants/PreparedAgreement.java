@@ -33,8 +33,8 @@ final class PreparedAgreement extends PbftInvariant {
                 views.set(sequence, prepared.view() + 1);
                 digests.set(sequence, prepared.digest());
             } else if (prepared.view() == view && digests.get(sequence) != prepared.digest()) {
-                throw violation("replica " + node + " prepared another batch with sequence number " + sequence
-                                + " in view " + view + " than another replica did in the same view")
+                throw violation("replica " + node + " prepared a batch with sequence number " + sequence + " in view "
+                                + view + " that differs from the one another replica prepared")
                         .rule("different-batch")
                         .nodes(node)
                         .index(sequence)

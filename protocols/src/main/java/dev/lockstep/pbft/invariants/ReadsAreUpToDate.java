@@ -130,14 +130,14 @@ public final class ReadsAreUpToDate implements Invariant {
     private void check(int node, State state) {
         reads++;
         if (state.tentative != NONE) {
-            throw violation("replica " + node + " answers a read from a state with batch " + state.tentative
-                            + " in it, which is not committed there")
+            throw violation("replica " + node + " served a read from a state that includes batch " + state.tentative
+                            + ", which it has not committed")
                     .rule("uncommitted-state")
                     .nodes(node)
                     .index(state.tentative);
         } else if (state.committed < state.told) {
-            throw violation("replica " + node + " answers a read from its state behind batch " + state.committed
-                            + ", though it has told clients what batch " + state.told + " gave")
+            throw violation("replica " + node + " served a stale read from its state after batch " + state.committed
+                            + ", although it had sent replies for batch " + state.told)
                     .rule("stale-state")
                     .nodes(node)
                     .index(state.committed, state.told);

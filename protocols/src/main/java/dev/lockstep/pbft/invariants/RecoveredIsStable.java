@@ -20,7 +20,7 @@ final class RecoveredIsStable extends PbftInvariant {
         if (event instanceof PbftEvent.RecoveryCompleted completed) {
             if (completed.stableSequence() < completed.point()) {
                 throw violation("replica " + node
-                                + " says that it has recovered, but its stable checkpoint is that behind" + " batch "
+                                + " reports that it has recovered, but its stable checkpoint is at batch "
                                 + completed.stableSequence() + " and its recovery point is " + completed.point())
                         .rule("before-recovery-point")
                         .nodes(node)

@@ -29,8 +29,8 @@ final class RemembersCommits extends PbftInvariant {
             BitSet concealing = evidence.concealing(accepted);
             for (int replica = concealing.nextSetBit(0); replica >= 0; replica = concealing.nextSetBit(replica + 1)) {
                 if (!faulty.wasFaulty(replica)) {
-                    throw violation("replica " + replica + " conceals in its view change for view "
-                                    + accepted.newView().view() + " a batch that it had committed to")
+                    throw violation("replica " + replica + " omits a batch from its view change for view "
+                                    + accepted.newView().view() + " after sending a commit for it")
                             .rule("commit-concealed")
                             .nodes(replica)
                             .term(accepted.newView().view());

@@ -87,7 +87,7 @@ public final class ReplicasCatchUp implements Invariant {
         return behind == NONE
                 ? faulty.undecided(name())
                 : List.of(new Undecided(
-                        name(), "replica " + behind, 0, "there was a new checkpoint until shortly before the end"));
+                        name(), "replica " + behind, 0, "the last checkpoint was too close to the end of the run"));
     }
 
     private void disturbed(long timeNanos) {

@@ -27,9 +27,9 @@ final class RepliesOfQuorums extends PbftInvariant {
         if (event instanceof PbftEvent.Believed believed
                 && believed.replicas().cardinality() < quorum
                 && (!believed.ordered() || believed.committed().cardinality() < fewest)) {
-            throw violation("client " + node + " believes replicas " + believed.replicas() + ", of which "
-                            + believed.committed() + " say that it is committed, for request " + believed.timestamp()
-                            + " of lane " + believed.lane())
+            throw violation("client " + node + " accepted the replies of replicas " + believed.replicas()
+                            + ", of which " + believed.committed() + " report a commit, for request "
+                            + believed.timestamp() + " of lane " + believed.lane())
                     .rule("too-few-replies")
                     .nodes(node)
                     .nodes(believed.replicas());

@@ -27,8 +27,8 @@ final class SameResults extends PbftInvariant {
             if (known == 0) {
                 results.set(executed.sequence(), mark);
             } else if (known != mark) {
-                throw violation("replica " + node + " got other results from batch " + executed.sequence()
-                                + " than another replica did")
+                throw violation("the results of replica " + node + " for batch " + executed.sequence()
+                                + " differ from those of another replica")
                         .rule("different-results")
                         .nodes(node)
                         .index(executed.sequence());

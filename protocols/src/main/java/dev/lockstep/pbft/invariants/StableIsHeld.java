@@ -50,8 +50,8 @@ final class StableIsHeld extends PbftInvariant {
             }
             int fewest = stable.sequence() <= begunFrom[node] ? f + 1 : (replicas + f) / 2 + 1;
             if (having.cardinality() < fewest) {
-                throw violation("replica " + node + " takes the checkpoint behind batch " + stable.sequence()
-                                + " for stable, which no more than " + having + " can have")
+                throw violation("replica " + node + " considers the checkpoint at batch " + stable.sequence()
+                                + " stable, but only replicas " + having + " can have it")
                         .rule("too-few-holders")
                         .nodes(node)
                         .index(stable.sequence());

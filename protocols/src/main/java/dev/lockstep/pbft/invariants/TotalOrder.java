@@ -43,8 +43,8 @@ final class TotalOrder extends PbftInvariant {
             }
         } else if (event instanceof PbftEvent.StateTransferred transferred) {
             if (transferred.sequence() <= executed[node]) {
-                throw violation("replica " + node + " went back from batch " + executed[node] + " to the state behind "
-                                + transferred.sequence())
+                throw violation("replica " + node + " rolled back from batch " + executed[node]
+                                + " to the state after batch " + transferred.sequence())
                         .rule("state-rolled-back")
                         .nodes(node)
                         .index(executed[node], transferred.sequence());

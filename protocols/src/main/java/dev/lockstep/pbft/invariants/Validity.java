@@ -20,7 +20,7 @@ final class Validity extends PbftInvariant {
         Request invented = requests.neverAsked();
         if (invented != null) {
             throw violation("replica " + node + " executed request " + invented.timestamp() + " of lane "
-                            + invented.lane() + " of client " + invented.client() + ", which asked for no such thing: "
+                            + invented.lane() + " of client " + invented.client() + ", which that client never sent: "
                             + invented.operation())
                     .rule("request-never-sent")
                     .nodes(node, invented.client())

@@ -51,8 +51,8 @@ final class ViewChangeSafety extends PbftInvariant {
             last = choice.sequence();
             long known = committed.digest(last);
             if (known != 0 && known != choice.digest() && committed.view(last) < entered.view()) {
-                throw violation("replica " + node + " entered view " + entered.view() + ", which puts another batch"
-                                + " in the place of batch " + last + ", committed in view " + committed.view(last))
+                throw violation("replica " + node + " entered view " + entered.view() + ", which replaces batch " + last
+                                + ", committed in view " + committed.view(last))
                         .rule("committed-batch-replaced")
                         .nodes(node)
                         .index(last)

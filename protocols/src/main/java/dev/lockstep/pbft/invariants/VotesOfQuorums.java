@@ -33,7 +33,7 @@ final class VotesOfQuorums extends PbftInvariant {
             return;
         }
         if (2 * vouched.replicas().cardinality() <= replicas + f) {
-            throw violation("replica " + node + " takes " + vouched.replicas() + " for a quorum of " + replicas
+            throw violation("replica " + node + " counts " + vouched.replicas() + " as a quorum of " + replicas
                             + " replicas, for batch " + vouched.sequence() + " in view " + vouched.view())
                     .rule("too-few-votes")
                     .nodes(node)
@@ -62,9 +62,8 @@ final class VotesOfQuorums extends PbftInvariant {
         both.and(other.replicas());
         for (int replica = both.nextSetBit(0); replica >= 0; replica = both.nextSetBit(replica + 1)) {
             if (!faulty.wasFaulty(replica)) {
-                throw violation("replica " + replica
-                                + ", which is correct, vouched for two batches with sequence number " + other.sequence()
-                                + " in view " + other.view())
+                throw violation("correct replica " + replica + " voted for two batches with sequence number "
+                                + other.sequence() + " in view " + other.view())
                         .rule("voted-twice")
                         .nodes(replica)
                         .index(other.sequence())

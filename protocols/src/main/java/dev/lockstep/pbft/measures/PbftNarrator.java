@@ -15,11 +15,11 @@ public final class PbftNarrator implements Narrator {
     @Override
     public Telling tell(int node, ProtocolEvent event) {
         if (event instanceof PbftEvent.ViewChangeStarted change) {
-            return Telling.turn("gives up its view, and waits for view " + change.view());
+            return Telling.turn("starts a view change to view " + change.view());
         } else if (event instanceof PbftEvent.ViewEntered entered) {
             return Telling.turn("enters view " + entered.view());
         } else if (event instanceof PbftEvent.NewViewRefused refused) {
-            return Telling.turn("refuses what view " + refused.view() + " is to begin with");
+            return Telling.turn("rejects the new-view message for view " + refused.view());
         }
         Telling telling = ordering(event);
         return telling == null ? recovery(event) : telling;
@@ -30,8 +30,8 @@ public final class PbftNarrator implements Narrator {
             return Telling.step(
                     "proposes " + batch(proposed.sequence(), proposed.digest()) + " in view " + proposed.view());
         } else if (event instanceof PbftEvent.Prepared prepared) {
-            return Telling.step("finds a quorum behind " + batch(prepared.sequence(), prepared.digest()) + " in view "
-                    + prepared.view());
+            return Telling.step("has a prepare quorum for " + batch(prepared.sequence(), prepared.digest())
+                    + " in view " + prepared.view());
         } else if (event instanceof PbftEvent.Committed committed) {
             return Telling.step(
                     "commits " + batch(committed.sequence(), committed.digest()) + " in view " + committed.view());
@@ -39,25 +39,24 @@ public final class PbftNarrator implements Narrator {
             return Telling.step(
                     "executes " + batch(executed.sequence(), executed.batch().digest()));
         } else if (event instanceof PbftEvent.ExecutedTentatively executed) {
-            return Telling.step(
-                    "executes " + batch(executed.sequence(), executed.digest()) + " before it is committed");
+            return Telling.step("tentatively executes " + batch(executed.sequence(), executed.digest()));
         } else if (event instanceof PbftEvent.TakenBack back) {
-            return Telling.step("takes batch " + back.sequence() + " back");
+            return Telling.step("rolls back batch " + back.sequence());
         } else if (event instanceof PbftEvent.CheckpointTaken taken) {
-            return Telling.step("takes a checkpoint behind " + batch(taken.sequence(), taken.digest()));
+            return Telling.step("takes a checkpoint at " + batch(taken.sequence(), taken.digest()));
         } else if (event instanceof PbftEvent.StateTransferred state) {
-            return Telling.turn("takes over the state behind batch " + state.sequence() + " from others");
+            return Telling.turn("completes a state transfer up to batch " + state.sequence());
         }
         return null;
     }
 
     private static Telling recovery(ProtocolEvent event) {
         if (event instanceof PbftEvent.Recovered recovered && recovered.amnesiac()) {
-            return Telling.turn("has forgotten all it knew");
+            return Telling.turn("has lost all its state");
         } else if (event instanceof PbftEvent.RecoveryBegun begun) {
-            return Telling.turn("begins to recover, for the " + begun.incarnation() + ". time");
+            return Telling.turn("starts proactive recovery number " + begun.incarnation());
         } else if (event instanceof PbftEvent.MemoryRefuted) {
-            return Telling.turn("finds that its disk lies, and throws away what is on it");
+            return Telling.turn("finds its stored state corrupted and discards it");
         } else if (event instanceof PbftEvent.RecoveryCompleted completed) {
             return Telling.turn("has recovered, at batch " + completed.executed());
         }

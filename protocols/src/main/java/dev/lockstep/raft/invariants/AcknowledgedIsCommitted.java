@@ -21,8 +21,8 @@ final class AcknowledgedIsCommitted extends RaftInvariant {
         operations.follow(event);
         if (event instanceof RaftEvent.Answered answered
                 && !operations.tookPlace(node, answered.session(), answered.sequence(), answered.outcome())) {
-            throw violation("client " + node + " was told that operation " + answered.operationId() + " (session "
-                            + answered.session() + ", sequence " + answered.sequence() + ") gave " + answered.outcome()
+            throw violation("client " + node + " completed operation " + answered.operationId() + " (session "
+                            + answered.session() + ", sequence " + answered.sequence() + ") with " + answered.outcome()
                             + ", but no such operation is committed with that outcome")
                     .rule("not-committed")
                     .nodes(node)

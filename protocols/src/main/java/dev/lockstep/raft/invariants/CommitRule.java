@@ -23,8 +23,8 @@ final class CommitRule extends RaftInvariant {
         if (event instanceof RaftEvent.CommitAdvanced advanced && advanced.leader()) {
             long index = advanced.commitIndex();
             if (advanced.entryTerm() != advanced.term()) {
-                throw violation("leader " + node + " of term " + advanced.term() + " counted replicas of entry " + index
-                                + " of term " + advanced.entryTerm())
+                throw violation("leader " + node + " of term " + advanced.term() + " committed entry " + index
+                                + " of term " + advanced.entryTerm() + " by counting replicas")
                         .rule("entry-of-older-term")
                         .nodes(node)
                         .index(index)
@@ -32,8 +32,8 @@ final class CommitRule extends RaftInvariant {
             }
             BitSet holders = holders(index, logs.chain(node, index));
             if (!Majorities.decide(logs.configuration(node), holders)) {
-                throw violation("leader " + node + " committed entry " + index + ", which the servers " + holders
-                                + " have on disk, of " + logs.configuration(node))
+                throw violation("leader " + node + " committed entry " + index + ", which only servers " + holders
+                                + " have on disk: not a majority of " + logs.configuration(node))
                         .rule("no-majority")
                         .nodes(node)
                         .nodes(holders)

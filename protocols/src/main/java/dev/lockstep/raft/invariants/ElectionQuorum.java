@@ -28,7 +28,7 @@ final class ElectionQuorum extends RaftInvariant {
             Configuration configuration = logs.configuration(node);
             if (!Majorities.decide(configuration, own) && !votes.isForgotten(elected.term())) {
                 throw violation("server " + node + " became leader of term " + elected.term() + " with the votes of "
-                                + own + ", of " + configuration)
+                                + own + ": not a majority of " + configuration)
                         .rule("no-majority")
                         .nodes(node)
                         .nodes(own)

@@ -20,7 +20,7 @@ final class ExactlyOnce extends RaftInvariant {
         Command.Execute repeated = operations.repeated();
         if (repeated != null) {
             throw violation("operation " + repeated.sequence() + " of session " + repeated.session()
-                            + " was executed twice, or when its client did not wait for it any more: "
+                            + " was executed twice, or after its client had stopped waiting for it: "
                             + repeated.operation())
                     .rule("executed-twice")
                     .nodes(node, repeated.client())

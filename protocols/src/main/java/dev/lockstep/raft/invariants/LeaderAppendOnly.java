@@ -27,7 +27,7 @@ final class LeaderAppendOnly extends RaftInvariant {
     void check(int node, RaftEvent event) {
         if (event instanceof RaftEvent.EntriesAppended appended) {
             if (appended.firstIndex() != lastIndexes[node] + 1 && leaders.get(node)) {
-                throw violation("leader " + node + " wrote index " + appended.firstIndex() + " when its last was "
+                throw violation("leader " + node + " wrote index " + appended.firstIndex() + " when its last index was "
                                 + lastIndexes[node])
                         .rule("not-at-end")
                         .nodes(node)

@@ -44,7 +44,7 @@ final class LeaderHasVote extends RaftInvariant {
             leaders.set(node, changed.to() == RoleName.LEADER);
             removedNanos[node] = NEVER;
             if (leaders.get(node) && !logs.configurations(node).mayVote(node, logs.commitIndex(node))) {
-                throw violation("server " + node + " leads term " + changed.term() + " without a vote in "
+                throw violation("server " + node + " leads term " + changed.term() + " but is not a voter in "
                                 + logs.configuration(node))
                         .rule("non-voter-elected")
                         .nodes(node)
@@ -74,8 +74,8 @@ final class LeaderHasVote extends RaftInvariant {
     /** A server steps down in the same step in which it learns that its removal is committed. */
     private void requireStep(int leader, long nowNanos) {
         if (nowNanos > removedNanos[leader]) {
-            throw violation("server " + leader + " goes on to lead though it knows that " + logs.configuration(leader)
-                            + " is committed, where it has no vote")
+            throw violation("server " + leader + " remains leader although it knows that " + logs.configuration(leader)
+                            + ", in which it is not a voter, is committed")
                     .rule("removed-leader-stays")
                     .nodes(leader);
         }

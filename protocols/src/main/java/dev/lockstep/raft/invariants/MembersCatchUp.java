@@ -113,10 +113,10 @@ public final class MembersCatchUp implements Invariant {
             if (members.isMember(server)
                     && commitIndexes[server] < due.index
                     && timeNanos - movedNanos[server] > patienceNanos) {
-                throw violation("server " + server + " knows entries up to " + commitIndexes[server]
-                                + " to be committed, and has heard of no other for " + patienceNanos / NANOS_PER_SECOND
-                                + " s, though entry " + due.index + " was committed at " + due.nanos / NANOS_PER_SECOND
-                                + " s and nothing disturbed the cluster since "
+                throw violation("the commit index of server " + server + " has stayed at " + commitIndexes[server]
+                                + " for " + patienceNanos / NANOS_PER_SECOND + " s, although entry " + due.index
+                                + " was committed at " + due.nanos / NANOS_PER_SECOND
+                                + " s and the last disturbance was at "
                                 + system.undisturbedSinceNanos() / NANOS_PER_SECOND + " s")
                         .rule("commit-index-lags")
                         .nodes(server)

@@ -79,8 +79,8 @@ final class OneChangeAtATime extends RaftInvariant {
                     .index(index);
         }
         if (!mayFollow(from, to)) {
-            throw violation("leader " + leader + " appended " + to + " behind " + from
-                            + ", which has majorities without a voter in common with it")
+            throw violation("leader " + leader + " appended " + to + " after " + from
+                            + ", although their majorities need not overlap")
                     .rule("disjoint-majorities")
                     .nodes(leader)
                     .index(index);

@@ -43,8 +43,8 @@ final class OneVotePerTerm extends RaftInvariant {
         if (event instanceof RaftEvent.Recovered recovered) {
             Vote found = new Vote(recovered.term(), recovered.votedFor());
             if (found.contradicts(kept[node])) {
-                throw violation("server " + node + " restarted in term " + found.term
-                                + " without knowing that it had voted for " + kept[node].candidate)
+                throw violation("server " + node + " restarted in term " + found.term + " and lost its vote for "
+                                + kept[node].candidate)
                         .rule("vote-forgotten")
                         .nodes(node, kept[node].candidate)
                         .term(found.term);

@@ -27,8 +27,8 @@ final class PreVoteQuorum extends RaftInvariant {
                 && changed.reason() == RoleChange.MAJORITY_OF_PRE_VOTES) {
             BitSet own = votes.of(changed.term(), node);
             if (!Majorities.decide(logs.configuration(node), own) && !votes.isForgotten(changed.term())) {
-                throw violation("server " + node + " began the election of term " + changed.term()
-                                + " with the pre-votes of " + own + ", of " + logs.configuration(node))
+                throw violation("server " + node + " started the election for term " + changed.term()
+                                + " with the pre-votes of " + own + ": not a majority of " + logs.configuration(node))
                         .rule("no-majority")
                         .nodes(node)
                         .nodes(own)

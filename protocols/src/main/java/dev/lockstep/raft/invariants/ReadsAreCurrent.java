@@ -35,9 +35,9 @@ final class ReadsAreCurrent extends RaftInvariant {
             committedBefore.forgetBefore(begun.operationId() - OPERATIONS_KEPT);
         } else if (event instanceof RaftEvent.ReadAnswered answered
                 && answered.index() < committedBefore.get(answered.operationId())) {
-            throw violation("the read " + answered.operationId() + " of client " + node
-                            + " was answered from the state at entry " + answered.index() + ", but entry "
-                            + committedBefore.get(answered.operationId()) + " was committed when it was asked")
+            throw violation("stale read: read " + answered.operationId() + " of client " + node
+                            + " was served from the state at entry " + answered.index() + ", but entry "
+                            + committedBefore.get(answered.operationId()) + " was committed before it was invoked")
                     .rule("stale-read")
                     .nodes(node)
                     .operation(answered.operationId())

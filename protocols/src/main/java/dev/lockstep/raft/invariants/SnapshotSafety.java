@@ -49,7 +49,7 @@ final class SnapshotSafety extends RaftInvariant {
         } else if (event instanceof RaftEvent.SnapshotInstalled installed) {
             if (installed.lastIndex() > highestApplied) {
                 throw violation("server " + node + " installed a snapshot up to entry " + installed.lastIndex()
-                                + ", which nobody has applied")
+                                + ", which no server has applied")
                         .rule("unapplied-snapshot-installed")
                         .nodes(node)
                         .index(installed.lastIndex());
@@ -80,7 +80,7 @@ final class SnapshotSafety extends RaftInvariant {
                 terms.set(index, applied.entries().get(i).term());
             } else if (isKnown(index) && states.get(index) != applied.stateHash(i)) {
                 throw violation("after entry " + index + " the state of server " + node
-                                + " is not that of another server after the same entry")
+                                + " differs from that of another server")
                         .rule("different-state")
                         .nodes(node)
                         .index(index);
@@ -107,7 +107,7 @@ final class SnapshotSafety extends RaftInvariant {
         if (isKnown(index) && (terms.get(index) != term || states.get(index) != stateHash)) {
             throw violation("server " + node + " " + verb + " a snapshot up to entry " + index + " of term " + term
                             + (terms.get(index) == term
-                                    ? ", whose state is not that after this entry"
+                                    ? ", which differs from the state after that entry"
                                     : ", but that entry is of term " + terms.get(index)))
                     .rule(terms.get(index) == term ? "wrong-snapshot-state" : "wrong-snapshot-term")
                     .nodes(node)

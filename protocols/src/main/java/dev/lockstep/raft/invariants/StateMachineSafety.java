@@ -73,7 +73,7 @@ final class StateMachineSafety extends RaftInvariant {
             applied.set(index, hash);
         } else if (known != hash) {
             throw violation("server " + node + " applied " + entry + " at index " + index + " and got " + result
-                            + ", where another server applied another entry or got another result")
+                            + ", but another server applied a different entry or got a different result")
                     .rule("different-entry")
                     .nodes(node)
                     .index(index);

@@ -67,7 +67,7 @@ public final class SteadyLeadership implements Invariant {
 
     private void requireLeader() {
         if (system.leader() == NOBODY) {
-            throw violation("no server leads" + quiet())
+            throw violation("there is no leader" + quiet())
                     .rule("no-leader")
                     .nodes(IntStream.range(0, servers).toArray());
         }

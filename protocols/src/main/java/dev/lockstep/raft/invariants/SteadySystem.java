@@ -118,9 +118,9 @@ final class SteadySystem {
                 check,
                 "the end of the run",
                 0,
-                "disturbed until " + disturbedUntilNanos / NANOS_PER_SECOND + " s, the cluster had less than "
-                        + boundNanos / NANOS_PER_SECOND + " s left before the run ended at "
-                        + endNanos / NANOS_PER_SECOND + " s");
+                "the last disturbance, at " + disturbedUntilNanos / NANOS_PER_SECOND + " s, was less than "
+                        + boundNanos / NANOS_PER_SECOND + " s before the run ended at " + endNanos / NANOS_PER_SECOND
+                        + " s");
     }
 
     private void disturbed(long timeNanos) {

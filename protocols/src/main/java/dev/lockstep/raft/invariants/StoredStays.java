@@ -56,8 +56,8 @@ final class StoredStays extends RaftInvariant {
 
     private void recovered(int node, long lastIndex) {
         if (lastIndex < storedIndexes[node]) {
-            throw violation("server " + node + " had said that entry " + storedIndexes[node]
-                            + " is on its disk, and restarted with entries up to " + lastIndex)
+            throw violation("server " + node + " reported entry " + storedIndexes[node]
+                            + " as durable, but restarted with entries up to " + lastIndex)
                     .rule("stored-entry-lost")
                     .nodes(node)
                     .index(storedIndexes[node], lastIndex);

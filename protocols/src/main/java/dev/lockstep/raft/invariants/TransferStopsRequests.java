@@ -33,8 +33,8 @@ final class TransferStopsRequests extends RaftInvariant {
             for (int i = 0; i < appended.entries().size(); i++) {
                 // no-ops and configurations are the leader's own
                 if (!(appended.entries().get(i).command() instanceof Command.NoOp)) {
-                    throw violation("leader " + node + " took a request as entry " + (appended.firstIndex() + i)
-                                    + " while it handed over")
+                    throw violation("leader " + node + " accepted a request as entry " + (appended.firstIndex() + i)
+                                    + " during a leadership transfer")
                             .rule("request-during-transfer")
                             .nodes(node)
                             .index(appended.firstIndex() + i);

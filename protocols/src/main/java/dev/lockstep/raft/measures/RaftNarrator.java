@@ -21,15 +21,16 @@ public final class RaftNarrator implements Narrator {
             return Telling.step("votes for " + (vote.candidate() == node ? "itself" : "node " + vote.candidate())
                     + " in term " + vote.term());
         } else if (event instanceof RaftEvent.TransferStarted transfer) {
-            return Telling.turn("begins to hand over to node " + transfer.to());
+            return Telling.turn("starts a leadership transfer to node " + transfer.to());
         } else if (event instanceof RaftEvent.TransferGivenUp transfer) {
-            return Telling.step("goes on leading, as node " + transfer.to() + " did not take over");
+            return Telling.step("aborts the leadership transfer to node " + transfer.to());
         } else if (event instanceof RaftEvent.Recovered recovered) {
             long last = recovered.snapshotIndex() + recovered.entries().size();
             return Telling.step(
                     recovered.term() == 0 && last == 0
-                            ? "finds nothing on its disk"
-                            : "finds term " + recovered.term() + " and a log up to entry " + last + " on its disk");
+                            ? "starts with an empty disk"
+                            : "restores term " + recovered.term() + " and a log up to entry " + last
+                                    + " from its disk");
         }
         Telling telling = log(event);
         return telling == null ? membership(event) : telling;
@@ -37,15 +38,15 @@ public final class RaftNarrator implements Narrator {
 
     private static Telling role(RaftEvent.RoleChanged changed) {
         if (changed.to() == RoleName.PRE_CANDIDATE) {
-            return Telling.turn("asks who would vote for it");
+            return Telling.turn("starts a pre-vote");
         } else if (changed.to() == RoleName.CANDIDATE) {
-            return Telling.turn("begins the election of term " + changed.term());
+            return Telling.turn("starts an election for term " + changed.term());
         } else if (changed.from() == RoleName.LEADER) {
-            return Telling.turn("leads no more: "
+            return Telling.turn("steps down: "
                     + switch (changed.reason()) {
-                        case HIGHER_TERM, LEADER_FOUND -> "it heard of a later term";
-                        case QUORUM_LOST -> "it heard too long from no majority";
-                        case REMOVED -> "it is no member any more";
+                        case HIGHER_TERM, LEADER_FOUND -> "it saw a later term";
+                        case QUORUM_LOST -> "it lost contact with the majority";
+                        case REMOVED -> "it was removed from the cluster";
                         default ->
                             changed.reason().name().toLowerCase(Locale.ROOT).replace('_', ' ');
                     });
@@ -58,11 +59,12 @@ public final class RaftNarrator implements Narrator {
             return Telling.step("appends "
                     + entries(appended.firstIndex(), appended.entries().size()));
         } else if (event instanceof RaftEvent.LogTruncated truncated) {
-            return Telling.turn("removes its entries from " + truncated.fromIndex() + " on, as the leader has others");
+            return Telling.turn(
+                    "truncates its log from entry " + truncated.fromIndex() + ", which conflicts with the leader's");
         } else if (event instanceof RaftEvent.LogStored stored) {
-            return Telling.step("has all up to entry " + stored.index() + " on its disk");
+            return Telling.step("has persisted its log up to entry " + stored.index());
         } else if (event instanceof RaftEvent.CommitAdvanced advanced) {
-            return Telling.step((advanced.leader() ? "counts a majority for" : "hears that") + " entry "
+            return Telling.step((advanced.leader() ? "counts a majority for" : "learns that") + " entry "
                     + advanced.commitIndex() + " of term " + advanced.entryTerm()
                     + (advanced.leader() ? ", and commits it" : " is committed"));
         } else if (event instanceof RaftEvent.EntriesApplied applied) {
@@ -71,18 +73,19 @@ public final class RaftNarrator implements Narrator {
         } else if (event instanceof RaftEvent.SnapshotTaken taken) {
             return Telling.step("takes a snapshot up to entry " + taken.lastIndex());
         } else if (event instanceof RaftEvent.SnapshotInstalled installed) {
-            return Telling.turn("takes over the leader's snapshot up to entry " + installed.lastIndex());
+            return Telling.turn("installs the leader's snapshot up to entry " + installed.lastIndex());
         }
         return null;
     }
 
     private static Telling membership(ProtocolEvent event) {
         if (event instanceof RaftEvent.ConfigurationUsed used && used.index() > 0) {
-            return Telling.step("uses the members " + used.configuration() + " from entry " + used.index() + " on");
+            return Telling.step("uses configuration " + used.configuration() + " from entry " + used.index());
         } else if (event instanceof RaftEvent.ConfigurationCommitted committed && committed.index() > 0) {
-            return Telling.turn("commits the members " + committed.configuration());
+            return Telling.turn("commits configuration " + committed.configuration());
         } else if (event instanceof RaftEvent.ReadAnswered read) {
-            return Telling.step("is answered read " + read.operationId() + " from the state at entry " + read.index());
+            return Telling.step(
+                    "receives the result of read " + read.operationId() + " from the state at entry " + read.index());
         }
         return Telling.DETAIL;
     }

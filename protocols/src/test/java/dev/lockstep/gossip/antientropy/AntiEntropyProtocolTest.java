@@ -33,7 +33,7 @@ class AntiEntropyProtocolTest {
     @Test
     void badRulesForCertificatesAreRefusedWithTheReason() {
         assertThatThrownBy(() -> new Certificates(Duration.ofSeconds(-1), Duration.ZERO, 1))
-                .hasMessage("certificates.lifetime=PT-1S must not be negative; zero means for ever");
+                .hasMessage("certificates.lifetime=PT-1S must not be negative; zero means no expiry");
         assertThatThrownBy(() -> new Certificates(Duration.ZERO, Duration.ofSeconds(1), 1))
                 .hasMessageStartingWith(
                         "certificates.dormantLifetime=PT1S must be zero with certificates.lifetime=PT0S");
@@ -63,7 +63,7 @@ class AntiEntropyProtocolTest {
         invariant.observe(1, 0, new Stored("a", new Version(5, 1), false, false));
 
         assertThatThrownBy(() -> invariant.observe(1, 0, new AntiEntropyEvent.DigestChanged(7)))
-                .hasMessageContaining("its digest is the same as before");
+                .hasMessageContaining("its digest did not change");
     }
 
     @Test

@@ -61,7 +61,7 @@ class BroadcastPromisesTest {
 
         agreement.observe(1, new NodeLifecycle.Crashed(DiskFate.KEEP));
         assertThat(agreement.holds()).isFalse();
-        assertThat(agreement.problem()).isEqualTo("nodes {0, 2} have no neighbours that are up");
+        assertThat(agreement.problem()).isEqualTo("nodes {0, 2} have no live neighbours");
     }
 
     private void link(int one, int other) {

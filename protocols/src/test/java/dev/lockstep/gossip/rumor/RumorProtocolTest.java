@@ -47,7 +47,7 @@ class RumorProtocolTest {
     void huntingWithoutALimitIsRefused() {
         refused(
                 () -> RumorOptions.DEFAULTS.withContacts(1, 0, 1, Peers.UNIFORM),
-                "hunting=1 must be 0 without a connectionLimit: nobody is ever turned away");
+                "hunting=1 must be 0 without a connectionLimit, because no connection is ever rejected");
     }
 
     @Test

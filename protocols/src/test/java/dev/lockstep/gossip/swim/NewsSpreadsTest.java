@@ -36,7 +36,7 @@ class NewsSpreadsTest {
 
         assertThatThrownBy(() -> declaresDead(40, 2))
                 .isInstanceOf(InvariantViolation.class)
-                .hasMessageContaining("no more than 2 of 8 members take member 8 for dead");
+                .hasMessageContaining("only 2 of 8 members consider member 8 dead");
     }
 
     @Test

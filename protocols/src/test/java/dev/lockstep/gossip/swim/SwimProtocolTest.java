@@ -53,7 +53,7 @@ class SwimProtocolTest {
                         Lifeguard.ALL,
                         Duration.ofSeconds(10),
                         0))
-                .hasMessageStartingWith("suspicion=false must not be chosen with lifeguard.dynamicSuspicion");
+                .hasMessageStartingWith("suspicion=false must not be combined with lifeguard.dynamicSuspicion");
     }
 
     @Test
@@ -73,7 +73,7 @@ class SwimProtocolTest {
         invariant.observe(1, 3, new BeliefChanged(2, Status.SUSPECT, Status.ALIVE, 1, false));
         assertThatThrownBy(() -> invariant.observe(2, 3, new BeliefChanged(2, Status.ALIVE, Status.SUSPECT, 2, false)))
                 .isInstanceOf(InvariantViolation.class)
-                .hasMessageContaining("which has taken 1 at most");
+                .hasMessageContaining("whose highest incarnation is 1");
     }
 
     @Test
@@ -84,7 +84,7 @@ class SwimProtocolTest {
         invariant.observe(2, 3, new BeliefChanged(2, Status.SUSPECT, Status.DEAD, 2, true));
         assertThatThrownBy(() -> invariant.observe(3, 3, new BeliefChanged(2, Status.DEAD, Status.ALIVE, 2, false)))
                 .isInstanceOf(InvariantViolation.class)
-                .hasMessageContaining("which it took for DEAD in incarnation 2");
+                .hasMessageContaining("overriding DEAD in incarnation 2");
         invariant.observe(4, 4, new BeliefChanged(2, Status.SUSPECT, Status.DEAD, 2, true));
         assertThatThrownBy(() -> invariant.observe(5, 4, new BeliefChanged(2, Status.DEAD, Status.SUSPECT, 3, false)))
                 .isInstanceOf(InvariantViolation.class);

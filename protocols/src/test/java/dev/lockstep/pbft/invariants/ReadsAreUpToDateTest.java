@@ -37,7 +37,7 @@ class ReadsAreUpToDateTest {
         check.observe(3, 0, executed(3));
         check.observe(9, 0, new PbftEvent.Recovered(0, 1, false));
 
-        violates(10, "has told clients what batch 2 gave");
+        violates(10, "had sent replies for batch 2");
     }
 
     @Test
@@ -59,7 +59,7 @@ class ReadsAreUpToDateTest {
         check.observe(10, 0, READ);
         check.observe(10, 4, new PbftEvent.Believed(0, 7, true, BitSet.valueOf(new long[] {3}), new BitSet()));
 
-        violates(11, "has told clients what batch 1 gave");
+        violates(11, "had sent replies for batch 1");
     }
 
     private static PbftEvent executed(long sequence) {

@@ -165,7 +165,7 @@ class RaftInvariantsTest {
             tell(server, new RaftEvent.LogStored(2));
         }
         tell(2, new CommitAdvanced(1, 2, 1, true));
-        assertThatThrownBy(() -> invariants.finish(1)).hasMessageContaining("goes on to lead");
+        assertThatThrownBy(() -> invariants.finish(1)).hasMessageContaining("remains leader");
     }
 
     @Test

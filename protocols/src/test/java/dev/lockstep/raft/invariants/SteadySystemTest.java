@@ -36,7 +36,7 @@ class SteadySystemTest {
 
     @Test
     void aClusterWithoutALeaderIsNoticedAtTheEndIfNothingHappens() {
-        assertThatThrownBy(() -> leadership.finish(DUE)).hasMessageContaining("no server leads");
+        assertThatThrownBy(() -> leadership.finish(DUE)).hasMessageContaining("there is no leader");
     }
 
     @Test
@@ -79,7 +79,7 @@ class SteadySystemTest {
                 break;
             }
         }
-        assertThatThrownBy(() -> catchUp.finish(2 * DUE)).hasMessageContaining("server 2 knows entries up to 9");
+        assertThatThrownBy(() -> catchUp.finish(2 * DUE)).hasMessageContaining("server 2 has stayed at 9");
     }
 
     @Test
@@ -90,7 +90,7 @@ class SteadySystemTest {
                 2 * DUE, 2, new RaftEvent.EntriesAppended(900, LogSlice.of(new LogEntry(1, Command.NoOp.INSTANCE))));
         catchUp.finish(2 * DUE + 1);
 
-        assertThatThrownBy(() -> catchUp.finish(3 * DUE)).hasMessageContaining("server 1 knows entries up to 0");
+        assertThatThrownBy(() -> catchUp.finish(3 * DUE)).hasMessageContaining("server 1 has stayed at 0");
     }
 
     private static RoleChanged becomes(long term, RoleName role) {
