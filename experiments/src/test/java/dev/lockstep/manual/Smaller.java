@@ -27,7 +27,7 @@ final class Smaller {
                     "$",
                     " --set duration=25s --set faults.0.crash.at=8s --set faults.1.oneWay.at=12s --set"
                             + " faults.2.degrade.at=18s"),
-            new Change("sweep timeouts.yaml", "$", " --cells 3 --seeds 1..2 --set duration=12s"),
+            new Change("sweep timeouts.yaml", "$", " --cells 3 --seeds 1..2 --set duration=18s"),
             new Change("run raft-across-regions --report", "$", " --set faults=[] --set duration=6s"),
             new Change("run three-regions", "$", " --set workload.openLoop.rate=50"),
             new Change("compare raft-across-regions --arm protocol", "$", " --set duration=6s --seeds 1..2"),

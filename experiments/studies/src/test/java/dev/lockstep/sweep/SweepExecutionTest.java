@@ -93,8 +93,6 @@ class SweepExecutionTest {
                 RunFigures.LATENCY_DEGRADATION,
                 "outageMaxSeconds",
                 "recoveryMaxSeconds",
-                "downtimeSecondsP50",
-                "downtimeSecondsP95",
                 "peakRecoverySeconds"));
         assertThat(cell.measures().keySet()).containsExactlyElementsOf(expected);
     }
