@@ -1,5 +1,6 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
@@ -36,12 +37,12 @@ final class Explorer implements Hunter {
     @Override
     public Hunt run() {
         int next = Math.toIntExact(tally.runs());
-        try (RunPool<Finished> pool = new RunPool<>(plan.workers())) {
-            while (!isOver() && (next < plan.seeds().count() || pool.size() > 0)) {
-                if (next < plan.seeds().count() && pool.size() < LAG) {
+        try (OrderedExecutor<Finished> pool = new OrderedExecutor<>("explore-worker", plan.workers())) {
+            while (!isOver() && (next < plan.seeds().count() || pool.pending() > 0)) {
+                if (next < plan.seeds().count() && pool.pending() < LAG) {
                     long seed = plan.seeds().at(next++);
                     Scenario scenario = strategy.scenario(seed);
-                    pool.add(() -> carryOut(scenario, seed));
+                    pool.submit(() -> carryOut(scenario, seed));
                 } else {
                     Finished finished = pool.take();
                     if (!isOver()) {

@@ -1,5 +1,6 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.explore.OrderTrace.Arrival;
 import dev.lockstep.explore.OrderTrace.Handled;
 import dev.lockstep.scenario.Run;
@@ -67,21 +68,21 @@ final class OrderSearch implements Hunter {
         for (int i = 0; i < plan.seeds().count(); i++) {
             plan(DeliveryOrder.usual(plan.seeds().at(i)));
         }
-        try (RunPool<Result> pool = new RunPool<>(plan.workers())) {
-            while (!isOver() && (pool.size() > 0 || !ahead.isEmpty())) {
+        try (OrderedExecutor<Result> pool = new OrderedExecutor<>("explore-worker", plan.workers())) {
+            while (!isOver() && (pool.pending() > 0 || !ahead.isEmpty())) {
                 Deque<Callable<Result>> next = ahead.get(level);
-                if (next != null && pool.size() < LAG) {
-                    pool.add(next.removeFirst());
+                if (next != null && pool.pending() < LAG) {
+                    pool.submit(next.removeFirst());
                     if (next.isEmpty()) {
                         ahead.remove(level);
                     }
-                } else if (pool.size() > 0) {
+                } else if (pool.pending() > 0) {
                     takeIn(pool.take());
                 } else {
                     level = ahead.firstKey();
                 }
             }
-            isExhausted = !isCutShort && pool.size() == 0 && ahead.isEmpty();
+            isExhausted = !isCutShort && pool.pending() == 0 && ahead.isEmpty();
         }
         return soFar();
     }

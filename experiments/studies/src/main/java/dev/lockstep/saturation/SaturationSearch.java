@@ -1,20 +1,15 @@
 package dev.lockstep.saturation;
 
-import com.google.common.util.concurrent.MoreExecutors;
+import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 import org.jspecify.annotations.Nullable;
 
@@ -24,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  * their mean and interval mean something, which one rate that is right for most seeds would not.
  */
 public final class SaturationSearch {
-
-    /** More than any takes: what is under way when a search fails comes to its end. */
-    private static final Duration LONGEST_RUN = Duration.ofDays(1);
 
     private final SaturationPlan plan;
     private final RateLattice lattice;
@@ -96,34 +88,21 @@ public final class SaturationSearch {
     private record Found(Frontier frontier, SeedSaturation seed) {}
 
     private List<Found> findOthers(int guess) {
-        ExecutorService pool = Executors.newFixedThreadPool(workers, work -> {
-            Thread thread = new Thread(work, "saturation-worker");
-            thread.setDaemon(true);
-            return thread;
-        });
+        OrderedExecutor<Found> pool = new OrderedExecutor<>("saturation-worker", workers);
         try {
-            List<Future<Found>> futures = new ArrayList<>();
             for (int index = 1; index < plan.seeds().count(); index++) {
                 long seed = plan.seeds().at(index);
-                futures.add(pool.submit(() -> find(seed, guess, 1)));
+                pool.submit(() -> find(seed, guess, 1));
             }
             List<Found> found = new ArrayList<>();
-            for (Future<Found> future : futures) {
-                found.add(future.get());
+            while (pool.pending() > 0) {
+                found.add(pool.take());
             }
             return found;
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof RuntimeException failure) {
-                throw failure;
-            }
-            throw new IllegalStateException("a run of the search failed", e.getCause());
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while searching", e);
         } finally {
-            // whoever is told of runs is told of none once the search is over, also if it failed
+            // the sink must receive no run after the search has returned or thrown
             isOver = true;
-            MoreExecutors.shutdownAndAwaitTermination(pool, LONGEST_RUN);
+            pool.closeAndWait();
         }
     }
 

@@ -2,7 +2,7 @@ package dev.lockstep.shrink;
 
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.shrink.Contest.Winner;
+import dev.lockstep.shrink.CandidateRunner.Winner;
 import dev.lockstep.store.Capsule;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,17 +42,17 @@ final class Descent {
     }
 
     /** Tries every pass again and again, until none makes the scenario simpler. */
-    void follow(Contest contest) {
+    void follow(CandidateRunner runner) {
         List<Function<Scenario, Stream<Scenario>>> passes = new ArrayList<>();
         passes.add(this::withoutWhatFollows);
         passes.add(Descent::withUsualChecks);
         passes.replaceAll(ScenarioSimplifier::withinFaultModel);
         passes.addAll(simplifier.passes());
         boolean isSimpler = true;
-        while (isSimpler && !contest.isOver()) {
+        while (isSimpler && !runner.isOver()) {
             isSimpler = false;
             for (Function<Scenario, Stream<Scenario>> pass : passes) {
-                isSimpler |= exhaust(pass, contest);
+                isSimpler |= exhaust(pass, runner);
             }
         }
     }
@@ -81,14 +81,14 @@ final class Descent {
      * Takes what a pass proposes, up to its last candidate. After a success it goes on at the same place: what was proposed
      * before has failed a moment ago.
      */
-    private boolean exhaust(Function<Scenario, Stream<Scenario>> pass, Contest contest) {
+    private boolean exhaust(Function<Scenario, Stream<Scenario>> pass, CandidateRunner runner) {
         boolean isSimpler = false;
-        Winner winner = contest.first(candidates(pass, 0));
+        Winner winner = runner.first(candidates(pass, 0));
         while (winner != null) {
             scenario = winner.candidate().scenario();
             capsule = winner.capsule();
             isSimpler = true;
-            winner = contest.first(candidates(pass, winner.candidate().index()));
+            winner = runner.first(candidates(pass, winner.candidate().index()));
         }
         return isSimpler;
     }

@@ -39,7 +39,7 @@ public final class Shrinker {
         Capsule original = original(scenario, seed, violation);
         long startNanos = System.nanoTime();
         Descent descent = new Descent(scenario, original, listener);
-        try (Contest contest = new Contest(
+        try (CandidateRunner runner = new CandidateRunner(
                 scenario,
                 seed,
                 FailureShape.of(original.violation()),
@@ -47,10 +47,10 @@ public final class Shrinker {
                 () -> isStopped
                         || System.nanoTime() - startNanos > limits.longest().toNanos(),
                 descent::tried)) {
-            descent.follow(contest);
+            descent.follow(runner);
             Capsule simplest = descent.capsule();
             return new Shrunk(
-                    simplest, Steps.count(resolved), Steps.count(descent.scenario()), contest.runs(), contest.isOver());
+                    simplest, Steps.count(resolved), Steps.count(descent.scenario()), runner.runs(), runner.isOver());
         }
     }
 

@@ -1,22 +1,23 @@
 package dev.lockstep.sweep;
 
+import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ProgressListener;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out a sweep: each worker is a thread that makes one run after the other, and the thread that calls {@link #run}
- * takes their results in the order of the grid. It can be carried out once.
+ * Executes a sweep once. Runs execute in parallel, and the thread that calls {@link #run} receives their results in grid order.
  */
 public final class SweepExecution {
-
-    /** Runs beside each other take about the same time, so workers seldom wait for the window. */
-    private static final int WINDOW_PER_WORKER = 16;
 
     /** Elsewhere nobody knows how many workers there will be; those beyond this number would only wait. */
     private static final int WINDOW_ELSEWHERE = 4_096;
@@ -25,7 +26,7 @@ public final class SweepExecution {
     private final IntSupplier slots;
     private volatile int workers;
     private final SingleRun singleRun;
-    private final ReorderBuffer<Ended> buffer;
+    private final int window;
     private final EarlyRuns early = new EarlyRuns(this::carryOutEarly);
     private CellStopping stopping = CellStopping.NEVER;
     private @Nullable KeptRuns kept;
@@ -34,11 +35,20 @@ public final class SweepExecution {
     /** The number of the first run that is not one of those kept before; not known before all of these are told. */
     private int firstNew;
 
-    /** What became of a run: one of both is there. */
-    private record Ended(@Nullable SweepRun run, @Nullable SweepFailedException failure) {}
+    /** Runs before this index have been reported or skipped. */
+    private volatile int next;
+
+    /** Runs after this index are not needed, because it failed. */
+    private final AtomicInteger lastNeeded = new AtomicInteger(Integer.MAX_VALUE);
+
+    private volatile boolean isStopped;
 
     SweepExecution(SweepPlan plan, int workers, SingleRun singleRun) {
-        this(plan, () -> workers, WINDOW_PER_WORKER * Math.max(1, Math.min(workers, plan.runs())), singleRun);
+        this(
+                plan,
+                () -> workers,
+                OrderedExecutor.WINDOW_PER_WORKER * Math.max(1, Math.min(workers, plan.runs())),
+                singleRun);
     }
 
     private SweepExecution(SweepPlan plan, IntSupplier slots, int window, SingleRun singleRun) {
@@ -46,7 +56,7 @@ public final class SweepExecution {
         this.singleRun = singleRun;
         this.slots = () -> Math.min(slots.getAsInt(), Math.min(window, plan.runs()));
         this.workers = this.slots.getAsInt();
-        this.buffer = new ReorderBuffer<>(plan.runs(), plan.runsBesideEachOther(), window);
+        this.window = window;
     }
 
     /** What is carried out. */
@@ -61,7 +71,7 @@ public final class SweepExecution {
 
     /** Ends the sweep early, from any thread. Runs under way are given up, those before them in the grid are told. */
     public void stop() {
-        buffer.stop();
+        isStopped = true;
         singleRun.stop();
     }
 
@@ -136,114 +146,121 @@ public final class SweepExecution {
     public SweepResult run(SweepSink sink, Function<Cell, ProgressListener> follower) {
         this.sink = sink;
         SweepSummary summary = new SweepSummary(plan);
-        int next = 0;
-        for (int row = 0; kept != null && row < kept.count() && !buffer.isStopped(); row++) {
-            next = tell(kept.next(next), summary);
+
+        for (int row = 0; kept != null && row < kept.count() && !isStopped; row++) {
+            next = report(kept.next(next), summary);
         }
         firstNew = next;
-        buffer.skipTo(next);
+
         if (forecasts != null) {
             early.choose(next, plan.runsBesideEachOther(), forecasts);
         }
-        List<Thread> threads = new ArrayList<>();
-        start(threads, follower);
+        OrderedExecutor<Optional<SweepRun>> pool = new OrderedExecutor<>("sweep-worker", Math.max(1, workers));
         try {
-            for (Ended ended = buffer.take(); ended != null; ended = buffer.take()) {
-                if (ended.failure() != null) {
-                    throw ended.failure();
+            while (next < plan.runs()) {
+                fillWindow(pool, follower);
+                SweepRun run = take(pool);
+                if (run == null) {
+                    break;
                 }
-                SweepRun run = ended.run();
-                if (run != null) {
-                    buffer.skipTo(tell(run, summary));
-                }
-                start(threads, follower);
+                next = report(run, summary);
+                pool.discard(next - run.index() - 1);
             }
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
         } finally {
             stop();
-            join(threads);
+            pool.closeAndWait();
         }
         return summary.result();
     }
 
-    /** Tells of a run, and returns the number of the next one that is needed. */
-    private int tell(SweepRun run, SweepSummary summary) {
+    /** The next run in grid order, or null if the sweep was stopped or interrupted before it ended. */
+    private static @Nullable SweepRun take(OrderedExecutor<Optional<SweepRun>> pool) {
+        try {
+            return pool.take().orElse(null);
+        } catch (CancellationException interrupted) {
+            return null;
+        }
+    }
+
+    /** Reports a run and returns the index of the next one that is needed. */
+    private int report(SweepRun run, SweepSummary summary) {
         sink.completed(run);
         summary.add(run);
-        int next = run.index() + 1;
+        int following = run.index() + 1;
         if (!stopping.isEnough(run)) {
-            return next;
+            return following;
         }
         int end = plan.endOfCell(run.index());
-        summary.leaveOut(end - next);
+        summary.leaveOut(end - following);
         return end;
     }
 
-    /** Starts a worker for each slot that has none: machines of a cluster report one by one. */
-    private void start(List<Thread> threads, Function<Cell, ProgressListener> follower) {
+    /** Submits runs up to the end of the window. A run that must execute alone waits until all earlier ones are reported. */
+    private void fillWindow(OrderedExecutor<Optional<SweepRun>> pool, Function<Cell, ProgressListener> follower) {
+        // the machines of a cluster register one by one
         int wanted = Math.max(workers, slots.getAsInt());
         workers = wanted;
-        for (int worker = threads.size(); worker < wanted; worker++) {
-            int number = worker;
-            Thread thread = new Thread(() -> work(number, follower), "sweep-worker-" + number);
-            thread.setDaemon(true);
-            threads.add(thread);
-            thread.start();
+        pool.growTo(wanted);
+        int end = Math.max(next + 1, Math.min(next + window, plan.runsBesideEachOther()));
+        List<Callable<Optional<SweepRun>>> tasks = new ArrayList<>();
+        for (int index = next + pool.pending(); index < end; index++) {
+            tasks.add(new Task(index, pool, follower));
         }
+        pool.submitAll(tasks);
     }
 
-    private static void join(List<Thread> threads) {
-        boolean isInterrupted = false;
-        for (Thread thread : threads) {
-            while (thread.isAlive()) {
-                try {
-                    thread.join();
-                } catch (InterruptedException e) {
-                    isInterrupted = true;
-                }
+    private boolean isLeftOut(int index) {
+        return isStopped || index < next || index > lastNeeded.get();
+    }
+
+    /** One run. Its result is empty if it is no longer needed. */
+    private final class Task implements Callable<Optional<SweepRun>> {
+        private final int index;
+        private final OrderedExecutor<?> pool;
+        private final Function<Cell, ProgressListener> follower;
+
+        /** Set by the first task of a batch, which runs on the same worker. */
+        private @Nullable SingleRun batch;
+
+        Task(int index, OrderedExecutor<?> pool, Function<Cell, ProgressListener> follower) {
+            this.index = index;
+            this.pool = pool;
+            this.follower = follower;
+        }
+
+        @Override
+        public Optional<SweepRun> call() {
+            if (isLeftOut(index)) {
+                return Optional.empty();
             }
-        }
-        if (isInterrupted) {
-            Thread.currentThread().interrupt();
-        }
-    }
-
-    private void work(int worker, Function<Cell, ProgressListener> follower) {
-        try {
             early.help(workers);
-            List<Integer> claimed;
-            while (!(claimed = buffer.claim(singleRun.batchSize(), workers)).isEmpty()) {
-                SingleRun batch = singleRun.batch(early.others(claimed));
-                for (int index : claimed) {
-                    if (!buffer.isLeftOut(index)) {
-                        runOne(batch, index, worker, follower);
-                    }
+            try {
+                return early.take(index).or(() -> isLeftOut(index) ? Optional.empty() : Optional.of(execute()));
+            } catch (SweepFailedException e) {
+                if (isLeftOut(index)) {
+                    return Optional.empty();
                 }
+                // with a stopping rule, earlier runs may still make this one unnecessary
+                if (stopping == CellStopping.NEVER) {
+                    lastNeeded.accumulateAndGet(index, Math::min);
+                }
+                throw e;
             }
-        } catch (InterruptedException e) {
-            buffer.stop();
         }
-    }
 
-    private void runOne(SingleRun batch, int index, int worker, Function<Cell, ProgressListener> follower) {
-        try {
-            SweepRun run = early.take(index)
-                    .orElseGet(() -> plan.isAlone(index)
-                            ? carryOutAlone(index, worker, follower.apply(plan.cellOf(index)))
-                            : carryOut(batch, index, worker, givingUpWhenLeftOut(index)));
-            buffer.put(index, new Ended(run, null));
-        } catch (SweepFailedException e) {
-            if (buffer.isLeftOut(index)) {
-                return;
-            }
-            Ended failed = new Ended(null, e);
-            if (stopping == CellStopping.NEVER) {
-                buffer.putLast(index, failed);
-            } else {
-                // the runs before it may show that it is not needed, and then the sweep goes on
-                buffer.put(index, failed);
-            }
+        private SweepRun execute() {
+            return plan.isAlone(index)
+                    ? carryOutAlone(index, pool.worker(), follower.apply(plan.cellOf(index)))
+                    : carryOut(batch != null ? batch : startBatch(), index, pool.worker(), givingUpWhenLeftOut(index));
+        }
+
+        private SingleRun startBatch() {
+            List<Task> tasks = new ArrayList<>(List.of(this));
+            pool.reserve(singleRun.batchSize()).forEach(task -> tasks.add((Task) task));
+            SingleRun started = singleRun.batch(
+                    early.others(tasks.stream().map(task -> task.index).toList()));
+            tasks.forEach(task -> task.batch = started);
+            return started;
         }
     }
 
@@ -278,7 +295,7 @@ public final class SweepExecution {
     /** Ends a run in the middle when nobody waits for it any more. */
     private ProgressListener givingUpWhenLeftOut(int index) {
         return (nowNanos, endNanos, events) -> {
-            if (buffer.isLeftOut(index)) {
+            if (isLeftOut(index)) {
                 throw new IllegalStateException("the run is not needed");
             }
         };

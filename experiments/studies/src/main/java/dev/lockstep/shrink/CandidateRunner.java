@@ -1,5 +1,6 @@
 package dev.lockstep.shrink;
 
+import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -11,40 +12,37 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs scenarios beside each other, and finds the first in their order that fails as it should. Runs are counted as if they
- * had been made one after the other, so that number and outcome do not depend on the workers.
+ * Runs candidate scenarios in parallel and finds the first, in their order, that reproduces the failure. Runs are counted as if they
+ * were sequential, so neither the count nor the outcome depends on the number of workers.
  */
-final class Contest implements AutoCloseable {
+final class CandidateRunner implements AutoCloseable {
 
     private final long seed;
     private final FailureShape shape;
     private final ShrinkLimits limits;
     private final BooleanSupplier isOver;
     private final IntConsumer counter;
-    private final ExecutorService pool;
+    private final OrderedExecutor<Optional<Capsule>> pool;
     /** What has had its turn: to try it again would give the same. */
     private final Set<Scenario> tried = new HashSet<>();
 
     private int runs;
 
     /**
-     * A contest that has not begun.
+     * Creates a runner.
      *
      * @param original fails as it should, and is no candidate
      * @param isOver whether time is up; asked from several threads
      * @param counter is told the number of runs so far after each of them
      */
-    Contest(
+    CandidateRunner(
             Scenario original,
             long seed,
             FailureShape shape,
@@ -57,11 +55,7 @@ final class Contest implements AutoCloseable {
         this.limits = limits;
         this.isOver = isOver;
         this.counter = counter;
-        this.pool = Executors.newFixedThreadPool(limits.workers(), work -> {
-            Thread thread = new Thread(work, "shrink-worker");
-            thread.setDaemon(true);
-            return thread;
-        });
+        this.pool = new OrderedExecutor<>("shrink-worker", limits.workers());
     }
 
     /**
@@ -96,69 +90,58 @@ final class Contest implements AutoCloseable {
                 if (round.entries.isEmpty()) {
                     return null;
                 }
-                Entry entry = round.entries.removeFirst();
-                Capsule capsule = outcome(entry);
+                Candidate candidate = round.entries.removeFirst();
+                Capsule capsule = outcome(candidate);
                 if (capsule != null) {
-                    return new Winner(entry.candidate, capsule);
+                    return new Winner(candidate, capsule);
                 }
             }
             return null;
+        } catch (CancellationException interrupted) {
+            return null;
         } finally {
             round.isDecided = true;
+            pool.discard(pool.pending());
         }
     }
 
     @Override
     public void close() {
-        pool.shutdownNow();
+        pool.close();
     }
 
-    private @Nullable Capsule outcome(Entry entry) {
-        if (tried.contains(entry.candidate.scenario())) {
-            // the same was proposed twice before the first had its turn
+    private @Nullable Capsule outcome(Candidate candidate) {
+        if (tried.contains(candidate.scenario())) {
+            // a duplicate of a candidate that was still pending
+            pool.discard(1);
             return null;
         }
-        Capsule capsule = taken(entry.capsule);
+        Capsule capsule = pool.take().orElse(null);
         if (capsule == null && isOver.getAsBoolean()) {
             return null;
         }
-        tried.add(entry.candidate.scenario());
+        tried.add(candidate.scenario());
         runs++;
         counter.accept(runs);
         return capsule;
     }
 
-    private static @Nullable Capsule taken(Future<@Nullable Capsule> capsule) {
-        try {
-            return capsule.get();
-        } catch (ExecutionException e) {
-            if (e.getCause() instanceof Error error) {
-                throw error;
-            }
-            throw new IllegalStateException("a simpler run failed", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            return null;
-        }
-    }
-
-    /** Those whose run has begun or will soon, in their order. */
+    /** The pending candidates, in submission order. */
     private final class Round {
 
-        private final Deque<Entry> entries = new ArrayDeque<>();
+        private final Deque<Candidate> entries = new ArrayDeque<>();
         private volatile boolean isDecided;
 
         void add(Candidate candidate) {
             if (!tried.contains(candidate.scenario())) {
-                entries.addLast(new Entry(candidate, pool.submit(() -> failing(candidate.scenario()))));
+                entries.addLast(candidate);
+                pool.submit(() -> Optional.ofNullable(failing(candidate.scenario())));
             }
         }
 
         /** What reproduces the run, if it fails as it should. Of a run that was given up nothing is known. */
         private @Nullable Capsule failing(Scenario scenario) {
-            if (isDecided) {
-                return null;
-            }
+
             try {
                 Run run = Runner.prepare(scenario, seed);
                 AtomicBoolean isGivenUp = new AtomicBoolean();
@@ -178,6 +161,4 @@ final class Contest implements AutoCloseable {
             }
         }
     }
-
-    private record Entry(Candidate candidate, Future<@Nullable Capsule> capsule) {}
 }
