@@ -33,7 +33,7 @@ final class FileDisk implements Disk {
     private final List<DiskWrite> kept;
 
     // guarded by this object: what is to be written
-    private final ObjectCoder coder = new ObjectCoder();
+    private final ObjectCoder coder = new ObjectCoder(ObjectCoder.Format.SELF_DESCRIBING);
     private final WriteFile.Batch batch = new WriteFile.Batch();
     private List<Runnable> waiting = new ArrayList<>();
     private boolean isWriting;

@@ -17,7 +17,7 @@ final class Recovery {
 
     private final Path file;
     private final List<DiskWrite> writes = new ArrayList<>();
-    private final ObjectCoder coder = new ObjectCoder();
+
     /** Where the next entry or mark begins. */
     private long position = WriteFile.HEADER.length;
 
@@ -42,10 +42,8 @@ final class Recovery {
     private void read() throws IOException {
         long size = Files.size(file);
         try (DataInputStream in = open(0)) {
-            if (!Arrays.equals(in.readNBytes(WriteFile.HEADER.length), WriteFile.HEADER)) {
-                throw new IllegalArgumentException(file + " is no disk that this version can read");
-            }
-            while (readNext(in, size)) {
+            ObjectCoder coder = new ObjectCoder(format(in.readNBytes(WriteFile.HEADER.length)));
+            while (readNext(coder, in, size)) {
                 // up to the end, or to what is broken
             }
         }
@@ -56,7 +54,7 @@ final class Recovery {
     }
 
     /** Reads an entry or a mark; returns false if there is none that is whole. */
-    private boolean readNext(DataInputStream in, long size) throws IOException {
+    private boolean readNext(ObjectCoder coder, DataInputStream in, long size) throws IOException {
         try {
             int length = in.readInt();
             if (length == WriteFile.MARK) {
@@ -72,11 +70,28 @@ final class Recovery {
             if (entry.length < length || WriteFile.checksum(entry) != checksum) {
                 return false;
             }
-            add((DiskWrite) coder.read(entry));
+            add(decode(coder, entry));
             position += 2L * Integer.BYTES + length;
             return true;
         } catch (EOFException e) {
             return false;
+        }
+    }
+
+    private ObjectCoder.Format format(byte[] header) {
+        if (Arrays.equals(header, WriteFile.HEADER)) {
+            return ObjectCoder.Format.SELF_DESCRIBING;
+        } else if (Arrays.equals(header, WriteFile.HEADER_1)) {
+            return ObjectCoder.Format.STORAGE_1;
+        }
+        throw new IllegalArgumentException(file + " is no disk that this version can read");
+    }
+
+    private DiskWrite decode(ObjectCoder coder, byte[] entry) {
+        try {
+            return (DiskWrite) coder.read(entry);
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException(file + " cannot be read at byte " + position + ": " + e.getMessage(), e);
         }
     }
 

@@ -14,7 +14,11 @@ import java.util.zip.CRC32C;
  */
 final class WriteFile {
 
-    static final byte[] HEADER = "LOCKSTEP DISK 1\n".getBytes(StandardCharsets.US_ASCII);
+    static final byte[] HEADER = "LOCKSTEP DISK 2\n".getBytes(StandardCharsets.US_ASCII);
+
+    /** Format 1 has the same framing, but its entries do not name their fields. */
+    static final byte[] HEADER_1 = "LOCKSTEP DISK 1\n".getBytes(StandardCharsets.US_ASCII);
+
     static final int MARK = -1;
     static final long MARK_WORD = 0x4C4F434B6D61726BL;
     static final int MARK_BYTES = Integer.BYTES + 2 * Long.BYTES + Integer.BYTES;
