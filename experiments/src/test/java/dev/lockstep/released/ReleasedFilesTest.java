@@ -73,7 +73,7 @@ class ReleasedFilesTest {
 
     @Test
     void aHistoryOpensWithItsSessionsBaselineAndSpooledRuns() throws IOException {
-        unzip(FILES.resolve("formats/history.zip"));
+        unzip(FILES.resolve("formats/history.zip"), folder);
         Path file = folder.resolve("history/history.duckdb");
         try (HistoryStore store = HistoryStore.open(file)) {
             List<SessionRow> sessions = store.sessions(HistoryFilter.ALL, 10);
@@ -101,7 +101,7 @@ class ReleasedFilesTest {
                 .contains("takeovers", "all checks held");
     }
 
-    private void unzip(Path file) throws IOException {
+    static void unzip(Path file, Path folder) throws IOException {
         try (InputStream bytes = Files.newInputStream(file);
                 ZipInputStream zip = new ZipInputStream(bytes)) {
             for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
@@ -113,7 +113,7 @@ class ReleasedFilesTest {
     }
 
     /** The exit code, and all that was printed. */
-    private static String execute(String... words) {
+    static String execute(String... words) {
         ByteArrayOutputStream printed = new ByteArrayOutputStream();
         PrintStream stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
         int exitCode = Lockstep.execute(words, stream, stream);

@@ -1,13 +1,11 @@
 package dev.lockstep.history;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.CommonMetrics;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.recording.RunLine;
-import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.store.ScenarioIdentity;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -32,17 +30,7 @@ final class StoredScenarios {
      * default.
      */
     JsonNode identity(String hash) {
-        ObjectNode fields = (ObjectNode) withDefaults(content(hash));
-        fields.remove("description");
-        return fields;
-    }
-
-    private static JsonNode withDefaults(JsonNode stored) {
-        try {
-            return LockstepMapper.json().toTree(ScenarioTree.of(stored).bind());
-        } catch (InvalidInputException notLoaded) {
-            return stored;
-        }
+        return ScenarioIdentity.of(content(hash));
     }
 
     /** The registered metrics of a scenario's runs. */

@@ -116,6 +116,7 @@ final class SweepSession {
                     execution.goingOnFrom(files.kept());
                     tell("resumed      behind " + files.kept().count() + " runs that are in " + folder);
                 }
+                files.useVersionsOf(execution);
                 SweepResult result = run(
                         new SweepSink() {
                             @Override
@@ -132,6 +133,7 @@ final class SweepSession {
                         },
                         progress);
                 files.finish(result, output.columns());
+                execution.versionNotes().forEach(terminal.err()::println);
                 output.kept(folder);
                 return result;
             }

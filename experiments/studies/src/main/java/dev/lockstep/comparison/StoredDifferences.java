@@ -1,5 +1,7 @@
 package dev.lockstep.comparison;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.store.ScenarioIdentity;
 import dev.lockstep.sweep.Axis;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -59,8 +61,12 @@ final class StoredDifferences {
     }
 
     private void noteScenarios() {
-        List<FieldDifference> differing =
-                FieldDifference.between(first.sweep().scenario(), other.sweep().scenario());
+        JsonNode ofFirst = first.sweep().scenario();
+        JsonNode ofOther = other.sweep().scenario();
+        // the defaults of two protocols would hide the differences that the user chose
+        List<FieldDifference> differing = ofFirst.path("protocol").equals(ofOther.path("protocol"))
+                ? FieldDifference.between(ScenarioIdentity.of(ofFirst), ScenarioIdentity.of(ofOther))
+                : FieldDifference.between(ofFirst, ofOther);
         differing.stream().limit(MOST_NAMED).forEach(field -> note(field.path(), field.first(), field.other()));
         if (differing.size() > MOST_NAMED) {
             notes.add("they differ in " + (differing.size() - MOST_NAMED) + " more fields of their scenarios");

@@ -1,31 +1,36 @@
 package dev.lockstep.explore;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.comparison.FieldDifference;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.node.ContentHash;
 import dev.lockstep.scenario.CheckSummary;
-import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.FileFormat;
 import dev.lockstep.store.LockstepVersion;
+import dev.lockstep.store.ScenarioIdentity;
 import dev.lockstep.sweep.Seeds;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The file that keeps how far a hunt has come. Its capsules lie beside it.
+ * The saved progress of an exploration. Its capsules are in the same directory.
  *
  * @param format {@code lockstep-hunt}
  * @param formatVersion version of the format, counted from 1
  * @param lockstepVersion version that wrote the file
- * @param hunted names the scenario, what of it is fixed, and the strategy: 16 hexadecimal digits
+ * @param hunted a hash of scenario, pins and strategy; it identifies the exploration in format 1 only
  * @param seeds of the hunt; as many of them are done as there were runs
  * @param runs number of runs
  * @param events of all of them
@@ -34,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param states abstract states of the protocol that were seen
  * @param findings in the order in which they were found
  * @param checks the outcome of each check over all runs; null in files of versions that did not store it
+ * @param subject identifies the exploration; null in format 1
  */
 public record HuntFile(
         String format,
@@ -47,9 +53,10 @@ public record HuntFile(
         double cpuSeconds,
         List<Long> states,
         List<Found> findings,
-        @Nullable CheckSummary checks) {
+        @Nullable CheckSummary checks,
+        @Nullable Subject subject) {
 
-    private static final FileFormat FORMAT = new FileFormat("lockstep-hunt", 1);
+    private static final FileFormat FORMAT = new FileFormat("lockstep-hunt", 2);
 
     /** A file without check outcomes. */
     public HuntFile(
@@ -76,7 +83,42 @@ public record HuntFile(
                 cpuSeconds,
                 states,
                 findings,
+                null,
                 null);
+    }
+
+    /**
+     * What is explored. It is stored by value, so that a later version can fill in the defaults of new fields.
+     *
+     * @param scenario the starting scenario, with all fields
+     * @param pins the paths of the fields that keep their values in every run
+     * @param strategy the name of the strategy
+     */
+    public record Subject(JsonNode scenario, List<String> pins, String strategy) {
+        static Subject of(HuntPlan plan) {
+            return new Subject(
+                    LockstepMapper.json().toTree(plan.scenario()),
+                    plan.pins().assignments().stream()
+                            .map(pin -> pin.split("=", 2)[0])
+                            .filter(path -> !path.equals("description"))
+                            .distinct()
+                            .sorted()
+                            .toList(),
+                    plan.strategy().name().toLowerCase(Locale.ROOT));
+        }
+
+        Optional<String> firstChange(Subject now) {
+            return Stream.concat(
+                            FieldDifference.between(ScenarioIdentity.of(scenario), ScenarioIdentity.of(now.scenario))
+                                    .stream(),
+                            Stream.of(
+                                            new FieldDifference(
+                                                    "the pinned fields", pins.toString(), now.pins.toString()),
+                                            new FieldDifference("--strategy", strategy, now.strategy))
+                                    .filter(field -> !field.first().equals(field.other())))
+                    .findFirst()
+                    .map(field -> field.path() + " changed from " + field.first() + " to " + field.other());
+        }
     }
 
     /**
@@ -108,7 +150,7 @@ public record HuntFile(
                 FORMAT.name(),
                 FORMAT.version(),
                 LockstepVersion.current(),
-                hunted(plan, plan.scenario()),
+                Format1Hash.of(plan, plan.scenario()),
                 plan.seeds().text(),
                 hunt.runs(),
                 hunt.events(),
@@ -116,7 +158,8 @@ public record HuntFile(
                 hunt.cpuSeconds(),
                 List.copyOf(new TreeSet<>(trail.states())),
                 findings,
-                hunt.checks());
+                hunt.checks(),
+                Subject.of(plan));
     }
 
     /**
@@ -126,14 +169,30 @@ public record HuntFile(
      */
     public static HuntFile read(Path file, HuntPlan plan) {
         HuntFile found = FORMAT.read(file, HuntFile.class);
-        boolean isSame = found.hunted.equals(hunted(plan, plan.scenario()))
-                || found.hunted.equals(hunted(plan, StartingPoint.asFormerlyBuilt(plan.scenario(), plan.pins())));
+        Optional<String> change =
+                Optional.ofNullable(found.subject).flatMap(stored -> stored.firstChange(Subject.of(plan)));
+        boolean isSame = found.subject != null
+                ? change.isEmpty()
+                : new Format1Hash(found.hunted, plan).matches(found.descriptions(file, plan));
         if (!isSame || !found.beginsLike(plan.seeds())) {
             throw new InvalidInputException("--out " + file.toAbsolutePath().getParent()
-                    + " must be another folder: " + file.getFileName()
-                    + " there is of a hunt with another scenario, --set, --strategy or --seeds");
+                    + " must be a different directory: " + file.getFileName()
+                    + " belongs to an exploration with another scenario, --set, --strategy or --seeds"
+                    + change.map(text -> " (" + text + ")").orElse(""));
         }
         return found;
+    }
+
+    /** The descriptions that the scenario may have had: the current one, none, or the one in a capsule. */
+    private Set<String> descriptions(Path file, HuntPlan plan) {
+        Set<String> descriptions = new LinkedHashSet<>(List.of(plan.scenario().description(), ""));
+        findings.stream()
+                .map(found -> file.resolveSibling(found.capsule))
+                .filter(Files::exists)
+                .findFirst()
+                .ifPresent(capsule -> descriptions.add(
+                        Capsule.read(capsule).resolvedScenario().description()));
+        return descriptions;
     }
 
     /** Writes it whole, or not at all. */
@@ -171,10 +230,5 @@ public record HuntFile(
             }
         }
         return true;
-    }
-
-    private static String hunted(HuntPlan plan, Scenario scenario) {
-        String text = LockstepMapper.json().write(scenario) + plan.pins().assignments() + plan.strategy();
-        return String.format(Locale.ROOT, "%016x", ContentHash.hash(text));
     }
 }

@@ -1,9 +1,11 @@
 package dev.lockstep.sweep;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.base.Splitter;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.store.LockstepVersion;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,6 +27,7 @@ final class KeptRows implements KeptRuns {
     private final @Nullable BufferedReader costs;
 
     private int line;
+    private String version = LockstepVersion.current();
 
     /**
      * Begins to read.
@@ -32,10 +35,11 @@ final class KeptRows implements KeptRuns {
      * @param count how many rows there are
      * @throws InvalidInputException if the folder cannot be read
      */
-    KeptRows(Path folder, SweepPlan plan, RunText text, int count) {
+    KeptRows(Path folder, SweepPlan plan, int count) {
         this.folder = folder;
         this.plan = plan;
-        this.text = text;
+        this.text = new RunText(
+                plan, StoredSweep.read(folder).scenario().path("description").asText());
         this.count = count;
         Path timing = folder.resolve(SweepFolder.TIMING_CSV);
         try {
@@ -56,7 +60,8 @@ final class KeptRows implements KeptRuns {
     public SweepRun next(int index) {
         line++;
         try {
-            String row = String.valueOf(rows.readLine());
+            JsonNode row = LockstepMapper.json().readTree(String.valueOf(rows.readLine()));
+            version = row.path("lockstepVersion").asText();
             return text.read(index, row, capsule(index), cost(line(costs)));
         } catch (IOException e) {
             throw failed(e);
@@ -64,6 +69,11 @@ final class KeptRows implements KeptRuns {
             throw new InvalidInputException(
                     "file=" + folder.resolve(SweepFolder.RUNS_JSONL) + " line " + line + ": " + e.getMessage(), e);
         }
+    }
+
+    @Override
+    public String version() {
+        return version;
     }
 
     /** What a failed run has left; null if all checks held, or somebody has taken the file away. */

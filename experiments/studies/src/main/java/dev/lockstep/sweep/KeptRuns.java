@@ -17,6 +17,9 @@ public interface KeptRuns extends AutoCloseable {
      */
     SweepRun next(int index);
 
+    /** The Lockstep version that executed the run that {@link #next} returned last. */
+    String version();
+
     /** Those that ended before their turn, in any order. */
     List<SweepRun> ahead();
 

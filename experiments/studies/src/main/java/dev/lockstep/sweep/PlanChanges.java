@@ -32,7 +32,7 @@ final class PlanChanges {
     }
 
     private void compare(String path, JsonNode before, JsonNode now) {
-        if (path.equals("complete") || before.equals(now)) {
+        if (before.equals(now)) {
             return;
         }
         if (path.equals("axes") && before.isArray() && now.isArray()) {

@@ -41,7 +41,7 @@ public final class RemoteRuns implements SingleRun {
     RemoteRuns(RunPlace place, SweepPlan plan) {
         this.place = place;
         this.plan = plan;
-        this.text = new RunText(plan, LockstepVersion.current());
+        this.text = new RunText(plan);
     }
 
     @Override

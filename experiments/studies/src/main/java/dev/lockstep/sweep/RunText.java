@@ -6,11 +6,16 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.measure.LatencyOverTime;
+import dev.lockstep.scenario.Catalog;
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.store.Capsule;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,15 +31,22 @@ final class RunText {
     private static final LatencyOverTime UNKNOWN = new LatencyOverTime(1, List.of());
 
     private final SweepPlan plan;
-    private final String version;
+    private final String storedDescription;
 
-    RunText(SweepPlan plan, String version) {
+    /** Pairs of a cell and a stored hash that differs from its current one, but was shown to mean the same scenario. */
+    private final Set<List<Object>> verified = ConcurrentHashMap.newKeySet();
+
+    RunText(SweepPlan plan) {
+        this(plan, "");
+    }
+
+    RunText(SweepPlan plan, String storedDescription) {
         this.plan = plan;
-        this.version = version;
+        this.storedDescription = storedDescription;
     }
 
     /** The short form. */
-    ObjectNode row(SweepRun run) {
+    ObjectNode row(SweepRun run, String version) {
         LockstepMapper json = LockstepMapper.json();
         Map<String, @Nullable Object> provenance = new LinkedHashMap<>();
         provenance.put("lockstepVersion", version);
@@ -97,8 +109,8 @@ final class RunText {
      * @param cost time on the wall and of the CPU in seconds, and the worker
      * @throws InvalidInputException if the text is cut off, or of another run
      */
-    SweepRun read(int index, String row, @Nullable Capsule capsule, double[] cost) {
-        JsonNode object = LockstepMapper.json().readTree(row);
+    SweepRun read(int index, JsonNode object, @Nullable Capsule capsule, double[] cost) {
+
         if (!(object.get(RESULT) instanceof ObjectNode result)) {
             throw new InvalidInputException("run " + index + " has no result");
         }
@@ -114,11 +126,41 @@ final class RunText {
         result.withArrayProperty("checks");
         RunResult ended = LockstepMapper.json().bind(result, RunResult.class);
         if (ended.seed() != plan.seedOf(index)
-                || !cell.scenarioHash().equals(object.path("scenarioHash").asText())) {
+                || !isSameScenario(index, ended, object.path("scenarioHash").asText())) {
             throw new InvalidInputException("run " + index + " must be " + cell.text() + " with seed "
                     + plan.seedOf(index) + ", but is of another scenario or seed");
         }
         FaultPlan faults = LockstepMapper.json().bind(object.get("faults"), FaultPlan.class);
         return new SweepRun(index, cell, ended, faults, capsule, worker);
+    }
+
+    /**
+     * The hash covers the description and every field, so it also changes when the scenario does not. Unless the stored description
+     * explains the difference, one run of the cell is repeated and must have the stored fingerprint and verdict.
+     */
+    private boolean isSameScenario(int index, RunResult stored, String hash) {
+        Cell cell = plan.cellOf(index);
+        List<Object> key = List.of(cell.index(), hash);
+        if (hash.equals(cell.scenarioHash()) || verified.contains(key)) {
+            return true;
+        }
+        Cell asStored = Cell.of(
+                cell.index(),
+                cell.parameters(),
+                cell.scenario().toBuilder().description(storedDescription).build());
+        if (hash.equals(asStored.scenarioHash()) || reproduces(index, stored)) {
+            verified.add(key);
+        }
+        return verified.contains(key);
+    }
+
+    private boolean reproduces(int index, RunResult stored) {
+        RunResult again = Optional.ofNullable(plan.choice().experiment())
+                .flatMap(Catalog::named)
+                .<SingleRun>map(ExperimentRun::new)
+                .orElse(SingleRun.SIMULATED)
+                .carryOut(index, plan.cellOf(index), stored.seed(), 0, ProgressListener.NONE)
+                .result();
+        return again.fingerprint().equals(stored.fingerprint()) && again.held() == stored.held();
     }
 }

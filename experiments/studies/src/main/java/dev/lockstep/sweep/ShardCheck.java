@@ -1,8 +1,6 @@
 package dev.lockstep.sweep;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.store.LockstepVersion;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +11,7 @@ import java.util.TreeMap;
 final class ShardCheck {
 
     /** What differs from shard to shard. */
-    private static final List<String> OF_A_SHARD = List.of("shard", "runs", "complete", "formatVersion");
+    private static final List<String> OF_A_SHARD = List.of("shard", "runs");
 
     private final List<String> problems;
 
@@ -28,7 +26,7 @@ final class ShardCheck {
         Path first = sweeps.keySet().iterator().next();
         StoredSweep firstSweep = sweeps.values().iterator().next();
         int count = shard(firstSweep).count();
-        requireThisVersion(first, firstSweep);
+
         for (Map.Entry<Path, StoredSweep> entry : sweeps.entrySet()) {
             Path folder = entry.getKey();
             StoredSweep sweep = entry.getValue();
@@ -58,13 +56,6 @@ final class ShardCheck {
         return folders;
     }
 
-    private void requireThisVersion(Path folder, StoredSweep sweep) {
-        if (!sweep.lockstepVersion().equals(LockstepVersion.current())) {
-            problems.add("folder=" + folder + " was written by " + sweep.lockstepVersion()
-                    + ", and must be merged by the same version; this is " + LockstepVersion.current());
-        }
-    }
-
     private void requireComplete(Path folder, StoredSweep sweep, Shard shard) {
         if (!sweep.complete()) {
             problems.add("shard " + shard.text() + " in " + folder + " must be complete: go on with it by --resume");
@@ -76,6 +67,6 @@ final class ShardCheck {
     }
 
     private static ObjectNode common(StoredSweep sweep) {
-        return ((ObjectNode) LockstepMapper.json().toTree(sweep)).remove(OF_A_SHARD);
+        return sweep.identity().remove(OF_A_SHARD);
     }
 }

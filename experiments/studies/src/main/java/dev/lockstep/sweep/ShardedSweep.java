@@ -2,7 +2,6 @@ package dev.lockstep.sweep;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
-import dev.lockstep.store.LockstepVersion;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -16,11 +15,13 @@ public final class ShardedSweep implements KeptRuns {
     private final SweepPlan plan;
     private final List<KeptRows> shards = new ArrayList<>();
 
+    private int lastShard;
+
     private ShardedSweep(SweepPlan plan, Map<Shard, Path> folders) {
         this.plan = plan;
         folders.forEach((shard, folder) -> {
             SweepPlan part = plan.part(shard);
-            shards.add(new KeptRows(folder, part, new RunText(part, LockstepVersion.current()), part.runs()));
+            shards.add(new KeptRows(folder, part, part.runs()));
         });
     }
 
@@ -62,8 +63,14 @@ public final class ShardedSweep implements KeptRuns {
 
     @Override
     public SweepRun next(int index) {
-        SweepRun run = shards.get(index % shards.size()).next(index / shards.size());
+        lastShard = index % shards.size();
+        SweepRun run = shards.get(lastShard).next(index / shards.size());
         return new SweepRun(index, plan.cellOf(index), run.result(), run.faults(), run.capsule(), run.worker());
+    }
+
+    @Override
+    public String version() {
+        return shards.get(lastShard).version();
     }
 
     @Override

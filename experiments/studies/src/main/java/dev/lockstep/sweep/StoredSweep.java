@@ -1,12 +1,15 @@
 package dev.lockstep.sweep;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.FileFormat;
 import dev.lockstep.store.LockstepVersion;
+import dev.lockstep.store.ScenarioIdentity;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param format {@code lockstep-sweep}
  * @param formatVersion version of the format, counted from 1
- * @param lockstepVersion version that carried out the sweep
+ * @param lockstepVersion version that ran the sweep; of a sweep that was resumed or merged, the one that ran its first run
  * @param complete whether all runs have ended
  * @param cells number of cells
  * @param runs number of runs that were planned
@@ -61,14 +64,14 @@ public record StoredSweep(
     }
 
     /** What is to be said of a plan. */
-    static StoredSweep of(SweepPlan plan, boolean isComplete) {
+    static StoredSweep of(SweepPlan plan) {
         CellChoice choice = plan.choice().isPlain() ? null : plan.choice();
         String shard = plan.shard().equals(Shard.WHOLE) ? null : plan.shard().text();
         return new StoredSweep(
                 FORMAT.name(),
                 choice == null && shard == null ? WITHOUT_CHOICE_AND_SHARD : FORMAT.version(),
                 LockstepVersion.current(),
-                isComplete,
+                false,
                 plan.cells().size(),
                 plan.runs(),
                 plan.seeds().text(),
@@ -76,6 +79,19 @@ public record StoredSweep(
                 plan.base().toJson(),
                 choice,
                 shard);
+    }
+
+    StoredSweep with(String version, boolean isComplete) {
+        return new StoredSweep(
+                format, formatVersion, version, isComplete, cells, runs, seeds, axes, scenario, choice, shard);
+    }
+
+    /** The fields that decide which runs the sweep has. */
+    ObjectNode identity() {
+        ObjectNode fields = (ObjectNode)
+                LockstepMapper.json().readTree(LockstepMapper.json().write(this));
+        fields.remove(List.of("formatVersion", "lockstepVersion", "complete"));
+        return fields.set("scenario", ScenarioIdentity.of(fields.path("scenario")));
     }
 
     /** Copies the axes. */

@@ -3,9 +3,12 @@ package dev.lockstep.sweep;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.store.LockstepVersion;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -28,6 +31,8 @@ public final class SweepExecution {
     private final SingleRun singleRun;
     private final int window;
     private final EarlyRuns early = new EarlyRuns(this::carryOutEarly);
+    private final String version = LockstepVersion.current();
+    private final Map<String, Integer> storedRunsByVersion = new TreeMap<>();
     private CellStopping stopping = CellStopping.NEVER;
     private @Nullable KeptRuns kept;
     private @Nullable Consumer<Forecast> forecasts;
@@ -124,6 +129,22 @@ public final class SweepExecution {
         return run.index() >= firstNew;
     }
 
+    /** The version that executed the run that is being reported. */
+    String versionOf(SweepRun run) {
+        return kept == null || isNew(run) ? version : kept.version();
+    }
+
+    /** After {@link #run}: a note for each other version whose stored runs are part of the result. */
+    @Internal
+    public List<String> versionNotes() {
+        return storedRunsByVersion.entrySet().stream()
+                .filter(runs -> !runs.getKey().equals(version))
+                .map(runs -> "note: lockstep " + runs.getKey() + " ran " + runs.getValue()
+                        + " of these runs; its protocols, checks and metric definitions may differ from those of "
+                        + version)
+                .toList();
+    }
+
     /**
      * Runs all, or up to {@link #stop} or an interrupt of the calling thread.
      *
@@ -149,6 +170,7 @@ public final class SweepExecution {
 
         for (int row = 0; kept != null && row < kept.count() && !isStopped; row++) {
             next = report(kept.next(next), summary);
+            storedRunsByVersion.merge(kept.version(), 1, Integer::sum);
         }
         firstNew = next;
 

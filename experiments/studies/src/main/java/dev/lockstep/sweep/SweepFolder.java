@@ -1,6 +1,5 @@
 package dev.lockstep.sweep;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 
 /**
  * Keeps a sweep in a folder. All files but {@code timing.csv} have the same bytes whenever and with however many workers
@@ -40,9 +40,13 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
     private static final String CAPSULES = "capsules";
 
     private final Path folder;
-    private final SweepPlan plan;
+
     private final RunText text;
-    private final String version = LockstepVersion.current();
+
+    /** The content of {@code sweep.json}. Resuming preserves its version and description, which explain the earlier rows. */
+    private StoredSweep stored;
+
+    private Function<SweepRun, String> versions = run -> LockstepVersion.current();
     private final KeptRows kept;
     private final RowFile objects;
     private final CsvFile runs;
@@ -57,8 +61,9 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
 
     private SweepFolder(Path folder, SweepPlan plan) {
         this.folder = folder;
-        this.plan = plan;
-        this.text = new RunText(plan, version);
+
+        this.text = new RunText(plan);
+        stored = Files.exists(folder.resolve(SWEEP_JSON)) ? StoredSweep.read(folder) : StoredSweep.of(plan);
         writePlan(false);
         Path objectsFile = folder.resolve(RUNS_JSONL);
         objectsKept = WholeLines.keep(objectsFile, plan.runs());
@@ -67,8 +72,10 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
         objects = Files.exists(objectsFile) ? RowFile.append(objectsFile) : RowFile.create(objectsFile);
         runs = csv(folder.resolve(RUNS_CSV), RunsCsvRow.columns(plan));
         timing = csv(folder.resolve(TIMING_CSV), List.of("cell", "seed", "worker", "wallSeconds", "cpuSeconds"));
-        kept = new KeptRows(folder, plan, text, objectsKept);
-        ahead = new AheadFile(folder, kept.ahead(), objectsKept);
+        kept = new KeptRows(folder, plan, objectsKept);
+        // runs that ended out of order do not record their version, so another version repeats them
+        boolean isSameVersion = stored.lockstepVersion().equals(LockstepVersion.current());
+        ahead = new AheadFile(folder, isSameVersion ? kept.ahead() : List.of(), objectsKept);
     }
 
     /** The rows of a file with a line of headers, cut off where {@code runs.jsonl} ends. */
@@ -117,9 +124,8 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
         if (!Files.exists(folder.resolve(SWEEP_JSON))) {
             return requireFree(folder);
         }
-        JsonNode before = asWritten(StoredSweep.read(folder));
-        JsonNode now = asWritten(StoredSweep.of(plan, false));
-        List<String> changes = PlanChanges.between(before, now);
+        List<String> changes = PlanChanges.between(
+                StoredSweep.read(folder).identity(), StoredSweep.of(plan).identity());
         if (!changes.isEmpty()) {
             throw new InvalidInputException("--resume must go on with the sweep in " + folder + ", which has changed: "
                     + String.join("; ", changes));
@@ -127,8 +133,10 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
         return folder;
     }
 
-    private static JsonNode asWritten(StoredSweep sweep) {
-        return LockstepMapper.json().readTree(LockstepMapper.json().write(sweep));
+    /** Labels each row with the version that executed its run, which for merged shards may not be this one. */
+    @Internal
+    public void useVersionsOf(SweepExecution execution) {
+        versions = execution::versionOf;
     }
 
     /** The runs that the folder had from the beginning: to be told again before others. */
@@ -171,8 +179,12 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
     @Override
     public void completed(SweepRun run) {
         int row = rows++;
+        String version = row < objectsKept ? kept.version() : versions.apply(run);
+        if (row == 0) {
+            stored = stored.with(version, false);
+        }
         if (row >= objectsKept) {
-            objects.add(LockstepMapper.json().write(text.row(run)));
+            objects.add(LockstepMapper.json().write(text.row(run, version)));
         }
         if (row >= runsKept) {
             runs.add(RunsCsvRow.of(run, version));
@@ -219,6 +231,7 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
 
     private void writePlan(boolean isComplete) {
         AtomicFiles.write(
-                folder.resolve(SWEEP_JSON), LockstepMapper.json().write(StoredSweep.of(plan, isComplete)) + "\n");
+                folder.resolve(SWEEP_JSON),
+                LockstepMapper.json().write(stored.with(stored.lockstepVersion(), isComplete)) + "\n");
     }
 }

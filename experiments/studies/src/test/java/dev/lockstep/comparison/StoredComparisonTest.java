@@ -82,7 +82,7 @@ class StoredComparisonTest {
                         "0 of 2 pairs ran the same, event by event",
                         "they differ in seeds: 1..4 and 3..5",
                         "they differ in network.loss: 0 and 0.1",
-                        "they differ in duration: 2s and 2500ms",
+                        "they differ in duration: 2s and 2.5s",
                         "left out: 6 runs of " + first + " without a partner of the same parameters and seed",
                         "left out: 4 runs of " + other + " without a partner of the same parameters and seed");
         assertThat(comparison.compare(MEASURES).seeds()).isEqualTo("3..4");

@@ -89,7 +89,7 @@ class RemoteRunsTest {
     }
 
     private static String text(SweepRun run) {
-        return new RunText(sweep().plan(), "1").row(run) + " " + run.capsule();
+        return new RunText(sweep().plan()).row(run, "1") + " " + run.capsule();
     }
 
     /** Another place that is in this JVM. */

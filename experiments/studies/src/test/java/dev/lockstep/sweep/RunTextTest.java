@@ -30,16 +30,17 @@ class RunTextTest {
                 .seeds(1, 1);
         for (Sweep sweep : List.of(held, broken)) {
             SweepPlan plan = sweep.plan();
-            RunText text = new RunText(plan, "1");
+            RunText text = new RunText(plan);
             List<SweepRun> runs = new ArrayList<>();
             sweep.run(runs::add);
             assertThat(runs).isNotEmpty().allSatisfy(run -> {
-                String written = text.write(run);
+                String written = RunText.write(run);
                 SweepRun read = text.read(written);
-                assertThat(text.write(read)).isEqualTo(written);
-                String row = LockstepMapper.json().write(text.row(run));
-                SweepRun ofRow = text.read(run.index(), row, run.capsule(), new double[] {1, 2, 3});
-                assertThat(LockstepMapper.json().write(text.row(ofRow))).isEqualTo(row);
+                assertThat(RunText.write(read)).isEqualTo(written);
+                String row = LockstepMapper.json().write(text.row(run, "1"));
+                SweepRun ofRow = text.read(
+                        run.index(), LockstepMapper.json().readTree(row), run.capsule(), new double[] {1, 2, 3});
+                assertThat(LockstepMapper.json().write(text.row(ofRow, "1"))).isEqualTo(row);
                 assertThat(RunFigures.of(ofRow.result()))
                         .hasToString(RunFigures.of(run.result()).toString());
             });

@@ -1,0 +1,93 @@
+package dev.lockstep.explore;
+
+import com.fasterxml.jackson.core.JsonPointer;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.node.ContentHash;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.store.ScenarioIdentity;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Recognizes an exploration in format 1, which stored only a hash of its scenario. The scenario is the same if the hash can be
+ * reproduced by restoring a former description and omitting fields that have their default values.
+ */
+final class Format1Hash {
+    /** The search is exponential in this number. A directory needs it only once: it is saved again in the current format. */
+    private static final int MAX_NEW_FIELDS = 2;
+
+    private final String stored;
+    private final HuntPlan plan;
+
+    /** The pins that quote a whole part of the scenario, including any new fields, and where that part is. */
+    private final Map<String, String> quotedPaths = new TreeMap<>();
+
+    Format1Hash(String stored, HuntPlan plan) {
+        this.stored = stored;
+        this.plan = plan;
+        JsonNode tree = LockstepMapper.json().toTree(plan.scenario());
+        tree.properties().forEach(field -> quotedPaths.put(field.getKey() + "=" + field.getValue(), field.getKey()));
+    }
+
+    static String of(HuntPlan plan, Scenario scenario) {
+        return of(plan, scenario, plan.pins().assignments());
+    }
+
+    private static String of(HuntPlan plan, Object scenario, List<String> pins) {
+        String text = LockstepMapper.json().write(scenario) + pins + plan.strategy();
+        return String.format(Locale.ROOT, "%016x", ContentHash.hash(text));
+    }
+
+    boolean matches(Set<String> descriptions) {
+        List<Scenario> forms = List.of(plan.scenario(), StartingPoint.asFormerlyBuilt(plan.scenario(), plan.pins()));
+        return forms.stream().anyMatch(form -> stored.equals(of(plan, form)))
+                || forms.stream().distinct().anyMatch(form -> matches(form, descriptions));
+    }
+
+    private boolean matches(Scenario scenario, Set<String> descriptions) {
+        ObjectNode tree = (ObjectNode) LockstepMapper.json().toTree(scenario);
+        JsonNode identity = ScenarioIdentity.of(tree);
+        List<JsonPointer> defaults = new ArrayList<>();
+        collectFields(tree, JsonPointer.empty(), defaults);
+        defaults.removeIf(field -> !ScenarioIdentity.of(without(tree, field)).equals(identity));
+        return descriptions.stream().anyMatch(text -> search(tree.put("description", text), defaults, MAX_NEW_FIELDS));
+    }
+
+    private boolean search(JsonNode tree, List<JsonPointer> defaults, int omissions) {
+        boolean isFound = stored.equals(of(
+                plan,
+                tree,
+                plan.pins().assignments().stream().map(pin -> pinIn(tree, pin)).toList()));
+        for (int i = 0; !isFound && omissions > 0 && i < defaults.size(); i++) {
+            isFound = search(without(tree, defaults.get(i)), defaults.subList(i + 1, defaults.size()), omissions - 1);
+        }
+        return isFound;
+    }
+
+    private String pinIn(JsonNode tree, String pin) {
+        String path = quotedPaths.get(pin);
+        return path == null ? pin : path + "=" + tree.path(path);
+    }
+
+    private static void collectFields(JsonNode node, JsonPointer path, List<JsonPointer> fields) {
+        node.properties().forEach(field -> {
+            JsonPointer child = path.appendProperty(field.getKey());
+            fields.add(child);
+            collectFields(field.getValue(), child, fields);
+        });
+    }
+
+    private static JsonNode without(JsonNode tree, JsonPointer field) {
+        JsonNode copy = tree.deepCopy();
+        if (copy.at(field.head()) instanceof ObjectNode parent) {
+            parent.remove(field.last().getMatchingProperty());
+        }
+        return copy;
+    }
+}
