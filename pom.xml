@@ -41,8 +41,23 @@
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
 
-    <!-- Proofs that take long have the tag "slow". They run with the profile proofs, which CI has. -->
+    <!-- Long-running tests are tagged "slow". The profile proofs runs them, and so does CI. -->
     <excludedGroups>slow</excludedGroups>
+
+    <!-- Fast tests spend most of their time in cold code: one JVM per module, without the optimizing compiler. -->
+    <test.forks>1</test.forks>
+    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
+    <test.reports>surefire-reports</test.reports>
+    <!-- Set by the profile coverage. -->
+    <test.agent/>
+
+    <!-- The profile ci makes these three stricter. -->
+    <test.tries>200</test.tries>
+    <error-prone.test-flags>-XepDisableAllChecks</error-prone.test-flags>
+    <format-check.phase>none</format-check.phase>
+
+    <!-- Error Prone's advisory warnings cannot fail the build. To see them: mvn clean compile -Derror-prone.warnings= -->
+    <error-prone.warnings>-XepDisableAllWarnings</error-prone.warnings>
 
     <!-- exec:java runs in the experiments module only; the others skip it. -->
     <exec.skip>true</exec.skip>
@@ -118,6 +133,7 @@
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jackson.version>2.21.8</jackson.version>
+    <jacoco.version>0.8.15</jacoco.version>
     <jmh.version>1.37</jmh.version>
     <jqwik.version>1.9.3</jqwik.version>
     <jfr-converter.version>4.5</jfr-converter.version>
@@ -500,13 +516,13 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <!-- Two JVMs, as the modules wait for each other. -->
-          <forkCount>2</forkCount>
-          <!-- As in .mvn/jvm.config: most of the time of a test is that of the optimising compiler and of the collector. -->
-          <argLine>-Dfile.encoding=UTF-8 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseParallelGC -XX:NewSize=256m
-            -XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=60000
-            -XX:Tier4BackEdgeThreshold=160000 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1200
-            -XX:LoopUnrollLimit=0 -XX:LoopOptsCount=5</argLine>
+          <forkCount>${test.forks}</forkCount>
+          <argLine>@{test.agent} -Dfile.encoding=UTF-8 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -XX:NewSize=256m
+            -XX:MetaspaceSize=256m ${test.jit}</argLine>
+          <reportsDirectory>${project.build.directory}/${test.reports}</reportsDirectory>
+          <properties>
+            <configurationParameters>jqwik.tries.default = ${test.tries}</configurationParameters>
+          </properties>
           <includes>
             <include>**/*Test.java</include>
             <include>**/*Properties.java</include>
@@ -524,7 +540,7 @@
             <arg>-XDstringConcat=inline</arg>
             <arg>-XDcompilePolicy=simple</arg>
             <arg>--should-stop=ifError=FLOW</arg>
-            <arg>-Xplugin:ErrorProne ${error-prone.flags}</arg>
+            <arg>-Xplugin:ErrorProne ${error-prone.warnings} ${error-prone.flags}</arg>
           </compilerArgs>
           <annotationProcessorPaths>
             <path>
@@ -550,7 +566,7 @@
                 <arg>-XDstringConcat=inline</arg>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
-                <arg>-Xplugin:ErrorProne ${error-prone.flags} -Xep:NullAway:OFF</arg>
+                <arg>-Xplugin:ErrorProne ${error-prone.test-flags} -Xep:NullAway:OFF</arg>
               </compilerArgs>
             </configuration>
           </execution>
@@ -641,7 +657,7 @@
         <executions>
           <execution>
             <id>check-format</id>
-            <phase>verify</phase>
+            <phase>${format-check.phase}</phase>
             <goals>
               <goal>check</goal>
             </goals>
@@ -663,12 +679,73 @@
         <module>experiments/spark</module>
       </modules>
     </profile>
-    <!-- Runs the proofs that mvn verify leaves out, and nothing else. -->
+    <!-- Adds Error Prone on test code, the format check, and jqwik's full number of tries. -->
+    <profile>
+      <id>ci</id>
+      <properties>
+        <test.tries>1000</test.tries>
+        <error-prone.test-flags>${error-prone.warnings} ${error-prone.flags}</error-prone.test-flags>
+        <format-check.phase>verify</format-check.phase>
+      </properties>
+    </profile>
+    <!-- Test JVMs of all modules append to target/coverage/jacoco.exec, until mvn clean. .ci/coverage reports on that file. -->
+    <profile>
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <executions>
+              <execution>
+                <id>coverage-agent</id>
+                <goals>
+                  <goal>prepare-agent</goal>
+                </goals>
+                <configuration>
+                  <propertyName>test.agent</propertyName>
+                  <destFile>${maven.multiModuleProjectDirectory}/target/coverage/jacoco.exec</destFile>
+                  <append>true</append>
+                  <includes>
+                    <include>dev.lockstep.*</include>
+                  </includes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>coverage-reporter</id>
+                <inherited>false</inherited>
+                <phase>initialize</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <artifact>org.jacoco:org.jacoco.cli:${jacoco.version}:jar:nodeps</artifact>
+                  <outputDirectory>${project.build.directory}/coverage</outputDirectory>
+                  <stripVersion>true</stripVersion>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <!-- Runs only the slow tests, which mvn verify leaves out. -->
     <profile>
       <id>proofs</id>
       <properties>
         <groups>slow</groups>
         <excludedGroups/>
+        <!-- These run long enough to gain from the optimizing compiler, tuned as in .mvn/jvm.config. -->
+        <test.jit>-XX:Tier4InvocationThreshold=20000 -XX:Tier4MinInvocationThreshold=2400 -XX:Tier4CompileThreshold=60000
+          -XX:Tier4BackEdgeThreshold=160000 -XX:FreqInlineSize=100 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=1200
+          -XX:LoopUnrollLimit=0 -XX:LoopOptsCount=5</test.jit>
+        <test.reports>surefire-reports-slow</test.reports>
       </properties>
     </profile>
     <!-- What a release has beside its jars: sources, javadoc, and a list of all libraries (target/bom.json, an SBOM). -->

@@ -17,6 +17,8 @@
   <properties>
     <fixtures.phase>generate-test-sources</fixtures.phase>
     <laws.phase>none</laws.phase>
+    <!-- Half of all tests are here, and no other module is left to use the second core. -->
+    <test.forks>2</test.forks>
     <exec.skip>false</exec.skip>
     <exec.mainClass>dev.lockstep.cli.Lockstep</exec.mainClass>
 

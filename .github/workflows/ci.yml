@@ -32,4 +32,4 @@ jobs:
         uses: actions/upload-artifact@v5
         with:
           name: test-reports
-          path: '**/target/surefire-reports/*.txt'
+          path: '**/target/surefire-reports*/*.txt'

@@ -45,6 +45,7 @@
               <skip>false</skip>
               <executable>${java.home}/bin/java</executable>
               <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
                 <argument>-classpath</argument>
                 <classpath/>
                 <argument>dev.lockstep.cli.Lockstep</argument>
