@@ -48,14 +48,14 @@ public final class GossipAntiEntropy implements CatalogEntry {
 
     @Override
     public String description() {
-        return "a hundred replicas of a map become equal: time and cost by how much they differ";
+        return "anti-entropy, 100 replicas: convergence time and cost by divergence";
     }
 
     @Override
     public Scenario scenario() {
         return Scenario.builder("anti-entropy")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.GOSSIP_ANTI_ENTROPY)
                 .nodes(100)
                 .clients(0)
                 .options(AntiEntropyOptions.DEFAULTS.with(Direction.PUSH_PULL, new Seeding(10_000, 100, 100)))

@@ -47,7 +47,7 @@ public final class GossipAntiEntropyUnderFaults implements CatalogEntry {
 
     @Override
     public String description() {
-        return "replicas of a map under random faults: all become equal within the bound of the options; try --trials 2000";
+        return "anti-entropy converges after random faults; try --trials 2000";
     }
 
     @Override
@@ -61,7 +61,7 @@ public final class GossipAntiEntropyUnderFaults implements CatalogEntry {
         AntiEntropyOptions options = AntiEntropyOptions.DEFAULTS;
         return Scenario.builder("anti-entropy")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.GOSSIP_ANTI_ENTROPY_UNDER_FAULTS)
                 .nodes(REPLICAS)
                 .clients(REPLICAS)
                 .options(options)

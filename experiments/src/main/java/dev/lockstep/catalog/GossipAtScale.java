@@ -46,14 +46,14 @@ public final class GossipAtScale implements CatalogEntry {
 
     @Override
     public String description() {
-        return "one rumor among 100,000 nodes in five regions until all know it, with time and memory that it takes";
+        return "one rumor among 100,000 nodes in five regions: time and memory";
     }
 
     @Override
     public Scenario scenario() {
         return Scenario.builder("rumor")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.GOSSIP_AT_SCALE)
                 .nodes(100_000)
                 .clients(0)
                 .options(RumorOptions.DEFAULTS

@@ -71,7 +71,7 @@ public final class GossipBroadcastCompare implements CatalogEntry {
 
     @Override
     public String description() {
-        return "flooding, rumors and trees over HyParView: reach, copies and hops, with and without crashes";
+        return "flooding, rumors and Plumtree compared, with and without crashes";
     }
 
     @Override
@@ -83,7 +83,7 @@ public final class GossipBroadcastCompare implements CatalogEntry {
     public Scenario scenario() {
         return Scenario.builder("broadcast")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.GOSSIP_BROADCAST_COMPARE)
                 .nodes(500)
                 .clients(5)
                 .options(BroadcastOptions.DEFAULTS)

@@ -45,7 +45,7 @@ public final class GossipDemers implements CatalogEntry {
 
     @Override
     public String description() {
-        return "Tables 1 to 3 of Demers et al. (1987) and the rounds of simple epidemics, beside the published figures";
+        return "reproduces Tables 1 to 3 of Demers et al. (1987)";
     }
 
     /**
@@ -78,7 +78,7 @@ public final class GossipDemers implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return GossipRumor.published(name(), description());
+        return GossipRumor.published(name(), ReleasedDescriptions.GOSSIP_DEMERS);
     }
 
     @Override

@@ -51,7 +51,7 @@ public final class GossipLifeguard implements CatalogEntry {
 
     @Override
     public String description() {
-        return "false positives of SWIM with and without Lifeguard when members stall, beside what was published";
+        return "SWIM false positives with and without Lifeguard when members stall";
     }
 
     @Override
@@ -64,7 +64,7 @@ public final class GossipLifeguard implements CatalogEntry {
         Scenario swim = new GossipSwim().scenario();
         Scenario memberlist = swim.toBuilder()
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.GOSSIP_LIFEGUARD)
                 .nodes(128)
                 .options(SwimOptions.DEFAULTS.withGossip(Gossip.MEMBERLIST))
                 .network(swim.network().withLoss(0))

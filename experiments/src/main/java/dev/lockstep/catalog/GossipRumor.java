@@ -40,7 +40,7 @@ public final class GossipRumor implements CatalogEntry {
 
     @Override
     public String description() {
-        return "one rumor among 1,000 nodes, over many trials, beside theory and the tables of Demers et al. (1987)";
+        return "one rumor among 1,000 nodes, compared with theory";
     }
 
     @Override
@@ -50,7 +50,7 @@ public final class GossipRumor implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return published(name(), description());
+        return published(name(), ReleasedDescriptions.GOSSIP_RUMOR);
     }
 
     /** A thousand nodes in common cycles of a second; what they send arrives in the same cycle. */

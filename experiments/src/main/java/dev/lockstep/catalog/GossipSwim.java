@@ -40,7 +40,7 @@ public final class GossipSwim implements CatalogEntry {
 
     @Override
     public String description() {
-        return "SWIM from 10 to 10,000 members beside theory, and with and without Lifeguard under pauses";
+        return "SWIM failure detection from 10 to 10,000 members, compared with theory";
     }
 
     @Override
@@ -57,7 +57,7 @@ public final class GossipSwim implements CatalogEntry {
     public Scenario scenario() {
         return Scenario.builder("swim")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.GOSSIP_SWIM)
                 .nodes(100)
                 .clients(0)
                 .options(SwimOptions.DEFAULTS)

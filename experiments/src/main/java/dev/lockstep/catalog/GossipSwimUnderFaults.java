@@ -38,7 +38,7 @@ public final class GossipSwimUnderFaults implements CatalogEntry {
 
     @Override
     public String description() {
-        return "SWIM under random faults: all views become right within the bound of the options; try --trials 2000";
+        return "SWIM membership converges after random faults; try --trials 2000";
     }
 
     @Override
@@ -51,7 +51,7 @@ public final class GossipSwimUnderFaults implements CatalogEntry {
         FaultIntensity faults = faults();
         return Scenario.builder("swim")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.GOSSIP_SWIM_UNDER_FAULTS)
                 .nodes(MEMBERS)
                 .clients(0)
                 .options(SwimOptions.DEFAULTS)

@@ -45,7 +45,7 @@ public final class PbftAcrossRegions implements CatalogEntry {
 
     @Override
     public String description() {
-        return "four PBFT replicas over four AWS regions serve clients through a primary crash, a partition and loss";
+        return "PBFT in four AWS regions with a primary crash, a partition and loss";
     }
 
     @Override
@@ -53,7 +53,7 @@ public final class PbftAcrossRegions implements CatalogEntry {
         NodeTarget primary = NodeTarget.role("primary");
         return Scenario.builder("pbft")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.PBFT_ACROSS_REGIONS)
                 .nodes(4)
                 .clients(4)
                 .network(NetworkConfig.defaults()

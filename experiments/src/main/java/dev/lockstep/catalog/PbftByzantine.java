@@ -56,14 +56,14 @@ public final class PbftByzantine implements CatalogEntry {
 
     @Override
     public String description() {
-        return "PBFT with f Byzantine replicas, Byzantine clients and bad links by the seed; try --trials 1000";
+        return "PBFT with random Byzantine replicas and clients; try --trials 1000";
     }
 
     @Override
     public Scenario scenario() {
         return Scenario.builder("pbft")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.PBFT_BYZANTINE)
                 .nodes(4)
                 .clients(3)
                 .options(PbftOptions.DEFAULTS

@@ -39,14 +39,14 @@ public final class PbftNormal implements CatalogEntry {
 
     @Override
     public String description() {
-        return "PBFT without faults, one operation at a time: messages and latency beside the theory";
+        return "PBFT normal case: message counts and latency, compared with theory";
     }
 
     @Override
     public Scenario scenario() {
         return Scenario.builder("pbft")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.PBFT_NORMAL)
                 .nodes(4)
                 .clients(1)
                 .options(PbftOptions.DEFAULTS

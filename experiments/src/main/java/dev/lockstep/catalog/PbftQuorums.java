@@ -26,11 +26,14 @@ public final class PbftQuorums implements CatalogEntry {
 
     @Override
     public String description() {
-        return "PBFT without faults under a light load, to be compared with raft-quorums";
+        return "PBFT under light load without faults; compare with raft-quorums";
     }
 
     @Override
     public Scenario scenario() {
-        return QuorumSetup.of("pbft").name(name()).description(description()).build();
+        return QuorumSetup.of("pbft")
+                .name(name())
+                .description(ReleasedDescriptions.PBFT_QUORUMS)
+                .build();
     }
 }

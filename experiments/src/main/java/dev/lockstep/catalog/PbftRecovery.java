@@ -73,7 +73,7 @@ public final class PbftRecovery implements CatalogEntry {
 
     @Override
     public String description() {
-        return "PBFT outlives an attacker who takes one replica after the other, as each is rebooted and recovers";
+        return "PBFT proactive recovery while replicas are compromised one by one";
     }
 
     @Override
@@ -85,7 +85,7 @@ public final class PbftRecovery implements CatalogEntry {
     public Scenario scenario() {
         return Scenario.builder("pbft")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.PBFT_RECOVERY)
                 .nodes(REPLICAS)
                 .clients(3)
                 .options(PbftOptions.DEFAULTS

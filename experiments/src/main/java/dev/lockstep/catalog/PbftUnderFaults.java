@@ -48,14 +48,14 @@ public final class PbftUnderFaults implements CatalogEntry {
 
     @Override
     public String description() {
-        return "PBFT under a fault plan drawn from the seed, then healed: safety, then liveness; try --trials 300";
+        return "PBFT safety and liveness under random faults; try --trials 300";
     }
 
     @Override
     public Scenario scenario() {
         return Scenario.builder("pbft")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.PBFT_UNDER_FAULTS)
                 .nodes(4)
                 .clients(3)
                 .options(PbftOptions.DEFAULTS

@@ -35,14 +35,14 @@ public final class PbftUntuned implements CatalogEntry {
 
     @Override
     public String description() {
-        return "four PBFT replicas over four AWS regions that order one request at a time, to be tuned";
+        return "PBFT without batching in four AWS regions, for 'lockstep tune'";
     }
 
     @Override
     public Scenario scenario() {
         return Scenario.builder("pbft")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.PBFT_UNTUNED)
                 .options(PbftOptions.DEFAULTS.withBatching(
                         BatchingOptions.DEFAULTS.withMaxRequests(1).withConcurrentBatches(1)))
                 .nodes(4)

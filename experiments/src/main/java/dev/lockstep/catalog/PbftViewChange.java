@@ -38,14 +38,14 @@ public final class PbftViewChange implements CatalogEntry {
 
     @Override
     public String description() {
-        return "PBFT gives up primaries that crashed, twice in a row and once more, and loses nothing";
+        return "PBFT view changes after repeated primary crashes";
     }
 
     @Override
     public Scenario scenario() {
         return Scenario.builder("pbft")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.PBFT_VIEW_CHANGE)
                 .nodes(7)
                 .clients(3)
                 .options(PbftOptions.DEFAULTS

@@ -50,8 +50,7 @@ public final class Queueing implements CatalogEntry {
 
     @Override
     public String description() {
-        return "mean wait of M/M/1, M/D/1, M/G/1, M/M/2 and M/M/1/10, and more, beside closed forms; see --set"
-                + " experiment.*";
+        return "M/M/1, M/D/1 and other queues: mean wait, compared with theory";
     }
 
     @Override
@@ -63,7 +62,7 @@ public final class Queueing implements CatalogEntry {
     public Scenario scenario() {
         return Scenario.builder("queue")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.QUEUEING)
                 .nodes(1)
                 .clients(10)
                 .network(NetworkConfig.defaults().withTopology(Topology.mesh(Duration.ZERO)))

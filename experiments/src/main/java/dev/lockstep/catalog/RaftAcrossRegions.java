@@ -46,7 +46,7 @@ public final class RaftAcrossRegions implements CatalogEntry {
 
     @Override
     public String description() {
-        return "five Raft replicas over five AWS regions serve clients through a leader crash, a partition and loss";
+        return "Raft in five AWS regions with a leader crash, a partition and loss";
     }
 
     @Override
@@ -54,7 +54,7 @@ public final class RaftAcrossRegions implements CatalogEntry {
         NodeTarget leader = NodeTarget.role("leader");
         return Scenario.builder("raft")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.RAFT_ACROSS_REGIONS)
                 .nodes(5)
                 .clients(5)
                 // ten milliseconds are little beside the way to the next region, and save most of the messages

@@ -47,7 +47,7 @@ public final class RaftElection implements CatalogEntry {
 
     @Override
     public String description() {
-        return "time that a Raft cluster takes to get a leader, over many trials; see --set experiment.*";
+        return "time to elect a Raft leader, over many trials";
     }
 
     @Override
@@ -62,7 +62,7 @@ public final class RaftElection implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return published(name(), description());
+        return published(name(), ReleasedDescriptions.RAFT_ELECTION);
     }
 
     /** Servers, network and disks as they were for Figure 16. */

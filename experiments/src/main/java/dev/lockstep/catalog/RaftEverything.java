@@ -53,14 +53,14 @@ public final class RaftEverything implements CatalogEntry {
 
     @Override
     public String description() {
-        return "Raft with everything on under faults and administration drawn from the seed; try --trials 1000";
+        return "all Raft features under random faults and administrative actions";
     }
 
     @Override
     public Scenario scenario() {
         return Scenario.builder("raft")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.RAFT_EVERYTHING)
                 .nodes(6)
                 .clients(3)
                 .options(options())

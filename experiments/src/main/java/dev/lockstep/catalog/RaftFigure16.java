@@ -52,7 +52,7 @@ public final class RaftFigure16 implements CatalogEntry {
 
     @Override
     public String description() {
-        return "Figure 16 of the Raft paper, randomness and scale of timeouts, beside the published numbers";
+        return "reproduces Figure 16 of the Raft paper: election timeouts";
     }
 
     @Override
@@ -67,7 +67,7 @@ public final class RaftFigure16 implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return RaftElection.published(name(), description());
+        return RaftElection.published(name(), ReleasedDescriptions.RAFT_FIGURE_16);
     }
 
     @Override

@@ -32,7 +32,7 @@ public final class RaftGroups implements CatalogEntry {
 
     @Override
     public String description() {
-        return "1,000 Raft clusters of five servers in one simulation, with 100,000 operations per second in all";
+        return "1,000 five-server Raft groups, 100,000 operations per second in total";
     }
 
     @Override
@@ -40,7 +40,7 @@ public final class RaftGroups implements CatalogEntry {
         OpenLoop load = OpenLoop.defaults();
         return Scenario.builder("raft")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.RAFT_GROUPS)
                 .nodes(GROUPS * SERVERS)
                 .clients(GROUPS)
                 .groups(GROUPS)

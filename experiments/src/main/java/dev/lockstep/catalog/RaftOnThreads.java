@@ -31,14 +31,14 @@ public final class RaftOnThreads implements CatalogEntry {
 
     @Override
     public String description() {
-        return "three busy Raft replicas in one data centre, for 'lockstep real': threads beside virtual time";
+        return "three busy Raft replicas in one data centre, for 'lockstep real'";
     }
 
     @Override
     public Scenario scenario() {
         return Scenario.builder("raft")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.RAFT_ON_THREADS)
                 .nodes(3)
                 .clients(4)
                 .workload(new ClosedLoop(16, Duration.ZERO, Duration.ofSeconds(1), null, OperationMix.defaults()))

@@ -29,14 +29,14 @@ public final class RaftQuorums implements CatalogEntry {
 
     @Override
     public String description() {
-        return "Raft without faults under a light load, to be compared with pbft-quorums";
+        return "Raft under light load without faults; compare with pbft-quorums";
     }
 
     @Override
     public Scenario scenario() {
         return QuorumSetup.of("raft")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.RAFT_QUORUMS)
                 .options(RaftOptions.DEFAULTS.withInitialState(new InitialState(1, 0, List.of())))
                 .build();
     }

@@ -44,7 +44,7 @@ public final class RaftSplitVotes implements CatalogEntry {
 
     @Override
     public String description() {
-        return "how often votes are split in the first election, beside the closed form";
+        return "split-vote rate in Raft's first election, compared with theory";
     }
 
     @Override
@@ -54,7 +54,7 @@ public final class RaftSplitVotes implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        return RaftElection.published(name(), description()).toBuilder()
+        return RaftElection.published(name(), ReleasedDescriptions.RAFT_SPLIT_VOTES).toBuilder()
                 .disk(Disk.instant())
                 .build();
     }

@@ -58,8 +58,7 @@ public final class RaftThroughput implements CatalogEntry {
 
     @Override
     public String description() {
-        return "throughput of Raft over clients and servers, beside the closed form for the leader's CPU and network"
-                + " card";
+        return "Raft throughput, compared with the leader's CPU and NIC limits";
     }
 
     @Override
@@ -71,7 +70,7 @@ public final class RaftThroughput implements CatalogEntry {
     public Scenario scenario() {
         return Scenario.builder("raft")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.RAFT_THROUGHPUT)
                 .nodes(3)
                 .clients(4)
                 .options(RaftOptions.DEFAULTS

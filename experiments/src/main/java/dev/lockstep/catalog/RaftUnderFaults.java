@@ -43,14 +43,14 @@ public final class RaftUnderFaults implements CatalogEntry {
 
     @Override
     public String description() {
-        return "Raft under a fault plan drawn from the seed, then healed: safety, then liveness; try --trials 1000";
+        return "Raft safety and liveness under random faults; try --trials 1000";
     }
 
     @Override
     public Scenario scenario() {
         return Scenario.builder("raft")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.RAFT_UNDER_FAULTS)
                 .nodes(5)
                 .clients(3)
                 .options(RaftOptions.DEFAULTS

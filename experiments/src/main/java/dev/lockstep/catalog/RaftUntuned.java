@@ -35,7 +35,7 @@ public final class RaftUntuned implements CatalogEntry {
 
     @Override
     public String description() {
-        return "five Raft replicas over three AWS regions with batches and a window of one entry, to be tuned";
+        return "Raft without batching in three AWS regions, for 'lockstep tune'";
     }
 
     @Override
@@ -45,7 +45,7 @@ public final class RaftUntuned implements CatalogEntry {
                 .withPipeline(1, ReplicationOptions.DEFAULTS.pipelineBytes());
         return Scenario.builder("raft")
                 .name(name())
-                .description(description())
+                .description(ReleasedDescriptions.RAFT_UNTUNED)
                 .options(RaftOptions.DEFAULTS.withReplication(replication))
                 .nodes(5)
                 .clients(5)

@@ -47,7 +47,7 @@ public final class RaftWideArea implements CatalogEntry {
 
     @Override
     public String description() {
-        return "elections over a wide area with equal and different logs, beside the published means";
+        return "Raft elections over a WAN, compared with published means";
     }
 
     @Override
@@ -62,7 +62,7 @@ public final class RaftWideArea implements CatalogEntry {
                 // the published figures are those of the plain protocol
                 .withElections(ElectionOptions.PLAIN)
                 .withPersistence(Persistence.BLOCKING);
-        return RaftElection.published(name(), description()).toBuilder()
+        return RaftElection.published(name(), ReleasedDescriptions.RAFT_WIDE_AREA).toBuilder()
                 .options(options)
                 .network(NetworkConfig.defaults()
                         .withTopology(Topology.mesh(

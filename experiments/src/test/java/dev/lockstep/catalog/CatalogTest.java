@@ -85,7 +85,7 @@ class CatalogTest {
         String dashed = entry.getClass().getSimpleName().replaceAll("(?<=.)([A-Z])", "-$1");
         assertThat(entry.name()).isEqualTo(dashed.toLowerCase(Locale.ROOT));
         assertThat(entry.scenario().name()).isEqualTo(entry.name());
-        assertThat(entry.description()).isNotBlank();
+        assertThat(entry.description()).isNotBlank().hasSizeLessThanOrEqualTo(70);
     }
 
     @ParameterizedTest
