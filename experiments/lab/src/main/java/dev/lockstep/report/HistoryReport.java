@@ -20,16 +20,11 @@ public final class HistoryReport {
     /** Prints the table. */
     public void print(PrintStream out) {
         TextTable table = new TextTable()
-                .text("id")
-                .text("began, UTC")
-                .text("command")
-                .text("what")
+                .text("id", "began, UTC", "command", "what")
                 .figures("runs")
                 .text("outcome")
-                .figures("op/s")
-                .figures("p99, ms")
-                .text("commit")
-                .text("fingerprint");
+                .figures("op/s", "p99, ms")
+                .text("commit", "fingerprint");
         for (SessionRow session : sessions) {
             table.row(
                     session.shortId(),

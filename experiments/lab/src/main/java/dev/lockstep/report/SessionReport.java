@@ -63,15 +63,10 @@ public final class SessionReport {
     private String table() {
         TextTable table = new TextTable()
                 .figures("run")
-                .text("scenario")
-                .text("parameters")
-                .text("clock")
+                .text("scenario", "parameters", "clock")
                 .figures("seed")
                 .text("outcome")
-                .figures("op/s")
-                .figures("p50, ms")
-                .figures("p99, ms")
-                .figures("CPU, s")
+                .figures("op/s", "p50, ms", "p99, ms", "CPU, s")
                 .text("fingerprint");
         for (RunRow run : runs) {
             table.row(

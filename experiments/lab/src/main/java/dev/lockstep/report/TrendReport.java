@@ -37,7 +37,7 @@ public final class TrendReport {
         String parameters = SessionReport.parameters(trend.parameters());
         out.println("scenario " + trend.scenario() + (parameters.isEmpty() ? "" : "   " + parameters)
                 + (trend.clock().equals("virtual") ? "" : "   on real threads"));
-        TextTable table = new TextTable().text("from").figures("runs").figures("failed");
+        TextTable table = new TextTable().text("from").figures("runs", "failed");
         measures.forEach(table::figures);
         for (TrendPoint point : trend.points()) {
             List<String> cells =

@@ -15,12 +15,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * The figures of arms side by side: lines over an axis of numbers if there is one, else bars. Lines that are too many for one
  * chart get a chart for each combination of the other parameters.
  */
 final class ArmCharts {
+
+    private static final double PERCENT = 100;
 
     /** As many as there are colours. */
     private static final int MOST_LINES = 6;
@@ -120,5 +123,74 @@ final class ArmCharts {
             others.remove(axis);
             return ArmComparison.text(others);
         }
+    }
+
+    /** One chart of all figures; with a grid, one for each figure, with a row for each cell. */
+    List<Block> forests() {
+        String title = "Difference from " + comparison.first() + ", with 95 % intervals";
+        if (comparison.axes().isEmpty()) {
+            return forest(title, comparison.differences(), Difference::measure, Difference::arm);
+        }
+        List<Block> blocks = new ArrayList<>();
+        for (String measure : measures(comparison)) {
+            blocks.addAll(forest(
+                    title + ": " + measure,
+                    comparison.differences().stream()
+                            .filter(difference -> difference.measure().equals(measure))
+                            .toList(),
+                    difference -> ArmComparison.text(difference.cell()),
+                    Difference::arm));
+        }
+        return blocks;
+    }
+
+    /**
+     * Where the interval of each relative difference lies, beside nothing.
+     *
+     * @param label the row of a difference
+     * @param series to whom it belongs
+     */
+    static List<Block> forest(
+            String title,
+            List<Difference> differences,
+            Function<Difference, String> label,
+            Function<Difference, String> series) {
+        List<Difference> relative = differences.stream()
+                .filter(difference -> difference.relative() != null)
+                .toList();
+        List<Block> blocks = new ArrayList<>();
+        if (!relative.isEmpty()) {
+            List<String> rows = relative.stream().map(label).distinct().toList();
+            Map<String, List<Point>> points = new LinkedHashMap<>();
+            for (Difference difference : relative) {
+                points.computeIfAbsent(series.apply(difference), name -> new ArrayList<>())
+                        .add(point(difference, rows.indexOf(label.apply(difference))));
+            }
+            List<Series> all = new ArrayList<>();
+            points.forEach((name, ofName) -> all.add(new Series(name, Form.POINTS, ofName)));
+            blocks.add(Chart.of(title, ChartAxis.linear("difference", "%"), ChartAxis.categories("", rows), all));
+        }
+        String without = String.join(
+                ", ",
+                differences.stream()
+                        .filter(difference -> difference.relative() == null)
+                        .map(label)
+                        .distinct()
+                        .toList());
+        if (!without.isEmpty()) {
+            blocks.add(new Prose("Not in the chart, as there is no part of 0: " + without + "."));
+        }
+        return blocks;
+    }
+
+    private static Point point(Difference difference, int row) {
+        double base = Math.abs(difference.first()) / PERCENT;
+        Double low = difference.difference().low();
+        Double high = difference.difference().high();
+        return new Point(
+                difference.difference().mean() / base,
+                row,
+                low == null ? null : (Double) (low / base),
+                high == null ? null : (Double) (high / base));
     }
 }

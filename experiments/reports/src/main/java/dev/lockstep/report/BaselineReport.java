@@ -9,6 +9,7 @@ import dev.lockstep.cost.CostComparison;
 import dev.lockstep.cost.CostDifference;
 import dev.lockstep.page.Cell;
 import dev.lockstep.page.Tone;
+import dev.lockstep.page.Verdict;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,20 +38,23 @@ public final class BaselineReport {
 
     /** Prints a row for each case and for each figure that has changed. */
     public void print(PrintStream out) {
-        out.println();
-        out.println(table());
-        out.println();
-        TextTable costs = costs();
-        if (costs != null) {
-            out.println(costs);
-            out.println();
-        }
-        sentences().forEach(out::println);
+        content().print(out);
     }
 
-    /** The cases. */
-    List<CaseComparison> cases() {
-        return cases;
+    Report content() {
+        Tone tone = isRegression() ? Tone.BAD : isInconclusive() ? Tone.WARNING : Tone.GOOD;
+        Report report = new Report(Report.RESULT).banner(new Verdict(tone, outcome()));
+        report.table(table()).table(costs()).gap().prose(sentences()).section("Changes");
+        for (CaseComparison one : cases) {
+            List<Difference> differences =
+                    one.changes().stream().map(Change::difference).toList();
+            report.charts(() -> ArmCharts.forest(
+                    one.name(),
+                    differences,
+                    Difference::measure,
+                    difference -> "change, with its 95 % confidence interval"));
+        }
+        return report;
     }
 
     /** The version that wrote the baseline. */
@@ -59,14 +63,10 @@ public final class BaselineReport {
     }
 
     /** A row for each case and for each figure that has changed. */
-    TextTable table() {
+    private TextTable table() {
         TextTable table = new TextTable()
-                .text("case")
-                .text("behaviour")
-                .text("figure")
-                .figures("baseline")
-                .figures("current")
-                .figures("change")
+                .text("case", "behaviour", "figure")
+                .figures("baseline", "current", "change")
                 .text("");
         for (CaseComparison one : cases) {
             table.row(row(one.name(), behaviour(one), "", "", "", "", remark(one)));
@@ -144,7 +144,7 @@ public final class BaselineReport {
     }
 
     /** How many cases run as they did, and how many are worse. */
-    List<String> sentences() {
+    private List<String> sentences() {
         long same = cases.stream()
                 .filter(one -> one.seeds() > 0 && one.same() == one.seeds())
                 .count();
@@ -170,17 +170,17 @@ public final class BaselineReport {
     }
 
     /** Whether a case or the cost of events is worse. */
-    boolean isRegression() {
+    private boolean isRegression() {
         return hasHigherCosts() || cases.stream().anyMatch(CaseComparison::isRegression);
     }
 
     /** Whether a metric is worse on average, but not significantly. */
-    boolean isInconclusive() {
+    private boolean isInconclusive() {
         return !noted(cases, MetricNote.Kind.INCONCLUSIVE).isEmpty();
     }
 
     /** The verdict in words. */
-    String outcome() {
+    private String outcome() {
         long worse = cases.stream().filter(CaseComparison::isRegression).count();
         List<String> open = noted(cases, MetricNote.Kind.INCONCLUSIVE);
         String none = open.isEmpty()
@@ -194,19 +194,14 @@ public final class BaselineReport {
         return costs != null && costs.isRegression();
     }
 
-    /** What an event costs the machine, beside the baseline; null if that was not, or cannot be, compared. */
-    @Nullable
-    TextTable costs() {
+    /** CPU time per event compared with the baseline; empty if it was not compared. */
+    private TextTable costs() {
         if (costs == null || costs.impossible() != null) {
-            return null;
+            return new TextTable();
         }
         TextTable table = new TextTable()
                 .text("CPU time of an event")
-                .figures("baseline")
-                .figures("current")
-                .figures("times as much")
-                .figures("95 % interval")
-                .figures("p")
+                .figures("baseline", "current", "times as much", "95 % interval", "p")
                 .text("");
         for (CostDifference one : costs.protocols()) {
             table.row(row(

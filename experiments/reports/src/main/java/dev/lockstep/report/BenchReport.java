@@ -6,10 +6,13 @@ import dev.lockstep.bench.BenchSuite;
 import dev.lockstep.bench.Grade;
 import dev.lockstep.bench.LongRun;
 import dev.lockstep.bench.LongRuns;
+import dev.lockstep.bench.Recommendation;
 import dev.lockstep.bench.ScalingGroup;
 import dev.lockstep.bench.Spawning;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Tone;
+import dev.lockstep.page.Verdict;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.HeapUse;
@@ -28,6 +31,11 @@ import org.jspecify.annotations.Nullable;
 
 /** How the cases of a suite came out, for people. A case that was not run is not there. */
 public final class BenchReport {
+
+    private static final String LEGEND = """
+            measured: the worst run. Every run must meet the bounds of a grade and all looser ones.
+            target: what the model predicts; acceptable: good enough; critical: required.
+            A case is MISSED if it violates a critical bound or if a check fails.""";
 
     private static final double MICROS = 1e6;
     private static final double PERCENT = 100;
@@ -68,46 +76,52 @@ public final class BenchReport {
 
     /** Prints a row for each case, what kept it from a better grade, how throughput scales, and what long runs took. */
     public void print(PrintStream out) {
-        out.println();
-        out.println(gradeTable());
-        out.println();
-        out.println(caseTable());
-        out.println();
-        out.println(means());
-        meaning().forEach(out::println);
+        content().print(out);
+    }
+
+    Report content() {
+        BenchCharts charts = new BenchCharts(suite, result, grades, rows());
+        Report report = new Report("Grades", "Recommendations").banner(verdict());
+        report.pageOnly(charts::byCategory).table(new GradeTable(suite, rows(), grades).table());
+        report.section("Throughput and latency").table(caseTable()).gap();
+        report.prose(
+                "mean over seeds " + result.plan().seeds() + (result.plan().alone() > 0 ? ", or of one long run" : ""));
+        report.section("Grades").prose(LEGEND);
+        charts.categories().forEach(category -> report.section(category).charts(() -> charts.of(category)));
         List<ScalingGroup> groups = scalingGroups();
-        groups.forEach(group -> {
-            out.println();
-            out.println(ScalingTable.of(group, result.cells(), spawning));
-        });
         if (!groups.isEmpty()) {
-            out.println();
-            out.println(ScalingTable.MEANING);
+            report.section("Scaling").charts(() -> BenchCharts.scaling(groups));
+            groups.forEach(group -> report.table(ScalingTable.of(group, result.cells(), spawning)));
+            report.gap().prose(ScalingTable.MEANING);
         }
-        if (hasLongRuns()) {
-            out.println();
-            out.println(longRunTable());
-        }
+        report.section("Long runs").table(longRunTable());
         if (!recommendations.isEmpty()) {
-            out.println();
-            out.println("what may help, most pressing first");
-            RecommendationLines.of(recommendations).forEach(out::println);
+            addRecommendations(report.section("Recommendations"));
         }
-        out.println();
-        out.println("grades       " + counts());
-        out.println("succeeded    " + succeeded());
+        return report.gap().findings(List.of("grades       " + counts(), "succeeded    " + succeeded()));
     }
 
-    /** What the figures of {@link #caseTable} are. */
-    String means() {
-        return "mean over seeds " + result.plan().seeds() + (result.plan().alone() > 0 ? ", or of one long run" : "");
+    private void addRecommendations(Report report) {
+        report.gap().textOnly(List.of("recommendations, most urgent first"));
+        int number = 1;
+        for (Advice advice : recommendations) {
+            Recommendation one = advice.recommendation();
+            String proposal = (one.proposal().isWhatIf() ? "what if: " : "")
+                    + one.proposal().text();
+            report.prose(
+                    number++ + ". " + one.name() + " (" + one.grade().text() + "), " + one.limit() + ": " + proposal,
+                    "   " + one.evidence());
+            report.textOnly(List.of("   " + advice.command())).pageOnly(() -> new Preformatted("sh", advice.command()));
+        }
     }
 
-    /** What the grades mean. */
-    List<String> meaning() {
-        return List.of(
-                "every run must meet the bounds of a grade and all looser ones: target is what the model lets one expect,",
-                "acceptable would do, critical must be kept; a case is MISSED if it breaks that, or if a check fails");
+    private Verdict verdict() {
+        long missed = rows().stream()
+                .filter(index -> grades.grade(index) == Grade.MISSED)
+                .count();
+        return missed == 0
+                ? new Verdict(Tone.GOOD, "every case keeps what is critical")
+                : new Verdict(Tone.BAD, missed + " of " + rows().size() + " cases MISSED what is critical");
     }
 
     /** The report as fields of a JSON object. */
@@ -133,7 +147,7 @@ public final class BenchReport {
         json.put("scaling", scalingGroups());
         json.put("spawning", new TreeMap<>(spawning));
         json.put("longRuns", longRuns.runs());
-        json.put("recommendations", RecommendationLines.toJson(recommendations));
+        json.put("recommendations", adviceJson(recommendations));
         return json;
     }
 
@@ -160,23 +174,8 @@ public final class BenchReport {
         return new GradeTable(suite, rows(), grades).csv();
     }
 
-    /** The figures that have bounds, beside them. */
-    TextTable gradeTable() {
-        return new GradeTable(suite, rows(), grades).table();
-    }
-
-    /** What may help. */
-    List<Advice> recommendations() {
-        return recommendations;
-    }
-
-    /** How clusters of a group grow. */
-    TextTable scalingTable(ScalingGroup group) {
-        return ScalingTable.of(group, result.cells(), spawning);
-    }
-
     /** How many of the operations of all cases succeeded. */
-    String succeeded() {
+    private String succeeded() {
         double succeeded = total("operationsSucceeded");
         double invoked = invoked();
         return invoked == 0
@@ -206,13 +205,8 @@ public final class BenchReport {
     }
 
     /** A row for each case, by category. */
-    TextTable caseTable() {
-        TextTable table = new TextTable()
-                .text("case")
-                .figures("op/s")
-                .figures("p50, ms")
-                .figures("p99, ms")
-                .figures("succeeded");
+    private TextTable caseTable() {
+        TextTable table = new TextTable().text("case").figures("op/s", "p50, ms", "p99, ms", "succeeded");
         String category = "";
         for (int index : rows()) {
             BenchCase one = suite.cases().get(index);
@@ -231,24 +225,20 @@ public final class BenchReport {
         return table;
     }
 
-    /** Whether there are long runs. */
-    boolean hasLongRuns() {
-        return !longRuns.runs().isEmpty();
-    }
-
     /** What the long runs have carried, and what they took of this machine. */
-    TextTable longRunTable() {
+    private TextTable longRunTable() {
         TextTable table = new TextTable()
                 .text("one long run")
-                .figures("virtual, s")
-                .figures("events")
-                .figures("messages/s")
-                .figures("CPU, s")
-                .figures("us/event")
-                .figures("us/operation")
-                .figures("heap, MB: 2nd tenth")
-                .figures("last tenth")
-                .figures("growth");
+                .figures(
+                        "virtual, s",
+                        "events",
+                        "messages/s",
+                        "CPU, s",
+                        "us/event",
+                        "us/operation",
+                        "heap, MB: 2nd tenth",
+                        "last tenth",
+                        "growth");
         for (LongRun run : longRuns.runs()) {
             Map<String, Double> heap = run.heap().figures();
             table.row(
@@ -267,7 +257,7 @@ public final class BenchReport {
     }
 
     /** How many cases have which grade. */
-    String counts() {
+    private String counts() {
         Map<Grade, Integer> counts = new LinkedHashMap<>();
         for (Grade grade : Grade.values()) {
             counts.put(grade, 0);
@@ -298,5 +288,22 @@ public final class BenchReport {
 
     private static String text(@Nullable Double value, double factor, String format, String unit) {
         return value == null ? "" : String.format(Locale.ROOT, format, factor * value) + unit;
+    }
+
+    private static List<Map<String, Object>> adviceJson(List<Advice> advices) {
+        List<Map<String, Object>> items = new ArrayList<>();
+        for (Advice advice : advices) {
+            Recommendation one = advice.recommendation();
+            Map<String, Object> item = new LinkedHashMap<>();
+            item.put("priority", items.size() + 1);
+            item.put("case", one.name());
+            item.put("grade", one.grade());
+            item.put("limit", one.limit());
+            item.put("evidence", one.evidence());
+            item.put("proposal", one.proposal());
+            item.put("command", advice.command());
+            items.add(item);
+        }
+        return items;
     }
 }

@@ -4,6 +4,8 @@ import dev.lockstep.comparison.ArmComparison;
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.comparison.Numbers;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Block;
+import dev.lockstep.page.Page;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.NumericAxis;
 import java.io.PrintStream;
@@ -63,15 +65,27 @@ public final class ComparisonReport {
 
     /** Prints the differences as a table with a bar for each, and what is significant as sentences. */
     public void print(PrintStream out) {
-        out.println();
-        out.println(table());
-        out.println();
-        meaning().forEach(out::println);
-        out.println(barMeaning());
-        out.println();
-        warnings().forEach(out::println);
-        findings().forEach(out::println);
-        out.println();
+        content().print(out);
+    }
+
+    private Report content() {
+        ArmCharts charts = new ArmCharts(comparison);
+        TextTable table = table();
+        Report report = new Report("Findings").section("Differences").charts(charts::forests);
+        // on a page, the charts replace the column of bars
+        report.table(table, table.toTable().without("interval"));
+        report.gap().prose(meaning()).textOnly(List.of(barMeaning()));
+        report.gap().findings(warnings()).findings(findings()).gap();
+        return report.section("Side by side").charts(charts::charts);
+    }
+
+    Page page(Block banner, String command, List<String> cost) {
+        String others =
+                String.join(", ", comparison.arms().subList(1, comparison.arms().size()));
+        return content()
+                .banner(banner)
+                .cost(cost)
+                .page(comparison.first() + " compared with " + others, "seeds " + comparison.seeds(), command);
     }
 
     /** What the columns of the table mean. */
@@ -141,12 +155,9 @@ public final class ComparisonReport {
         table.text(arm)
                 .figures(comparison.first())
                 .figures("this " + arm)
-                .figures("difference")
-                .figures("%")
+                .figures("difference", "%")
                 .text("interval")
-                .figures("effect")
-                .figures("p")
-                .figures("pairing");
+                .figures("effect", "p", "pairing");
         comparison.differences().forEach(difference -> table.row(row(difference)));
         return table;
     }

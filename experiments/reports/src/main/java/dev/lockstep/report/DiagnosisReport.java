@@ -4,6 +4,15 @@ import dev.lockstep.bottleneck.Diagnosis;
 import dev.lockstep.bottleneck.Effect;
 import dev.lockstep.bottleneck.Finding;
 import dev.lockstep.bottleneck.Tried;
+import dev.lockstep.page.Chart;
+import dev.lockstep.page.ChartAxis;
+import dev.lockstep.page.Form;
+import dev.lockstep.page.Point;
+import dev.lockstep.page.Prose;
+import dev.lockstep.page.Series;
+import dev.lockstep.page.Tone;
+import dev.lockstep.page.Verdict;
+import dev.lockstep.sweep.Estimate;
 import dev.lockstep.tuning.Goal;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -14,6 +23,8 @@ import java.util.Optional;
 
 /** What holds a scenario back, for people. */
 public final class DiagnosisReport {
+
+    private static final double PERCENT = 100;
 
     private final Diagnosis diagnosis;
     private final Goal goal;
@@ -26,19 +37,24 @@ public final class DiagnosisReport {
 
     /** Prints what was seen, what was tried, and what follows. */
     public void print(PrintStream out) {
-        out.println();
+        content().print(out);
+    }
+
+    Report content() {
+        Report report = new Report(Report.RESULT).section("Evidence").gap();
         for (Finding finding : diagnosis.findings()) {
-            out.println((finding.isSuspect() ? "! " : "  ") + finding.limit() + ": " + finding.evidence());
+            String text = finding.limit() + ": " + finding.evidence();
+            report.textOnly(List.of((finding.isSuspect() ? "! " : "  ") + text));
+            report.pageOnly(() -> finding.isSuspect() ? new Verdict(Tone.WARNING, text) : new Prose(text));
         }
-        out.println();
         if (!diagnosis.tried().isEmpty()) {
-            out.println(table());
-            out.println();
-            out.println(howToRead());
-            out.println();
+            report.section("Changes tried")
+                    .pageOnly(this::chart)
+                    .table(table())
+                    .gap()
+                    .prose(howToRead());
         }
-        verdict().forEach(out::println);
-        out.println();
+        return report.gap().findings(verdict()).gap();
     }
 
     /** The report as a value for JSON. */
@@ -56,10 +72,9 @@ public final class DiagnosisReport {
     }
 
     /** What was tried. */
-    TextTable table() {
+    private TextTable table() {
         TextTable table = new TextTable()
-                .text("limit")
-                .text("tried")
+                .text("limit", "tried")
                 .figures(goal.name())
                 .figures("gain")
                 .text("effect");
@@ -70,14 +85,14 @@ public final class DiagnosisReport {
                     (tried.proposal().isWhatIf() ? "what if: " : "")
                             + tried.proposal().text(),
                     value == null ? "" : goal.text(value),
-                    GainText.of(tried.gain()),
+                    Figures.gain(tried.gain()),
                     effect(tried));
         }
         return table;
     }
 
     /** What the columns of the table mean. */
-    String howToRead() {
+    private String howToRead() {
         return "gain: in " + goal.name() + ", over the scenario as it is" + asItIs()
                 + "; mean ± half width of the 95 % interval of pairs with\nthe same seed, "
                 + diagnosis.seeds().text()
@@ -100,7 +115,7 @@ public final class DiagnosisReport {
     }
 
     /** What follows, in sentences. */
-    List<String> verdict() {
+    private List<String> verdict() {
         List<String> verdict = new ArrayList<>();
         Optional<Tried> limit = diagnosis.limit();
         if (limit.isEmpty()) {
@@ -129,6 +144,23 @@ public final class DiagnosisReport {
     }
 
     private static String unsigned(Tried tried) {
-        return GainText.of(tried.gain()).replaceFirst("^[+]", "");
+        return Figures.gain(tried.gain()).replaceFirst("^[+]", "");
+    }
+
+    private Chart chart() {
+        List<String> names = new ArrayList<>();
+        List<Point> gains = new ArrayList<>();
+        for (Tried tried : diagnosis.tried()) {
+            Estimate gain = tried.gain();
+            if (gain != null && gain.low() != null && gain.high() != null) {
+                gains.add(new Point(PERCENT * gain.mean(), names.size(), PERCENT * gain.low(), PERCENT * gain.high()));
+                names.add(tried.proposal().text());
+            }
+        }
+        return Chart.of(
+                "What each change gained, with 95 % intervals over the pairs",
+                ChartAxis.linear("gain in " + diagnosis.goal().name(), "%"),
+                ChartAxis.categories("", names),
+                List.of(new Series("gain", Form.POINTS, gains)));
     }
 }

@@ -1,9 +1,14 @@
 package dev.lockstep.report;
 
 import dev.lockstep.data.FigureText;
+import dev.lockstep.sweep.Estimate;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
-/** How many digits the figures of reports have. */
+/** Number formats of reports. */
 final class Figures {
+
+    private static final double PERCENT = 100;
 
     /** In the place of a figure that there is none of. */
     static final String NONE = "–";
@@ -35,5 +40,16 @@ final class Figures {
 
     static String counted(long count, String noun) {
         return whole(count) + " " + noun + (count == 1 ? "" : "s");
+    }
+
+    /** Mean ± half width of the interval, with a sign; nothing for null. */
+    static String gain(@Nullable Estimate gain) {
+        if (gain == null) {
+            return "";
+        }
+        String mean = String.format(Locale.ROOT, "%+,.1f %%", PERCENT * gain.mean());
+        return gain.halfWidth() == null
+                ? mean
+                : mean + " ± " + String.format(Locale.ROOT, "%,.1f %%", PERCENT * gain.halfWidth());
     }
 }

@@ -23,12 +23,8 @@ record GradeTable(BenchSuite suite, List<Integer> rows, BenchGrades grades) {
     /** By category; a row for each figure that has bounds. */
     TextTable table() {
         TextTable table = new TextTable()
-                .text("case")
-                .text("grade")
-                .text("measure")
-                .text("measured, of target")
-                .figures("acceptable")
-                .figures("critical");
+                .text("case", "grade", "measure", "measured, of target")
+                .figures("acceptable", "critical");
         String category = "";
         for (int index : rows) {
             BenchCase one = suite.cases().get(index);

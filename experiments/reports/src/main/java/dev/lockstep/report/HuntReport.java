@@ -88,11 +88,7 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
         if (!prey.isEmpty()) {
             TextTable table = new TextTable()
                     .text("check")
-                    .figures("seed")
-                    .figures("runs until found")
-                    .figures("CPU s")
-                    .figures("times")
-                    .figures("steps")
+                    .figures("seed", "runs until found", "CPU s", "times", "steps")
                     .text("what", DETAIL_WIDTH);
             for (Prey one : prey) {
                 table.row(

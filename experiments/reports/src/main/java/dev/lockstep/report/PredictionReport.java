@@ -4,8 +4,6 @@ import com.google.common.base.Strings;
 import dev.lockstep.measure.LatencyHistogram;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
-import dev.lockstep.page.Prose;
-import dev.lockstep.page.Section;
 import dev.lockstep.scenario.CheckText;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.RealResult;
@@ -32,29 +30,30 @@ public final class PredictionReport {
 
     /** Prints the errors, both distributions of latency, and what speaks against believing them. */
     public static void print(Comparison comparison, PrintStream out) {
+        content(comparison).print(out);
+    }
+
+    private static Report content(Comparison comparison) {
         RealResult real = comparison.real();
         RunResult virtual = comparison.virtual().result();
-        out.println();
-        out.println(table(comparison));
+        Report report = new Report(Report.RESULT).table(table(comparison));
         if (real.latency().count() > 0 && virtual.latency().count() > 0) {
-            out.println();
-            picture(percentiles(real.latencyHistogram()), percentiles(virtual.latencyHistogram()))
-                    .forEach(out::println);
+            report.gap()
+                    .textOnly(picture(percentiles(real.latencyHistogram()), percentiles(virtual.latencyHistogram())));
         }
-        out.println();
-        cautions(comparison).forEach(out::println);
+        RealReport.addCharts(report.gap().prose(cautions(comparison)), comparison);
+        return report;
     }
 
     /** The same as a page, with charts. */
     public static Page page(Scenario scenario, Comparison comparison, Thresholds thresholds, String command) {
-        List<Section> sections = new ArrayList<>();
-        sections.add(
-                Section.of("Result", table(comparison).toTable(), new Prose(String.join("\n", cautions(comparison)))));
-        ThresholdTable.of(thresholds).ifPresent(table -> sections.add(Section.of("Thresholds", table)));
-        sections.addAll(RealPage.charts(comparison));
-        sections.add(RealPage.again(scenario, command));
-        return new Page(
-                scenario.name() + ", predicted and measured", comparison.real().threads(), sections);
+        return content(comparison)
+                .thresholds(thresholds)
+                .scenario(RealReport.NOT_REPRODUCIBLE, scenario)
+                .page(
+                        scenario.name() + ", predicted and measured",
+                        comparison.real().threads(),
+                        command);
     }
 
     private static List<String> cautions(Comparison comparison) {
@@ -69,11 +68,7 @@ public final class PredictionReport {
     }
 
     private static TextTable table(Comparison comparison) {
-        TextTable table = new TextTable()
-                .text("")
-                .figures("measured")
-                .figures("predicted")
-                .figures("error");
+        TextTable table = new TextTable().text("").figures("measured", "predicted", "error");
         for (PredictionError row : PredictionError.of(comparison)) {
             Double error = row.error();
             table.row(

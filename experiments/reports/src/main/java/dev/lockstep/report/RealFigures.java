@@ -49,18 +49,9 @@ final class RealFigures {
         this.keptWaitingSeconds = use == null ? null : keptWaitingSeconds(use);
     }
 
-    /** One line per figure: measured, predicted, and the ratio. */
-    String table() {
-        return rows().toString();
-    }
-
-    /** The same, to be laid out by somebody else. */
+    /** One row per metric: measured, predicted, and their ratio. */
     TextTable rows() {
-        TextTable table = new TextTable()
-                .text("")
-                .figures("real threads")
-                .figures("virtual time")
-                .figures("real / virtual");
+        TextTable table = new TextTable().text("").figures("real threads", "virtual time", "real / virtual");
         add(table, "operations per second", real.operationsPerSecond(), virtual.operationsPerSecond());
         addLatency(table, "p50", LatencySummary::p50Millis);
         addLatency(table, "p90", LatencySummary::p90Millis);

@@ -1,28 +1,35 @@
 package dev.lockstep.report;
 
-import dev.lockstep.check.Undecided;
 import dev.lockstep.host.DropReason;
+import dev.lockstep.measure.LatencyHistogram;
+import dev.lockstep.page.Chart;
+import dev.lockstep.page.Tone;
+import dev.lockstep.page.Verdict;
 import dev.lockstep.realtime.GarbageUse;
 import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.Lateness;
 import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.realtime.ThreadUse;
-import dev.lockstep.scenario.CheckResult;
-import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
-import dev.lockstep.scenario.CheckText;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.RunResult;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A run on real threads beside the same scenario in virtual time, for people. */
 public final class RealReport {
+
+    static final String NOT_REPRODUCIBLE =
+            "Runs on real threads are not reproducible: the seed fixes random choices, but not thread scheduling.";
 
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double NANOS_PER_MILLI = 1e6;
@@ -32,59 +39,64 @@ public final class RealReport {
     /** More replicas than these are added up. */
     private static final int MOST_ROWS = 16;
 
-    private final Comparison comparison;
-    private final RealResult real;
-    private final PrintStream out;
-
-    private RealReport(Comparison comparison, PrintStream out) {
-        this.comparison = comparison;
-        this.real = comparison.real();
-        this.out = out;
-    }
-
     /** Prints both sides and what differs. */
     public static void print(Comparison comparison, PrintStream out) {
-        RealReport report = new RealReport(comparison, out);
-        if (!comparison.real().faults().isEmpty()) {
-            report.printTimeline();
-        }
-        if (!comparison.real().administration().isEmpty()) {
-            report.line("");
-            report.line(
-                    AdministrationTable.of(comparison.real().administration()).toString());
-        }
-        RealFigures figures = new RealFigures(comparison);
-        report.line("");
-        report.line(figures.table());
-        ResourceUse use = comparison.real().resources();
-        if (use == null) {
-            report.line("");
-            report.line("the run ended before measuring began");
-        } else {
-            report.line("");
-            report.line(threads(use).toString());
-            report.line("");
-            machine(comparison, use.garbage()).forEach(report::line);
-        }
-        report.line("");
-        figures.differences().forEach(report::line);
-        report.printChecks();
+        content(comparison).print(out);
     }
 
-    private void printTimeline() {
-        line("");
-        new Timeline(real.succeededPerSecond()).lines(real.faults()).forEach(this::line);
+    static Report content(Comparison comparison) {
+        RealResult real = comparison.real();
+        RealFigures figures = new RealFigures(comparison);
+        Report report = new Report(Report.RESULT);
+        addCharts(report, comparison);
+        if (!real.faults().isEmpty()) {
+            report.gap().textOnly(new Timeline(real.succeededPerSecond()).lines(real.faults()));
+        }
+        report.section("Administration").table(RunReport.administration(real.administration()));
+        report.section(Report.RESULT).table(figures.rows());
+        ResourceUse use = real.resources();
+        if (use == null) {
+            report.gap().prose("the run ended before measuring began");
+        } else {
+            report.table(threads(use)).gap().aligned(machine(comparison, use.garbage()));
+        }
+        addChecks(report.gap().findings(figures.differences()).gap(), comparison);
+        return report;
+    }
+
+    private static void addChecks(Report report, Comparison comparison) {
+        RealResult real = comparison.real();
+        RunResult virtual = comparison.virtual().result();
+        List<String> findings = new ArrayList<>();
+        real.violations().forEach(violation -> findings.add(violation.textOnRealThreads()));
+        virtual.violations().forEach(violation -> findings.add(violation.text()));
+        real.undecided().forEach(check -> findings.add(UndecidedText.of(check) + " (real threads)"));
+        virtual.undecided().forEach(check -> findings.add(UndecidedText.of(check) + " (virtual time)"));
+        report.findings(FaultNotes.of(comparison))
+                .checks(CheckSummary.of(real.checks()))
+                .findings(findings);
+        Verdict verdict = Verdicts.of(comparison.checks());
+        String basis =
+                verdict.tone() == Tone.GOOD ? ", on the record of " + Figures.whole(real.events()) + " events" : "";
+        report.verdict(new Verdict(verdict.tone(), verdict.text() + basis));
+    }
+
+    /** Adds sections on latency, throughput and resources, where they were measured. */
+    static void addCharts(Report report, Comparison comparison) {
+        RealResult real = comparison.real();
+        Supplier<TimeCharts> time = () -> new TimeCharts(real.asRunResult(), "time");
+        if (real.latency().count() > 0) {
+            report.section("Latency").charts(() -> latencyCharts(comparison));
+            report.section("Over time").charts(() -> time.get().throughputAndLatency());
+        }
+        report.section("Resources").charts(() -> time.get().resources(real.samples(), real.measuredFromSeconds()));
     }
 
     /** What each thread took. */
-    static TextTable threads(ResourceUse use) {
+    private static TextTable threads(ResourceUse use) {
         double seconds = use.measuredNanos() / NANOS_PER_SECOND;
-        TextTable table = new TextTable()
-                .text("thread")
-                .figures("CPU, s")
-                .figures("of a core")
-                .figures("allocated, MiB/s")
-                .figures("callbacks");
+        TextTable table =
+                new TextTable().text("thread").figures("CPU, s", "of a core", "allocated, MiB/s", "callbacks");
         addReplicas(table, use.replicas(), seconds);
         if (use.clients() != null) {
             addThread(table, "clients", use.clients(), seconds, "");
@@ -140,7 +152,7 @@ public final class RealReport {
     }
 
     /** What the run had and how the machine bore it, in lines. */
-    static List<String> machine(Comparison comparison, GarbageUse garbage) {
+    private static List<String> machine(Comparison comparison, GarbageUse garbage) {
         RealResult real = comparison.real();
         Lateness late = real.lateness();
         List<String> lines = new ArrayList<>();
@@ -173,23 +185,6 @@ public final class RealReport {
                 real.measuredFromSeconds(),
                 comparison.virtual().result().wallSeconds()));
         return lines;
-    }
-
-    private void printChecks() {
-        line("");
-        FaultNotes.of(comparison).forEach(this::line);
-        CheckText.lines(CheckSummary.of(real.checks())).forEach(this::line);
-        real.violations().forEach(violation -> line(violation.textOnRealThreads()));
-        comparison.virtual().result().violations().forEach(violation -> line(violation.text()));
-        printUndecided(real.undecided(), " (real threads)");
-        printUndecided(comparison.virtual().result().undecided(), " (virtual time)");
-        List<CheckResult> checks = comparison.checks();
-        String basis = String.format(Locale.ROOT, ", on the record of %,d events", real.events());
-        line(CheckText.verdict(checks) + (CheckStatus.of(checks) == CheckStatus.PASSED ? basis : ""));
-    }
-
-    private void printUndecided(List<Undecided> checks, String where) {
-        checks.forEach(check -> line(UndecidedText.of(check) + where));
     }
 
     private static String collections(GarbageUse garbage) {
@@ -227,7 +222,14 @@ public final class RealReport {
         return String.format(Locale.ROOT, "%.0f %%", share * 100);
     }
 
-    private void line(String text) {
-        out.println(text);
+    /** Both distributions in one picture. */
+    private static List<Chart> latencyCharts(Comparison comparison) {
+        Map<String, LatencyHistogram> both = new LinkedHashMap<>();
+        both.put("real threads", LatencyHistogram.parse(comparison.real().latencyHistogram()));
+        RunResult virtual = comparison.virtual().result();
+        if (virtual.latency().count() > 0) {
+            both.put("virtual time", LatencyHistogram.parse(virtual.latencyHistogram()));
+        }
+        return List.of(RunCharts.percentiles(both, Map.of()), RunCharts.cumulative(both));
     }
 }

@@ -1,52 +1,38 @@
 package dev.lockstep.report;
 
+import dev.lockstep.data.FigureText;
+import dev.lockstep.measure.ActionOutcome;
+import dev.lockstep.measure.KindLatency;
+import dev.lockstep.measure.LatencySummary;
+import dev.lockstep.measure.LoadStep;
+import dev.lockstep.measure.PhaseLatency;
+import dev.lockstep.measure.SlowOperation;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Prose;
 import dev.lockstep.scenario.CheckSummary;
-import dev.lockstep.scenario.CheckText;
+import dev.lockstep.scenario.FaultImpact;
+import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.NodeUse;
 import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.TrafficByKind;
+import dev.lockstep.scenario.Violation;
 import java.io.PrintStream;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 
-/** The result of one run, for people at a terminal. */
+/** The report on one run. A table added to {@link #content} appears in text, Markdown and HTML. */
 public final class RunReport {
+
+    private static final int MAX_NODE_ROWS = 16;
+
+    private static final int FAULT_WIDTH = 34;
 
     private static final int SLOWEST = 3;
 
-    private final RunResult result;
-    private final PrintStream out;
-
-    private RunReport(RunResult result, PrintStream out) {
-        this.result = result;
-        this.out = out;
-    }
-
     /** Prints a result. */
     public static void print(RunResult result, PrintStream out) {
-        RunReport report = new RunReport(result, out);
-        if (result.operations().invoked() > 0) {
-            report.printOperations();
-        }
-        if (!result.administration().isEmpty()) {
-            report.table(AdministrationTable.of(result.administration()));
-        }
-        report.table(NodeUseTable.of(result.nodes()));
-        if (!result.measures().isEmpty()) {
-            report.table(RunTables.measures(result));
-        }
-        report.table(RunTables.traffic(result));
-        report.line("");
-        FaultNotes.of(result.faults()).forEach(report::line);
-        CheckText.lines(CheckSummary.of(result.checks())).forEach(report::line);
-        RunSentences.cost(result).forEach(report::line);
-        report.line("fingerprint  " + result.fingerprint());
-        if (result.held()) {
-            report.line(RunSentences.safety(result));
-        }
-        result.violations().forEach(violation -> report.line(violation.text()));
-        if (result.held()) {
-            result.undecided().forEach(check -> report.line(UndecidedText.of(check)));
-        }
-        report.line(Verdicts.of(result).text());
+        content(result).print(out);
     }
 
     /**
@@ -65,35 +51,299 @@ public final class RunReport {
         return RunSummary.fit(line, maxLines);
     }
 
-    private void printOperations() {
-        table(RunTables.latency(result));
-        RunSentences.operations(result).forEach(this::line);
-        RunSentences.availability(result).ifPresent(text -> line("availability " + text));
+    static Report content(RunResult result) {
+        RunCharts charts = new RunCharts(result);
+        Report report = new Report(Report.RESULT, "Latency", "Over time");
+        if (result.operations().invoked() > 0) {
+            addOperations(report, result, charts);
+            addTimeline(report, result);
+        }
+        report.section("Administration").table(administration(result.administration()));
+        report.section("Nodes").pageOnly(charts::nodes).table(utilization(result.nodes()));
+        report.section("Metrics").table(measures(result));
+        report.section("Messages").charts(charts::messages).table(traffic(result));
+        report.section(Report.RESULT).gap().findings(FaultNotes.of(result.faults()));
+        report.checks(CheckSummary.of(result.checks()));
+        report.cost(RunSentences.cost(result)).textOnly(List.of("fingerprint  " + result.fingerprint()));
+        report.findings(result.violations().stream().map(Violation::text).toList());
+        if (result.held()) {
+            report.prose(RunSentences.safety(result));
+            report.findings(result.undecided().stream().map(UndecidedText::of).toList());
+        }
+        return report.verdict(Verdicts.of(result));
+    }
+
+    private static void addOperations(Report report, RunResult result, RunCharts charts) {
+        report.section("Latency").charts(charts::latency).table(latency(result));
+        report.section(Report.RESULT).prose(RunSentences.operations(result));
+        RunSentences.availability(result).ifPresent(text -> report.textOnly(List.of("availability " + text)));
         if (!result.phases().isEmpty()) {
-            table(RunTables.phases(result));
+            report.section("Phases").pageOnly(charts::phases).table(phases(result));
         }
-        if (!result.loadSteps().isEmpty()) {
-            table(RunTables.loadSteps(result));
-        }
-        if (!result.operationsByKind().isEmpty()) {
-            table(RunTables.kinds(result));
-        }
-        if (!result.slowestOperations().isEmpty()) {
-            table(RunTables.slowest(result, SLOWEST));
-        }
-        line("");
-        new Timeline(result.succeededPerSecond()).lines(result.faults()).forEach(this::line);
-        if (!result.faultImpacts().isEmpty()) {
-            table(RunTables.faultImpacts(result));
+        report.section("Load steps").table(loadSteps(result));
+        report.section("Operations").table(kinds(result));
+        report.table(
+                slowest(result, SLOWEST), slowest(result, Integer.MAX_VALUE).toTable());
+    }
+
+    private static void addTimeline(Report report, RunResult result) {
+        report.section("Over time").charts(() -> new TimeCharts(result).throughputAndLatency());
+        report.gap().textOnly(new Timeline(result.succeededPerSecond()).lines(result.faults()));
+        report.table(faultImpacts(result));
+        int faults = FaultWindow.effective(result.faults()).size();
+        if (faults > Timeline.MOST_FAULTS) {
+            report.pageOnly(() -> new Prose(
+                    "The charts mark the first " + Timeline.MOST_FAULTS + " of " + Figures.whole(faults) + " faults."));
         }
     }
 
-    private void table(TextTable table) {
-        line("");
-        line(table.toString());
+    /** Latency by region, and of all clients. */
+    static TextTable latency(RunResult result) {
+        TextTable table =
+                new TextTable().text("latency, ms").figures("operations", "p50", "p90", "p99", "p99.9", "max");
+        result.latencyByGroup().forEach((group, latency) -> addLatency(table, group, latency));
+        addLatency(table, "all clients", result.latency());
+        return table;
     }
 
-    private void line(String text) {
-        out.println(text);
+    /** A dash if no operation succeeded. */
+    static String millis(LatencySummary latency, double millis) {
+        return latency.count() == 0 ? Figures.NONE : Figures.hundredths(millis);
+    }
+
+    private static void addLatency(TextTable table, String group, LatencySummary latency) {
+        table.row(
+                group,
+                Figures.whole(latency.count()),
+                millis(latency, latency.p50Millis()),
+                millis(latency, latency.p90Millis()),
+                millis(latency, latency.p99Millis()),
+                millis(latency, latency.p999Millis()),
+                millis(latency, latency.maxMillis()));
+    }
+
+    /** What clients got on each step of a load in stairs. */
+    private static TextTable loadSteps(RunResult result) {
+        TextTable table =
+                new TextTable().figures("step from, s", "asked/s", "done/s", "p50, ms", "p95", "p99", "not done");
+        for (LoadStep step : result.loadSteps()) {
+            LatencySummary latency = step.latency();
+            table.row(
+                    Figures.of(step.fromSeconds()),
+                    FigureText.fixed(step.askedPerSecond(), 1),
+                    FigureText.fixed(step.donePerSecond(), 1),
+                    millis(latency, latency.p50Millis()),
+                    millis(latency, latency.p95Millis()),
+                    millis(latency, latency.p99Millis()),
+                    Figures.whole(step.notDone()));
+        }
+        return table;
+    }
+
+    /** What became of operations by their kind. */
+    private static TextTable kinds(RunResult result) {
+        TextTable table =
+                new TextTable().text("kind, ms").figures("succeeded", "failed", "given up", "p50", "p95", "p99", "max");
+        for (KindLatency kind : result.operationsByKind()) {
+            String onlyWay =
+                    kind.ways().size() == 1 ? ", " + String.join("", kind.ways().keySet()) : "";
+            addKind(
+                    table,
+                    kind.kind() + onlyWay,
+                    kind.latency(),
+                    Figures.whole(kind.failed()),
+                    Figures.whole(kind.abandoned()));
+            if (onlyWay.isEmpty()) {
+                kind.ways().forEach((way, latency) -> addKind(table, "  " + way, latency, "", ""));
+            }
+        }
+        return table;
+    }
+
+    private static void addKind(TextTable table, String name, LatencySummary latency, String failed, String givenUp) {
+        table.row(
+                name,
+                Figures.whole(latency.count()),
+                failed,
+                givenUp,
+                millis(latency, latency.p50Millis()),
+                millis(latency, latency.p95Millis()),
+                millis(latency, latency.p99Millis()),
+                millis(latency, latency.maxMillis()));
+    }
+
+    /** The operations that took longest. */
+    private static TextTable slowest(RunResult result, int most) {
+        TextTable table = new TextTable()
+                .text("slowest", "key")
+                .figures("client", "asked at, s", "took, ms")
+                .text("longest phase")
+                .text("meanwhile", FAULT_WIDTH);
+        for (SlowOperation slow :
+                result.slowestOperations().stream().limit(most).toList()) {
+            Double phase = slow.phaseMillis();
+            table.row(
+                    slow.kind(),
+                    slow.key() == null ? "" : slow.key(),
+                    Figures.whole(slow.client()),
+                    Figures.thousandths(slow.atSeconds()),
+                    Figures.hundredths(slow.latencyMillis()),
+                    phase == null ? "" : slow.phase() + " " + Figures.hundredths(phase),
+                    String.join("; ", slow.faults()));
+        }
+        return table;
+    }
+
+    /** Where the time of operations went; there is at least one phase. */
+    private static TextTable phases(RunResult result) {
+        long operations = result.phases().get(0).operations();
+        TextTable table = new TextTable()
+                .text("phase, of " + Figures.whole(operations) + " operations")
+                .figures("mean, ms", "share", "p50", "p99", "max");
+        for (PhaseLatency phase : result.phases()) {
+            table.row(
+                    phase.phase(),
+                    Figures.hundredths(phase.meanMillis()),
+                    String.format(Locale.ROOT, "%.1f %%", 100 * phase.share()),
+                    Figures.hundredths(phase.p50Millis()),
+                    Figures.hundredths(phase.p99Millis()),
+                    Figures.hundredths(phase.maxMillis()));
+        }
+        return table;
+    }
+
+    /** What clients felt of each fault; of many, of those after which nobody answered for longest. */
+    private static TextTable faultImpacts(RunResult result) {
+        TextTable table =
+                new TextTable().text("after a fault began").figures("longest outage, s", "throughput back after, s");
+        List<FaultImpact> impacts = result.faultImpacts();
+        List<FaultImpact> worst = impacts.size() <= Timeline.MOST_FAULTS
+                ? impacts
+                : impacts.stream()
+                        .sorted(Comparator.comparingDouble(FaultImpact::outageSeconds)
+                                .reversed())
+                        .limit(Timeline.MOST_FAULTS)
+                        .toList();
+        for (FaultImpact impact : worst) {
+            table.row(impact.fault(), outage(impact), recovery(impact));
+        }
+        if (impacts.size() > worst.size()) {
+            double least = worst.get(worst.size() - 1).outageSeconds();
+            table.row(
+                    "and " + Figures.whole(impacts.size() - worst.size()) + " more, at most",
+                    Figures.thousandths(least),
+                    "");
+        }
+        return table;
+    }
+
+    /** A dash if the fault caused no outage. */
+    private static String outage(FaultImpact impact) {
+        return impact.outageSeconds() == 0 ? Figures.NONE : Figures.thousandths(impact.outageSeconds());
+    }
+
+    private static String recovery(FaultImpact impact) {
+        Double recovery = impact.recoverySeconds();
+        if (recovery != null) {
+            return Figures.thousandths(recovery);
+        }
+        return impact.throughputLost() ? "not in this run" : Figures.NONE;
+    }
+
+    /** Availability and the protocol's own metrics. */
+    private static TextTable measures(RunResult result) {
+        TextTable table = new TextTable().text("measure").figures("value");
+        result.measures().forEach((name, value) -> table.row(name, Figures.of(value)));
+        return table;
+    }
+
+    /** What was sent, by type, and what became of it where it did not arrive. */
+    private static TextTable traffic(RunResult result) {
+        TextTable table = new TextTable().text("messages").figures("count", "bytes");
+        result.messages()
+                .forEach((kind, sent) -> table.row(kind, Figures.whole(sent.messages()), Figures.whole(sent.bytes())));
+        table.row("all messages", Figures.whole(messages(result)), Figures.whole(bytes(result)));
+        long succeeded = result.operations().succeeded();
+        if (succeeded > 0) {
+            table.row(
+                    "per operation",
+                    Figures.hundredths((double) messages(result) / succeeded),
+                    Figures.hundredths((double) bytes(result) / succeeded));
+        }
+        result.drops().forEach((reason, count) -> {
+            if (count > 0) {
+                table.row("lost: " + reason.toLowerCase(Locale.ROOT).replace('_', ' '), Figures.whole(count), "");
+            }
+        });
+        if (result.damaged() > 0) {
+            table.row("arrived damaged", Figures.whole(result.damaged()), "");
+        }
+        return table;
+    }
+
+    /** Number of messages sent. */
+    static long messages(RunResult result) {
+        return result.messages().values().stream()
+                .mapToLong(TrafficByKind::messages)
+                .sum();
+    }
+
+    /** Bytes sent. */
+    static long bytes(RunResult result) {
+        return result.messages().values().stream()
+                .mapToLong(TrafficByKind::bytes)
+                .sum();
+    }
+
+    static TextTable administration(List<ActionOutcome> actions) {
+        TextTable table = new TextTable().figures("asked at, s").text("action", "outcome");
+        for (ActionOutcome action : actions) {
+            table.row(
+                    Figures.thousandths(action.requestedSeconds()),
+                    action.action().toString(),
+                    outcome(action));
+        }
+        return table;
+    }
+
+    private static String outcome(ActionOutcome action) {
+        Double ended = action.endedSeconds();
+        if (ended == null) {
+            return "pending at the end";
+        }
+        String after = " after " + Figures.thousandths(ended - action.requestedSeconds()) + " s";
+        return action.reason() == null ? "done" + after : "refused" + after + ": " + action.reason();
+    }
+
+    private static TextTable utilization(List<NodeUse> nodes) {
+        TextTable table = new TextTable()
+                .text(utilizationTitle(nodes.size()))
+                .figures("CPU", "inbox, mean", "longest", "network card", "disk");
+        busiest(nodes)
+                .forEach(node -> table.row(
+                        "node " + node.node(),
+                        percent(node.cpu()),
+                        Figures.hundredths(node.meanInbox()),
+                        Figures.whole(node.longestInbox()),
+                        node.networkCard() == 0 ? "" : percent(node.networkCard()),
+                        percent(node.disk())));
+        return table;
+    }
+
+    /** All replicas if they are few, else those with the busiest CPUs, in the order of their ids. */
+    static List<NodeUse> busiest(List<NodeUse> nodes) {
+        return nodes.stream()
+                .sorted(Comparator.comparingDouble(NodeUse::cpu).reversed().thenComparingInt(NodeUse::node))
+                .limit(MAX_NODE_ROWS)
+                .sorted(Comparator.comparingInt(NodeUse::node))
+                .toList();
+    }
+
+    private static String utilizationTitle(int nodes) {
+        return nodes <= MAX_NODE_ROWS ? "busy" : "the busiest " + MAX_NODE_ROWS + " of " + Figures.whole(nodes);
+    }
+
+    private static String percent(double share) {
+        return String.format(Locale.ROOT, "%.1f %%", 100 * share);
     }
 }

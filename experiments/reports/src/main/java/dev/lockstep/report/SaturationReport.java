@@ -1,5 +1,11 @@
 package dev.lockstep.report;
 
+import dev.lockstep.page.Band;
+import dev.lockstep.page.Chart;
+import dev.lockstep.page.ChartAxis;
+import dev.lockstep.page.Form;
+import dev.lockstep.page.Point;
+import dev.lockstep.page.Series;
 import dev.lockstep.saturation.LoadPoint;
 import dev.lockstep.saturation.Saturation;
 import dev.lockstep.saturation.SeedSaturation;
@@ -19,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 /** How much load a system takes, for people. */
 public final class SaturationReport {
 
+    private static final ChartAxis OFFERED = ChartAxis.linear("offered load", "operations/s");
+    private static final double PERCENT = 100;
+
     /** What may be busy, by the name of the figure. */
     private static final Map<String, String> RESOURCES =
             Map.of(RunFigures.CPU_MAX, "CPU", RunFigures.CARD_MAX, "network card", RunFigures.DISK_MAX, "disk");
@@ -34,16 +43,21 @@ public final class SaturationReport {
 
     /** Prints what the system gives at each load, and where it ends. */
     public void print(PrintStream out) {
-        out.println();
+        content().print(out);
+    }
+
+    Report content() {
+        Report report =
+                new Report(Report.RESULT).table(table()).gap().findings(List.of(String.join("\n", sentences())));
         if (!result.curve().isEmpty()) {
-            out.println(table());
-            out.println();
+            report.section("Saturation").pageOnly(this::throughputChart).pageOnly(this::latencyChart);
+            report.section("Utilization").pageOnly(this::useChart);
         }
-        sentences().forEach(out::println);
+        return report;
     }
 
     /** Where the bounds break, what is completed at most, and what is busy then. */
-    List<String> sentences() {
+    private List<String> sentences() {
         List<String> lines = new ArrayList<>();
         lines.add("bounds       " + String.join(", ", result.plan().bounds()));
         addRate(lines);
@@ -73,16 +87,17 @@ public final class SaturationReport {
     }
 
     /** A row for each load. */
-    TextTable table() {
+    private TextTable table() {
         TextTable table = new TextTable()
-                .figures("asked for, op/s")
-                .figures("completed")
-                .figures("held 80 % of the time")
-                .figures("variation")
-                .figures("succeeded")
-                .figures("steady p50, ms")
-                .figures("steady p99, ms")
-                .figures("bounds kept");
+                .figures(
+                        "asked for, op/s",
+                        "completed",
+                        "held 80 % of the time",
+                        "variation",
+                        "succeeded",
+                        "steady p50, ms",
+                        "steady p99, ms",
+                        "bounds kept");
         for (LoadPoint point : result.curve()) {
             table.row(
                     rate(point.rate()),
@@ -209,5 +224,65 @@ public final class SaturationReport {
         return estimate == null
                 ? ""
                 : text(estimate, factor, digits, unit) + Figures.coverage(estimate.runs(), point.runs());
+    }
+
+    private Chart throughputChart() {
+        List<Point> asked = result.curve().stream()
+                .map(point -> Point.of(point.rate(), point.rate()))
+                .toList();
+        return new Chart(
+                "What is completed",
+                OFFERED,
+                ChartAxis.linear("completed", "operations/s"),
+                List.of(
+                        series("completed", RunFigures.OPERATIONS_PER_SECOND, 1),
+                        series("held 80 % of the time", RunFigures.OPERATIONS_PER_SECOND_HELD, 1),
+                        new Series("asked for", Form.LINE, asked)),
+                marks());
+    }
+
+    private Chart latencyChart() {
+        return new Chart(
+                "Latency after the warm-up",
+                OFFERED,
+                ChartAxis.logarithmic("latency", "ms"),
+                List.of(series("p50", RunFigures.STEADY_P50, 1), series("p99", RunFigures.STEADY_P99, 1)),
+                marks());
+    }
+
+    private Chart useChart() {
+        return new Chart(
+                "Use of the busiest node",
+                OFFERED,
+                ChartAxis.linear("busy", "%"),
+                List.of(
+                        series("CPU", RunFigures.CPU_MAX, PERCENT),
+                        series("network card", RunFigures.CARD_MAX, PERCENT),
+                        series("disk", RunFigures.DISK_MAX, PERCENT)),
+                marks());
+    }
+
+    private Series series(String name, String measure, double factor) {
+        List<Point> points = new ArrayList<>();
+        for (LoadPoint load : result.curve()) {
+            Estimate estimate = load.measures().get(measure);
+            if (estimate != null) {
+                Double low = estimate.low();
+                Double high = estimate.high();
+                points.add(new Point(
+                        load.rate(),
+                        factor * estimate.mean(),
+                        low == null ? null : (Double) (factor * low),
+                        high == null ? null : (Double) (factor * high)));
+            }
+        }
+        return new Series(name, Form.LINE, points);
+    }
+
+    private List<Band> marks() {
+        Estimate rate = result.rate();
+        return rate == null
+                ? List.of()
+                : List.of(new Band("saturation point, mean over the seeds", rate.mean(), rate.mean()));
     }
 }

@@ -43,14 +43,9 @@ public final class ScalingTable {
     static TextTable of(ScalingGroup group, List<CellResult> cells, Map<String, Spawning> spawning) {
         TextTable table = new TextTable()
                 .text("scaling of " + group.name())
-                .figures("nodes")
-                .figures("op/s")
-                .figures("speed-up")
-                .figures("efficiency")
+                .figures("nodes", "op/s", "speed-up", "efficiency")
                 .text("busiest")
-                .figures("messages/op")
-                .figures("spawn, ms")
-                .figures("kB/node");
+                .figures("messages/op", "spawn, ms", "kB/node");
         for (ScalingGroup.Row row : group.rows()) {
             Spawning spawned = spawning.get(row.name());
             table.row(

@@ -15,7 +15,7 @@ public record SuiteTable(BenchSuite suite) {
 
     /** Prints a line for each case, by category. */
     public void print(PrintStream out) {
-        TextTable table = new TextTable().text("case").text("takes").text("shows", DESCRIPTION_WIDTH);
+        TextTable table = new TextTable().text("case", "takes").text("shows", DESCRIPTION_WIDTH);
         for (String category : categories(suite)) {
             table.row(category, "", "");
             for (BenchCase one : suite.cases()) {

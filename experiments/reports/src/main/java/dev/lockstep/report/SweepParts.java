@@ -1,35 +1,68 @@
 package dev.lockstep.report;
 
+import dev.lockstep.analysis.CellEstimates;
+import dev.lockstep.analysis.Interval;
+import dev.lockstep.analysis.ParetoFront;
+import dev.lockstep.analysis.QuantileEstimate;
 import dev.lockstep.analysis.Sensitivity;
 import dev.lockstep.analysis.SweepAnalysis;
 import dev.lockstep.comparison.ArmComparison;
+import dev.lockstep.comparison.Numbers;
+import dev.lockstep.data.FigureText;
+import dev.lockstep.page.Block;
+import dev.lockstep.page.Chart;
+import dev.lockstep.page.ChartAxis;
+import dev.lockstep.page.Form;
+import dev.lockstep.page.Point;
+import dev.lockstep.page.Series;
+import dev.lockstep.sweep.CellResult;
+import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** What the report of a sweep says behind its table: a part for each question that was asked. */
+/** The optional analyses of a sweep: confidence intervals, differences from a control, sensitivity and the Pareto front. */
 final class SweepParts {
+
+    private static final double PERCENT = 100;
+
+    private static final double MIN_VARIANCE_FRACTION = 0.005;
 
     /** Of a large sweep nobody reads more sentences. */
     private static final int MOST_FINDINGS = 20;
 
+    /** One analysis: a section of the report, and the value {@code json} of the JSON field {@code field}. */
+    record Part(
+            String field,
+            String heading,
+            TextTable table,
+            List<String> lines,
+            List<? extends Block> charts,
+            Object json) {}
+
     private SweepParts() {}
 
-    static List<SweepPart> of(SweepResult result, SweepAnalysis analysis) {
-        List<SweepPart> parts = new ArrayList<>();
+    static List<Part> of(SweepResult result, SweepAnalysis analysis) {
+        List<Part> parts = new ArrayList<>();
         if (!analysis.estimates().isEmpty()) {
-            parts.add(CellEstimatesPart.of(result, analysis));
+            parts.add(intervals(result, analysis));
         }
         analysis.differences().map(SweepParts::control).ifPresent(parts::add);
         List<Sensitivity> sensitivities = analysis.sensitivities();
         if (!sensitivities.isEmpty()) {
-            parts.add(SensitivityPart.of(sensitivities));
+            parts.add(sensitivity(sensitivities));
         }
-        analysis.front().map(front -> ParetoPart.of(result.plan(), front)).ifPresent(parts::add);
+        analysis.front().map(front -> pareto(result.plan(), front)).ifPresent(parts::add);
         return parts;
     }
 
-    private static SweepPart control(ArmComparison comparison) {
+    private static Part control(ArmComparison comparison) {
         ComparisonReport report = new ComparisonReport(comparison, "cell");
         List<String> lines = new ArrayList<>(report.meaning());
         lines.add(report.barMeaning());
@@ -40,7 +73,180 @@ final class SweepParts {
         if (findings.size() > MOST_FINDINGS) {
             lines.add("and " + Figures.whole(findings.size() - MOST_FINDINGS) + " more: see the table");
         }
-        return new SweepPart(
+        return new Part(
                 "control", "Differences from the control cell", report.table(), lines, List.of(), report.toJson());
+    }
+
+    private static Part intervals(SweepResult result, SweepAnalysis analysis) {
+        boolean isBootstrap = analysis.questions().isBootstrap();
+        List<Double> shares = analysis.questions().quantiles();
+        TextTable table = CellNames.columns(result.plan(), new TextTable().text("measure"))
+                .figures("runs", "mean", "Student's t");
+        if (isBootstrap) {
+            table.figures("bootstrap");
+        }
+        shares.forEach(share -> table.figures("quantile " + share));
+        List<Object> json = new ArrayList<>();
+        for (CellEstimates one : analysis.estimates()) {
+            CellResult cell = result.cells().get(one.cell().index());
+            Estimate mean = cell.measures().get(one.measure());
+            if (mean != null) {
+                List<String> row = new ArrayList<>(List.of(one.measure()));
+                row.addAll(CellNames.values(result.plan(), one.cell()));
+                row.add(Figures.whole(mean.runs()));
+                row.addAll(new IntervalRow(mean).texts(one, isBootstrap));
+                table.row(row.toArray(new String[0]));
+                json.add(json(one));
+            }
+        }
+        return new Part("estimates", "Intervals", table, intervalLegend(isBootstrap, shares), List.of(), json);
+    }
+
+    private static List<String> intervalLegend(boolean isBootstrap, List<Double> shares) {
+        List<String> lines = new ArrayList<>();
+        if (isBootstrap) {
+            lines.add("95 % intervals of the mean: Student's t, and bootstrap (BCa), which leans to where the runs do");
+        }
+        if (!shares.isEmpty()) {
+            lines.add("quantiles over the seeds, with 95 % intervals from the sorted runs, which take "
+                    + String.join(
+                            ", ",
+                            shares.stream()
+                                    .map(share -> QuantileEstimate.runsNeeded(share) + " runs for " + share)
+                                    .toList()));
+        }
+        return lines;
+    }
+
+    private static Map<String, Object> json(CellEstimates one) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("cell", one.cell().index());
+        json.put("measure", one.measure());
+        if (one.bootstrap() != null) {
+            json.put("bootstrap", one.bootstrap());
+        }
+        json.put("quantiles", one.quantiles());
+        return json;
+    }
+
+    /** Figures with as many digits behind the point as tell the ends of their intervals apart. */
+    private record IntervalRow(Estimate mean) {
+
+        private static final int MOST_DECIMALS = 6;
+
+        List<String> texts(CellEstimates one, boolean isBootstrap) {
+            Double low = mean.low();
+            Double high = mean.high();
+            List<String> texts = new ArrayList<>();
+            texts.add(text(mean.mean()));
+            texts.add(text(low == null || high == null ? null : new Interval(low, high)));
+            if (isBootstrap) {
+                texts.add(text(one.bootstrap()));
+            }
+            for (QuantileEstimate quantile : one.quantiles()) {
+                texts.add(text(quantile.value())
+                        + (quantile.interval() == null ? "" : " (" + text(quantile.interval()) + ")"));
+            }
+            return texts;
+        }
+
+        private String text(@Nullable Interval interval) {
+            return interval == null ? Figures.NONE : text(interval.low()) + " to " + text(interval.high());
+        }
+
+        private String text(double value) {
+            Double halfWidth = mean.halfWidth();
+            return halfWidth == null || halfWidth == 0
+                    ? Numbers.of(value)
+                    : FigureText.fixed(value, (int)
+                            Math.min(MOST_DECIMALS, Math.max(0, Math.ceil(1 - Math.log10(halfWidth)))));
+        }
+    }
+
+    private static Part sensitivity(List<Sensitivity> all) {
+        TextTable table = new TextTable().text("measure", "parameter").figures("alone, %", "with others, %");
+        List<String> lines = new ArrayList<>();
+        lines.add(
+                "part of the variance over all cells and seeds: of a parameter alone, whatever the others are, and with its"
+                        + " interplay\nwith them (first-order and total Sobol indices); the seeds are chance");
+        lines.add("");
+        for (Sensitivity one : all) {
+            for (Sensitivity.Effect effect : one.parameters()) {
+                table.row(one.measure(), effect.path(), percent(effect.alone()), percent(effect.withOthers()));
+            }
+            table.row(one.measure(), "seeds", percent(one.chance()), "");
+            lines.add(sentence(one));
+        }
+        return new Part("sensitivity", "What explains the measures", table, lines, List.of(), all);
+    }
+
+    /** What comes from what, from the largest part on; what is less than a half percent is left out. */
+    private static String sentence(Sensitivity one) {
+        Map<String, Double> parts = new LinkedHashMap<>();
+        one.parameters().forEach(effect -> parts.put(effect.path(), effect.alone()));
+        if (one.interplay() != null) {
+            parts.put("the interplay of parameters", one.interplay());
+        }
+        parts.put("chance", one.chance());
+        return "variance of " + one.measure() + ": "
+                + parts.entrySet().stream()
+                        .filter(part -> part.getValue() >= MIN_VARIANCE_FRACTION)
+                        .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+                        .map(part ->
+                                String.format(Locale.ROOT, "%.0f %% from %s", PERCENT * part.getValue(), part.getKey()))
+                        .collect(Collectors.joining(", "));
+    }
+
+    private static String percent(@Nullable Double share) {
+        return share == null ? Figures.NONE : String.format(Locale.ROOT, "%.1f", PERCENT * share);
+    }
+
+    private static Part pareto(SweepPlan plan, ParetoFront front) {
+        String first = front.first().measure().name();
+        String second = front.second().measure().name();
+        TextTable table = CellNames.columns(plan, new TextTable())
+                .figures(first)
+                .figures(second)
+                .text("front");
+        for (ParetoFront.Point point : front.points()) {
+            if (point.place() != ParetoFront.Place.BEHIND) {
+                List<String> row = new ArrayList<>(CellNames.values(plan, point.cell()));
+                row.add(point.first().text(Numbers::of));
+                row.add(point.second().text(Numbers::of));
+                row.add(point.place() == ParetoFront.Place.FRONT ? "yes" : "perhaps");
+                table.row(row.toArray(new String[0]));
+            }
+        }
+        List<String> lines = new ArrayList<>();
+        lines.add("front: no cell has both " + front.first().text() + " and "
+                + front.second().text());
+        if (!on(front, ParetoFront.Place.PERHAPS).isEmpty()) {
+            lines.add(
+                    "perhaps: not significantly dominated (95 %, seed by seed), but has worse means or missing values");
+        }
+        lines.addAll(Warnings.lines(front.warnings()));
+        return new Part("pareto", "Pareto front", table, lines, List.of(paretoChart(front, first, second)), front);
+    }
+
+    private static Chart paretoChart(ParetoFront front, String first, String second) {
+        List<Series> series = new ArrayList<>();
+        series.add(new Series("not outdone", Form.LINE, points(on(front, ParetoFront.Place.FRONT))));
+        for (ParetoFront.Place place : List.of(ParetoFront.Place.PERHAPS, ParetoFront.Place.BEHIND)) {
+            if (!on(front, place).isEmpty()) {
+                String name = place == ParetoFront.Place.PERHAPS ? "perhaps" : "outdone";
+                series.add(new Series(name, Form.POINTS, points(on(front, place))));
+            }
+        }
+        return Chart.of(second + " over " + first, ChartAxis.linear(first, ""), ChartAxis.linear(second, ""), series);
+    }
+
+    private static List<Point> points(List<ParetoFront.Point> points) {
+        return points.stream()
+                .map(point -> Point.of(point.first().mean(), point.second().mean()))
+                .toList();
+    }
+
+    private static List<ParetoFront.Point> on(ParetoFront front, ParetoFront.Place place) {
+        return front.points().stream().filter(point -> point.place() == place).toList();
     }
 }

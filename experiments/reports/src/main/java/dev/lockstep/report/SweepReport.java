@@ -3,16 +3,20 @@ package dev.lockstep.report;
 import dev.lockstep.analysis.Precision;
 import dev.lockstep.analysis.SweepAnalysis;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Page;
 import dev.lockstep.sweep.CellResult;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.FailedRun;
+import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
+import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 
 /** What a sweep gave, for people: a row for each cell that has runs. */
 public final class SweepReport {
@@ -21,7 +25,7 @@ public final class SweepReport {
     private final List<String> measures;
     private final int workers;
     private final double wallSeconds;
-    private List<SweepPart> parts = List.of();
+    private List<SweepParts.Part> parts = List.of();
     private List<String> precision = List.of();
 
     /**
@@ -49,49 +53,34 @@ public final class SweepReport {
 
     /** Prints the table, what it means, and what the sweep cost. */
     public void print(PrintStream out) {
-        out.println();
-        if (result.runs() > 0) {
-            out.println(table());
-            out.println();
-        }
-        out.println(meaning());
-        precision.forEach(out::println);
-        parts.forEach(part -> part.print(out));
-        out.println();
-        cost().forEach(out::println);
+        content().print(out);
         SweepLines.printChecks(result, out);
     }
 
-    /** What is reported. */
-    SweepResult result() {
-        return result;
+    private Report content() {
+        Report report =
+                new Report(Report.RESULT).table(table()).gap().prose(meaning()).prose(precision);
+        report.section("Charts").charts(() -> new SweepCharts(result).of(measures));
+        for (SweepParts.Part part : parts) {
+            report.section(part.heading())
+                    .charts(part::charts)
+                    .table(part.table())
+                    .gap()
+                    .prose(part.lines());
+        }
+        return report.gap().cost(SweepLines.cost("sweep", result, workers, wallSeconds));
     }
 
-    /** The figures that get a column, by name. */
-    List<String> measures() {
-        return measures;
-    }
-
-    /** How many seeds it took to be as exact as was asked for; empty if nothing was. */
-    List<String> precision() {
-        return precision;
-    }
-
-    /** What stands behind the table. */
-    List<SweepPart> parts() {
-        return parts;
-    }
-
-    /** What was set for all cells. */
-    List<String> fixed() {
-        return result.plan().fixed().stream()
+    Page page(Thresholds thresholds, String command) {
+        SweepPlan plan = result.plan();
+        String fixed = plan.fixed().stream()
                 .map(axis -> axis.path() + "=" + axis.values().get(0))
-                .toList();
-    }
-
-    /** What the sweep took, and its fingerprint. */
-    List<String> cost() {
-        return SweepLines.cost("sweep", result, workers, wallSeconds);
+                .collect(Collectors.joining(" "));
+        return content()
+                .banner(Verdicts.of(result))
+                .findings(SweepLines.failures(result))
+                .thresholds(thresholds)
+                .page("Sweep of " + plan.name(), "seeds " + plan.seeds() + "\n" + fixed, command);
     }
 
     /** The report as a value for JSON, with all figures of all cells. */
@@ -138,9 +127,9 @@ public final class SweepReport {
     }
 
     /** A row for each cell that has runs. */
-    TextTable table() {
+    private TextTable table() {
         TextTable table = CellNames.columns(result.plan(), new TextTable());
-        table.figures("runs").figures("violations");
+        table.figures("runs", "violations");
         if (result.undecided() > 0) {
             table.figures("undecided");
         }
@@ -187,7 +176,7 @@ public final class SweepReport {
     }
 
     /** What the figures mean, or why there are none. */
-    String meaning() {
+    private String meaning() {
         if (measures.isEmpty()) {
             return whyNoFigures();
         }
@@ -200,11 +189,6 @@ public final class SweepReport {
                         ? "every cell has the same seeds, " + result.plan().seeds()
                         : "every cell has the first of the same seeds, "
                                 + result.plan().seeds());
-    }
-
-    /** The runs in which a check failed, as far as they are known one by one. */
-    List<String> failures() {
-        return SweepLines.failures(result);
     }
 
     /** A column of one figure, with the same number of digits behind the point in each row. */

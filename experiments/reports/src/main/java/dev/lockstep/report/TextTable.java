@@ -1,41 +1,49 @@
 package dev.lockstep.report;
 
-import com.github.freva.asciitable.AsciiTable;
-import com.github.freva.asciitable.Column;
-import com.github.freva.asciitable.HorizontalAlign;
 import dev.lockstep.page.Cell;
+import dev.lockstep.page.Column;
 import dev.lockstep.page.Table;
+import dev.lockstep.page.TextWriter;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
-/** A table for terminals: text to the left, figures to the right, a line below the headers. */
+/** Builds a table, column by column and then row by row. {@link #toString} renders it as text. */
 public final class TextTable {
 
-    /** Only the line below the headers is drawn; the columns stand apart. */
-    private static final Character[] BORDERS = {
-        null, null, null, null, null, null, null, null, '─', null, null, null, null, null, null, null, null, null, null,
-        null, null, null, null, null, null, null, null, null, null
-    };
-
-    private static final int MOST_WIDTH = 100;
-
     private final List<Column> columns = new ArrayList<>();
+    private final Map<Integer, Integer> maxWidths = new HashMap<>();
     private final List<List<Cell>> rows = new ArrayList<>();
 
-    /** Adds a column of texts. */
+    /** Adds a text column. */
     public TextTable text(String header) {
-        return column(header, HorizontalAlign.LEFT);
+        columns.add(Column.text(header));
+        return this;
     }
 
-    /** Adds a column of texts that are broken between words into lines of at most so many characters. */
+    /** Adds a text column whose cells wrap at {@code maxWidth} characters in text output. */
     public TextTable text(String header, int maxWidth) {
-        return column(header, HorizontalAlign.LEFT, maxWidth);
+        maxWidths.put(columns.size(), maxWidth);
+        return text(header);
     }
 
-    /** Adds a column of figures. */
+    TextTable text(String... headers) {
+        Stream.of(headers).map(Column::text).forEach(columns::add);
+        return this;
+    }
+
+    /** Adds a numeric column. */
     public TextTable figures(String header) {
-        return column(header, HorizontalAlign.RIGHT);
+        columns.add(Column.figures(header));
+        return this;
+    }
+
+    TextTable figures(String... headers) {
+        Stream.of(headers).map(Column::figures).forEach(columns::add);
+        return this;
     }
 
     /** Adds a row with a cell for each column. */
@@ -44,42 +52,33 @@ public final class TextTable {
         return this;
     }
 
-    /** Adds a row with a cell for each column, of which some are good or bad. */
+    /** Adds a row whose cells have a tone. */
     public TextTable row(Cell... cells) {
         rows.add(List.of(cells));
         return this;
     }
 
-    /** The same table for a page. */
-    public Table toTable() {
-        return new Table(
-                columns.stream()
-                        .map(column -> new dev.lockstep.page.Column(
-                                column.getHeader(), column.getDataAlign() == HorizontalAlign.RIGHT))
-                        .toList(),
-                rows);
+    boolean isEmpty() {
+        return rows.isEmpty();
     }
 
+    /** The table as a block of a page. */
+    public Table toTable() {
+        return new Table(columns, rows);
+    }
+
+    /** In text, rows may differ in length: missing cells and headers are blank. */
     @Override
     public String toString() {
-        String[] headers = columns.stream().map(Column::getHeader).toArray(String[]::new);
-        return headers.length == 0 ? "" : render();
+        int width = rows.stream().mapToInt(List::size).reduce(columns.size(), Math::max);
+        Table table = new Table(
+                padded(columns, width, Column.figures("")),
+                rows.stream().map(row -> padded(row, width, Cell.of(""))).toList());
+        return columns.isEmpty() ? "" : TextWriter.write(table, maxWidths);
     }
 
-    private TextTable column(String header, HorizontalAlign align) {
-        return column(header, align, MOST_WIDTH);
-    }
-
-    private TextTable column(String header, HorizontalAlign align, int maxWidth) {
-        columns.add(
-                new Column().header(header).headerAlign(align).dataAlign(align).maxWidth(maxWidth));
-        return this;
-    }
-
-    private String render() {
-        String[][] data = rows.stream()
-                .map(row -> row.stream().map(Cell::text).toArray(String[]::new))
-                .toArray(String[][]::new);
-        return AsciiTable.getTable(BORDERS, columns.toArray(new Column[0]), data);
+    private static <T> List<T> padded(List<T> items, int size, T blank) {
+        return Stream.concat(items.stream(), Collections.nCopies(size - items.size(), blank).stream())
+                .toList();
     }
 }

@@ -3,21 +3,48 @@ package dev.lockstep.report;
 import dev.lockstep.measure.LatencyInterval;
 import dev.lockstep.measure.LatencyOverTime;
 import dev.lockstep.page.Band;
+import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
 import dev.lockstep.page.Form;
 import dev.lockstep.page.Point;
 import dev.lockstep.page.Series;
+import dev.lockstep.realtime.ResourceFigure;
+import dev.lockstep.realtime.ResourceSample;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RunResult;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A run over virtual time as charts of a page, with the windows of its first faults. */
 final class TimeCharts {
+
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    private static final Map<ResourceFigure.Unit, String> RESOURCE_TITLES = new EnumMap<>(Map.of(
+            ResourceFigure.Unit.CORES,
+            "CPU",
+            ResourceFigure.Unit.MEBIBYTES,
+            "Memory",
+            ResourceFigure.Unit.MEBIBYTES_PER_SECOND,
+            "Allocation, disk and sockets",
+            ResourceFigure.Unit.MILLIS_PER_SECOND,
+            "Pauses, locks and compiling",
+            ResourceFigure.Unit.PER_SECOND,
+            "Counts per second",
+            ResourceFigure.Unit.NUMBER,
+            "Threads, files and load",
+            ResourceFigure.Unit.MICROS_PER_OPERATION,
+            "CPU per operation",
+            ResourceFigure.Unit.BYTES_PER_OPERATION,
+            "Bytes per operation",
+            ResourceFigure.Unit.PER_OPERATION,
+            "Counts per operation"));
 
     /** More columns than this are narrower than a screen shows. */
     private static final int MOST_COLUMNS = 600;
@@ -50,23 +77,17 @@ final class TimeCharts {
                 .toList();
     }
 
-    /** The axis that all charts of the run share. */
-    ChartAxis time() {
-        return time;
-    }
-
-    /** A time on it. */
-    double place(double seconds) {
+    /** The position of a time on the axis. */
+    private double place(double seconds) {
         return seconds / secondsPerUnit;
     }
 
-    /** The faults. */
-    List<Band> bands() {
-        return bands;
+    List<Chart> throughputAndLatency() {
+        return List.of(throughput(), latency());
     }
 
     /** Successful operations per second, and others if there were any. */
-    Chart throughput() {
+    private Chart throughput() {
         LatencyOverTime overTime = result.latencyOverTime();
         List<Series> series = new ArrayList<>();
         if (result.succeededPerSecond().size() < FEWEST_SECONDS) {
@@ -81,7 +102,7 @@ final class TimeCharts {
     }
 
     /** Latency of the operations that ended in each interval. */
-    Chart latency() {
+    private Chart latency() {
         List<Series> series = List.of(
                 latency("p50", LatencyInterval::p50Millis),
                 latency("p99", LatencyInterval::p99Millis),
@@ -131,5 +152,44 @@ final class TimeCharts {
             points.add(Point.of(middle / secondsPerUnit, value == null ? Double.NaN : value));
         }
         return new Series(name, Form.LINE, points);
+    }
+
+    /** Resource usage of a run on real threads, with one chart per unit. */
+    List<Block> resources(List<ResourceSample> samples, double measuredFromSeconds) {
+        List<Band> marks = new ArrayList<>(bands);
+        if (measuredFromSeconds > 0) {
+            marks.add(new Band("warm-up", 0, place(measuredFromSeconds)));
+        }
+        List<Block> blocks = new ArrayList<>();
+        RESOURCE_TITLES.forEach((unit, title) -> {
+            List<Series> series = new ArrayList<>();
+            for (ResourceFigure figure : ResourceFigure.values()) {
+                if (figure.unit() == unit
+                        && samples.stream().anyMatch(sample -> sample.figures().containsKey(figure))) {
+                    series.add(series(figure, samples));
+                }
+            }
+            if (!series.isEmpty()) {
+                ChartAxis axis = unit == ResourceFigure.Unit.PER_SECOND
+                                || unit == ResourceFigure.Unit.MILLIS_PER_SECOND
+                                || unit.isPerOperation()
+                        ? ChartAxis.logarithmic(unit.text(), "")
+                        : ChartAxis.linear(unit.text(), "");
+                blocks.add(new Chart(title, time, axis, series, marks));
+            }
+        });
+        return blocks;
+    }
+
+    private Series series(ResourceFigure figure, List<ResourceSample> samples) {
+        List<Point> points = new ArrayList<>();
+        for (ResourceSample sample : samples) {
+            Double value = sample.figures().get(figure);
+            // seconds without a collection are no gap in what is left after collections
+            if (value != null) {
+                points.add(Point.of(place(sample.atNanos() / NANOS_PER_SECOND), value));
+            }
+        }
+        return new Series(figure.label(), Form.LINE, points);
     }
 }

@@ -5,10 +5,14 @@ import com.google.common.collect.Maps;
 import com.google.common.primitives.Doubles;
 import dev.lockstep.data.NameOrder;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Chart;
+import dev.lockstep.page.ChartAxis;
+import dev.lockstep.page.Form;
+import dev.lockstep.page.Point;
+import dev.lockstep.page.Series;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
-import dev.lockstep.scenario.CheckText;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Violation;
 import java.io.PrintStream;
@@ -19,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -228,18 +233,18 @@ public record TrialsReport(
 
     /** Prints the report for people. */
     public void print(PrintStream out) {
-        out.println();
-        out.println(table());
+        content().print(out);
+    }
+
+    Report content() {
+        Report report = new Report(Report.RESULT).table(table(clientMetricsFirst()));
         if (!measured.isEmpty()) {
-            out.println();
-            out.println(SpreadTable.of(measured));
+            report.section("Measured");
+            measured.forEach((name, spread) -> report.pageOnly(() -> chart(name, spread)));
+            report.table(percentileTable());
         }
-        out.println();
-        CheckText.lines(checks).forEach(out::println);
-        cost().forEach(out::println);
-        failureLines().forEach(out::println);
-        undecidedLines().forEach(out::println);
-        out.println(verdict().text());
+        report.section(Report.RESULT).gap().checks(checks).cost(cost());
+        return report.findings(failureLines()).findings(undecidedLines()).verdict(verdict());
     }
 
     /** The first trial that failed, the first of each other check that failed, and the seeds of all if there are several. */
@@ -281,14 +286,9 @@ public record TrialsReport(
                 .toList();
     }
 
-    TextTable table() {
-        return table(clientMetricsFirst());
-    }
-
     /** The distribution of each metric over the trials. */
     TextTable table(List<Map.Entry<String, Spread>> metrics) {
-        TextTable table = new TextTable().text("over all trials");
-        Stream.of("mean", "min", "p50", "p99", "max").forEach(table::figures);
+        TextTable table = new TextTable().text("over all trials").figures("mean", "min", "p50", "p99", "max");
         for (Map.Entry<String, Spread> metric : metrics) {
             Spread spread = metric.getValue();
             String coverage =
@@ -305,7 +305,7 @@ public record TrialsReport(
     }
 
     /** What the trials took, and their fingerprint. */
-    List<String> cost() {
+    private List<String> cost() {
         return List.of(
                 String.format(
                         Locale.ROOT,
@@ -347,5 +347,52 @@ public record TrialsReport(
             }
         });
         return spreads;
+    }
+
+    private static Chart chart(String name, Spread spread) {
+        List<Point> points = List.of(
+                Point.of(0, spread.min()),
+                Point.of(1, spread.p1()),
+                Point.of(10, spread.p10()),
+                Point.of(25, spread.p25()),
+                Point.of(50, spread.p50()),
+                Point.of(75, spread.p75()),
+                Point.of(90, spread.p90()),
+                Point.of(95, spread.p95()),
+                Point.of(99, spread.p99()),
+                Point.of(99.9, spread.p999()));
+        return Chart.of(
+                name + " by percentile of the trials",
+                ChartAxis.percentiles("percentile"),
+                ChartAxis.linear(name, ""),
+                List.of(new Series(name, Form.LINE, points)));
+    }
+
+    /** A column for each of the experiment's own metrics, and a row for each statistic. */
+    private TextTable percentileTable() {
+        TextTable table = new TextTable().text("measured");
+        measured.keySet().forEach(table::figures);
+        table.row(row("trials", Spread::count));
+        table.row(row("mean", Spread::mean));
+        table.row(row("standard error", Spread::standardError));
+        table.row(row("min", Spread::min));
+        table.row(row("p1", Spread::p1));
+        table.row(row("p10", Spread::p10));
+        table.row(row("p25", Spread::p25));
+        table.row(row("p50", Spread::p50));
+        table.row(row("p75", Spread::p75));
+        table.row(row("p90", Spread::p90));
+        table.row(row("p95", Spread::p95));
+        table.row(row("p99", Spread::p99));
+        table.row(row("p99.9", Spread::p999));
+        table.row(row("max", Spread::max));
+        return table;
+    }
+
+    private String[] row(String name, Function<Spread, Number> statistic) {
+        return Stream.concat(
+                        Stream.of(name),
+                        measured.values().stream().map(statistic).map(Figures::of))
+                .toArray(String[]::new);
     }
 }

@@ -1,14 +1,25 @@
 package dev.lockstep.report;
 
+import static dev.lockstep.tuning.Verdict.KEPT;
+import static dev.lockstep.tuning.Verdict.REVERTED;
+
 import dev.lockstep.data.DurationText;
+import dev.lockstep.page.Chart;
+import dev.lockstep.page.ChartAxis;
+import dev.lockstep.page.Form;
+import dev.lockstep.page.Point;
+import dev.lockstep.page.Preformatted;
+import dev.lockstep.page.Series;
+import dev.lockstep.page.Tone;
+import dev.lockstep.page.Verdict;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.tuning.Goal;
 import dev.lockstep.tuning.Step;
 import dev.lockstep.tuning.Tuning;
-import dev.lockstep.tuning.Verdict;
 import dev.lockstep.tuning.Verification;
 import java.io.PrintStream;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -21,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class TuningReport {
 
     /** What the columns of the journal mean. */
-    static final String HOW_TO_READ = """
+    private static final String HOW_TO_READ = """
             gain: over the setting so far, mean ± half width of the 95 % interval of pairs with the same seed;
             try i since the last kept step must have p below 5 % / (i (i + 1)), so that all levels together are 5 %""";
 
@@ -38,17 +49,27 @@ public final class TuningReport {
 
     /** Prints the journal, the setting that was found, and what it gives. */
     public void print(PrintStream out) {
-        out.println();
-        out.println(journal());
-        out.println();
-        out.println(HOW_TO_READ);
-        out.println(ending());
-        if (tuning.hasFound()) {
-            out.println();
-            printSetting(out);
+        content().print(out);
+    }
+
+    Report content() {
+        Report report = new Report(Report.RESULT).banner(banner()).section("Search");
+        Estimate start = tuning.start();
+        if (start != null) {
+            report.pageOnly(() -> chart(start));
         }
-        out.println();
-        verdict().forEach(out::println);
+        report.table(journal()).gap().prose(HOW_TO_READ, ending()).section(Report.RESULT);
+        String yaml = tuning.setting().yaml();
+        if (tuning.hasFound()) {
+            report.gap()
+                    .prose("setting --set "
+                            + String.join(" --set ", tuning.setting().assignments()));
+            report.textOnly(yaml.indent(2).lines().toList());
+        }
+        if (!yaml.isEmpty()) {
+            report.pageOnly(() -> new Preformatted("yaml", yaml));
+        }
+        return report.gap().findings(verdict());
     }
 
     /** The report as a value for JSON. */
@@ -79,21 +100,20 @@ public final class TuningReport {
     }
 
     /** The steps. */
-    TextTable journal() {
+    private TextTable journal() {
         TextTable table = new TextTable()
                 .figures("step")
                 .text("change")
                 .figures(goal.name())
                 .figures("gain")
-                .text("verdict")
-                .text("why");
+                .text("verdict", "why");
         table.row("0", "the scenario as it is", value(tuning.start()), "", "", startNote());
         for (Step step : tuning.steps()) {
             table.row(
                     Integer.toString(step.number()),
                     step.path() + " " + step.from() + " -> " + step.to(),
                     value(step.value()),
-                    GainText.of(step.gain()),
+                    Figures.gain(step.gain()),
                     step.verdict().name().toLowerCase(Locale.ROOT).replace('_', ' '),
                     step.reason());
         }
@@ -105,7 +125,7 @@ public final class TuningReport {
     }
 
     /** Why the search ended. */
-    String ending() {
+    private String ending() {
         return switch (tuning.ending()) {
             case NOTHING_GAINS ->
                 "the search ended after " + tuning.steps().size() + " steps, as no parameter gains any more";
@@ -118,17 +138,8 @@ public final class TuningReport {
         };
     }
 
-    private void printSetting(PrintStream out) {
-        StringBuilder arguments = new StringBuilder();
-        tuning.setting()
-                .assignments()
-                .forEach(assignment -> arguments.append(" --set ").append(assignment));
-        out.println("setting" + arguments);
-        tuning.setting().yaml().lines().forEach(line -> out.println("  " + line));
-    }
-
     /** What was found, in sentences. */
-    List<String> verdict() {
+    private List<String> verdict() {
         if (!tuning.crossed().isEmpty()) {
             return List.of(
                     "no setting was found that keeps " + String.join(", ", tuning.crossed()) + " with all seeds");
@@ -146,12 +157,12 @@ public final class TuningReport {
     /** The best that was tried, if it was not good enough. */
     private String noGain() {
         Optional<Step> best = tuning.steps().stream()
-                .filter(step -> step.verdict() == Verdict.REVERTED && step.level() != null && step.gain() != null)
+                .filter(step -> step.verdict() == REVERTED && step.level() != null && step.gain() != null)
                 .max(Comparator.comparingDouble(TuningReport::meanGain));
         String tried = "no gain: of " + tuning.steps().size() + " other settings none gains "
                 + percent(tuning.plan().leastGain()) + " or more with significance";
         return best.map(step -> tried + "; the best of them, " + step.path() + "=" + step.to() + ", gives "
-                        + GainText.of(step.gain()))
+                        + Figures.gain(step.gain()))
                 .orElse(tried);
     }
 
@@ -172,7 +183,7 @@ public final class TuningReport {
             return values;
         }
         String verb = gain.mean() >= 0 ? "gains " : "loses ";
-        return values + ", " + verb + GainText.of(gain).replaceFirst("^[+-]", "");
+        return values + ", " + verb + Figures.gain(gain).replaceFirst("^[+-]", "");
     }
 
     private String value(@Nullable Estimate estimate) {
@@ -185,5 +196,48 @@ public final class TuningReport {
 
     private static String percent(double share) {
         return BigDecimal.valueOf(PERCENT * share).stripTrailingZeros().toPlainString() + " %";
+    }
+
+    private Verdict banner() {
+        if (!tuning.failures().isEmpty()) {
+            return Verdicts.failed("in " + tuning.failures().size() + " runs");
+        } else if (!tuning.keepsBounds()) {
+            return new Verdict(Tone.BAD, "the bounds are not kept");
+        }
+        return tuning.hasFound()
+                ? new Verdict(Tone.GOOD, "a better setting was found")
+                : new Verdict(Tone.PLAIN, "nothing better was found");
+    }
+
+    private Chart chart(Estimate start) {
+        List<Point> best = new ArrayList<>(List.of(Point.of(0, start.mean())));
+        List<Point> kept = new ArrayList<>(List.of(point(0, start)));
+        List<Point> reverted = new ArrayList<>(List.of(point(0, null)));
+        double height = start.mean();
+        for (Step step : tuning.steps()) {
+            boolean isKept = step.verdict() == KEPT;
+            Estimate value = step.value();
+            height = isKept && value != null ? value.mean() : height;
+            best.add(Point.of(step.number(), height));
+            kept.add(point(step.number(), isKept ? value : null));
+            reverted.add(point(step.number(), isKept ? null : value));
+        }
+        return Chart.of(
+                "What each step gave, with 95 % intervals over the seeds",
+                ChartAxis.linear("step", ""),
+                ChartAxis.linear(
+                        tuning.plan().goal().name(), tuning.plan().goal().unit()),
+                List.of(
+                        new Series("setting so far", Form.STEP, best),
+                        new Series("kept", Form.POINTS, kept),
+                        new Series("not kept", Form.POINTS, reverted)));
+    }
+
+    /** A point with its interval, or a gap. */
+    private static Point point(int step, @Nullable Estimate value) {
+        if (value == null) {
+            return Point.of(step, Double.NaN);
+        }
+        return new Point(step, value.mean(), value.low(), value.high());
     }
 }

@@ -52,8 +52,7 @@ final class Verdicts {
 
     /** One row per check. */
     static Table table(CheckSummary summary) {
-        TextTable table =
-                new TextTable().text("check").text("outcome").text("examined").text("reason");
+        TextTable table = new TextTable().text("check", "outcome", "examined", "reason");
         CheckText.rows(summary).forEach(row -> table.row(row.check(), row.outcome(), row.examined(), row.reason()));
         return table.toTable();
     }

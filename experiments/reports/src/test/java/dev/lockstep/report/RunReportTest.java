@@ -7,7 +7,7 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import org.junit.jupiter.api.Test;
 
-class RunTablesTest {
+class RunReportTest {
 
     @Test
     void aClusterThatNeverRespondsHasNoLatencyAndNoAvailability() {
@@ -16,7 +16,7 @@ class RunTablesTest {
                         "{protocol: raft, nodes: 2, clients: 1, faults: [crash: {node: 1, at: 1ms}], duration: 3s}"),
                 1);
 
-        assertThat(RunTables.latency(result).toString()).contains(Figures.NONE).doesNotContain("0.00");
+        assertThat(RunReport.latency(result).toString()).contains(Figures.NONE).doesNotContain("0.00");
         assertThat(RunSentences.availability(result).orElseThrow()).startsWith("0.000 %: down ");
     }
 }

@@ -1,0 +1,179 @@
+package dev.lockstep.report;
+
+import dev.lockstep.page.Block;
+import dev.lockstep.page.Cell;
+import dev.lockstep.page.Page;
+import dev.lockstep.page.Preformatted;
+import dev.lockstep.page.Prose;
+import dev.lockstep.page.Section;
+import dev.lockstep.page.Table;
+import dev.lockstep.page.TextWriter;
+import dev.lockstep.page.Tone;
+import dev.lockstep.page.Verdict;
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.CheckText;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.threshold.ThresholdOutcome;
+import dev.lockstep.threshold.Thresholds;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * The content of a report, assembled once for text, Markdown and HTML.
+ *
+ * <p>Text has no headings and keeps the order in which content was added, because scripts read the last lines. A page groups
+ * the same content by section: it opens with the verdict and the findings, and ends with how to reproduce the result. Empty
+ * tables, paragraphs and sections are omitted.
+ */
+final class Report {
+
+    static final String RESULT = "Result";
+
+    private final List<String> text = new ArrayList<>();
+    private final List<Block> opening = new ArrayList<>();
+    private final List<Block> closing = new ArrayList<>();
+
+    /** Suppliers, so that text output does not compute charts. */
+    private final Map<String, List<Supplier<List<? extends Block>>>> sections = new LinkedHashMap<>();
+
+    private String current;
+
+    /** A report whose page begins with these sections. Others follow in order of first use. */
+    Report(String first, String... next) {
+        current = first;
+        sections.put(first, new ArrayList<>());
+        Stream.of(next).forEach(heading -> sections.put(heading, new ArrayList<>()));
+    }
+
+    /** Selects the section, new or not, that receives the following content. */
+    Report section(String heading) {
+        current = heading;
+        return this;
+    }
+
+    Report table(TextTable table) {
+        return table(table, table.toTable());
+    }
+
+    /** A table that has other rows or columns on a page. */
+    Report table(TextTable inText, Table onPage) {
+        return inText.isEmpty()
+                ? this
+                : gap().textOnly(List.of(inText.toString())).pageOnly(() -> onPage);
+    }
+
+    Report add(Block block) {
+        return textOnly(TextWriter.lines(block)).pageOnly(() -> block);
+    }
+
+    Report prose(String... lines) {
+        return prose(List.of(lines));
+    }
+
+    Report prose(List<String> lines) {
+        return lines.isEmpty() ? this : add(new Prose(String.join("\n", lines)));
+    }
+
+    /** Lines that are aligned with spaces. */
+    Report aligned(List<String> lines) {
+        return lines.isEmpty() ? this : add(new Preformatted("", String.join("\n", lines)));
+    }
+
+    /** A blank line in text. */
+    Report gap() {
+        return textOnly(List.of(""));
+    }
+
+    Report textOnly(List<String> lines) {
+        text.addAll(lines);
+        return this;
+    }
+
+    Report pageOnly(Supplier<Block> block) {
+        return charts(() -> List.of(block.get()));
+    }
+
+    Report charts(Supplier<List<? extends Block>> charts) {
+        sections.computeIfAbsent(current, unseen -> new ArrayList<>()).add(charts);
+        return this;
+    }
+
+    Report checks(CheckSummary checks) {
+        return textOnly(CheckText.lines(checks)).pageOnly(() -> Verdicts.table(checks));
+    }
+
+    Report verdict(Verdict verdict) {
+        return textOnly(TextWriter.lines(verdict)).banner(verdict);
+    }
+
+    /** The first block of the page. */
+    Report banner(Block block) {
+        opening.add(0, block);
+        return this;
+    }
+
+    /** Violations, undecided checks and warnings, which a page shows directly after the verdict. */
+    Report findings(List<String> lines) {
+        lines.forEach(line -> overview(new Prose(line)));
+        return textOnly(lines);
+    }
+
+    /** A block that a page shows before the content of its first section. */
+    Report overview(Block block) {
+        opening.add(block);
+        return this;
+    }
+
+    /** The outcome of each threshold, on the page. Commands print them after the text. */
+    Report thresholds(Thresholds thresholds) {
+        TextTable table = new TextTable().text("threshold", "outcome");
+        for (ThresholdOutcome outcome : thresholds.outcomes()) {
+            table.row(Cell.of(outcome.threshold()), new Cell(outcome.text(), outcome.isKept() ? Tone.GOOD : Tone.BAD));
+        }
+        return table.isEmpty() ? this : overview(table.toTable());
+    }
+
+    /** Wall-clock and CPU times. They go to the last section, so that the others are identical for identical runs. */
+    Report cost(List<String> lines) {
+        if (!lines.isEmpty()) {
+            closing.add(new Preformatted("", String.join("\n", lines)));
+        }
+        return textOnly(lines);
+    }
+
+    /** Ends the page with the scenario, after a sentence that introduces it. */
+    Report scenario(String introduction, Scenario scenario) {
+        closing.add(new Prose(introduction));
+        closing.add(ScenarioBlock.of(scenario));
+        return this;
+    }
+
+    Report scenario(Scenario scenario) {
+        return scenario("The complete scenario:", scenario);
+    }
+
+    void print(PrintStream out) {
+        text.forEach(out::println);
+    }
+
+    /** The page, for Markdown and HTML; {@code command} reproduces it. */
+    Page page(String title, String subtitle, String command) {
+        List<Section> all = new ArrayList<>();
+        sections.forEach((heading, content) -> {
+            List<Block> blocks = new ArrayList<>(all.isEmpty() ? opening : List.of());
+            content.forEach(part -> blocks.addAll(part.get()));
+            if (all.isEmpty() || !blocks.isEmpty()) {
+                all.add(new Section(heading, blocks));
+            }
+        });
+        List<Block> last = new ArrayList<>(closing);
+        last.add(0, new Preformatted("sh", command));
+        all.add(new Section("Run it again", last));
+        return new Page(title, subtitle.strip(), all);
+    }
+}

@@ -1,0 +1,222 @@
+package dev.lockstep.report;
+
+import dev.lockstep.measure.LatencyDistribution;
+import dev.lockstep.measure.LatencyHistogram;
+import dev.lockstep.measure.LatencySummary;
+import dev.lockstep.measure.PhaseLatency;
+import dev.lockstep.page.Block;
+import dev.lockstep.page.Chart;
+import dev.lockstep.page.ChartAxis;
+import dev.lockstep.page.Form;
+import dev.lockstep.page.Point;
+import dev.lockstep.page.Series;
+import dev.lockstep.scenario.NodeUse;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.TrafficByKind;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
+
+/** The charts of one run, except those over time. */
+final class RunCharts {
+
+    /** A curve needs no more points than that to look smooth. */
+    private static final int POINTS = 150;
+
+    /** So many points of a percentile curve from 90 % to 99 %, from 99 % to 99.9 %, and so on. */
+    private static final int POINTS_PER_NINE = 12;
+
+    private static final Map<Double, ToDoubleFunction<LatencySummary>> PERCENTILES = new TreeMap<>(Map.of(
+            50.0, LatencySummary::p50Millis,
+            75.0, LatencySummary::p75Millis,
+            90.0, LatencySummary::p90Millis,
+            95.0, LatencySummary::p95Millis,
+            99.0, LatencySummary::p99Millis,
+            99.9, LatencySummary::p999Millis,
+            99.99, LatencySummary::p9999Millis));
+
+    /** More groups than this make a chart unreadable. */
+    private static final int MOST_GROUPS = 8;
+
+    private final RunResult result;
+
+    RunCharts(RunResult result) {
+        this.result = result;
+    }
+
+    List<Block> latency() {
+        List<Block> blocks = new ArrayList<>();
+        LatencyHistogram all = LatencyHistogram.parse(result.latencyHistogram());
+        if (all.count() > 0) {
+            Map<String, LatencyHistogram> histograms = Map.of("all clients", all);
+            boolean hasFewGroups = isWorthComparing(result.latencyByGroup());
+            blocks.add(percentiles(histograms, hasFewGroups ? result.latencyByGroup() : Map.of()));
+            blocks.add(cumulative(histograms));
+            if (hasFewGroups) {
+                blocks.add(latencyByGroup());
+            }
+        }
+        return blocks;
+    }
+
+    List<Block> messages() {
+        List<Block> blocks = new ArrayList<>();
+        if (!result.messages().isEmpty()) {
+            blocks.add(Chart.of(
+                    "Messages by type, as parts of all",
+                    ChartAxis.linear("part", "%"),
+                    ChartAxis.categories("", List.copyOf(result.messages().keySet())),
+                    List.of(
+                            traffic("messages", TrafficByKind::messages, RunReport.messages(result)),
+                            traffic("bytes", TrafficByKind::bytes, RunReport.bytes(result)))));
+        }
+        return blocks;
+    }
+
+    private static boolean isWorthComparing(Map<String, ?> groups) {
+        return groups.size() > 1 && groups.size() <= MOST_GROUPS;
+    }
+
+    private Chart latencyByGroup() {
+        return Chart.of(
+                "Latency by the place of the client",
+                ChartAxis.categories("", List.copyOf(result.latencyByGroup().keySet())),
+                ChartAxis.linear("latency", "ms"),
+                List.of(
+                        byGroup("p50", LatencySummary::p50Millis),
+                        byGroup("p90", LatencySummary::p90Millis),
+                        byGroup("p99", LatencySummary::p99Millis)));
+    }
+
+    private Series byGroup(String name, ToDoubleFunction<LatencySummary> percentile) {
+        double[] values = result.latencyByGroup().values().stream()
+                .mapToDouble(latency -> latency.count() == 0 ? Double.NaN : percentile.applyAsDouble(latency))
+                .toArray();
+        return Series.overCategories(name, Form.BARS, values);
+    }
+
+    Chart phases() {
+        List<Series> series = new ArrayList<>();
+        for (PhaseLatency phase : result.phases()) {
+            series.add(new Series(phase.phase(), Form.STACKED_BARS, List.of(Point.of(phase.meanMillis(), 0))));
+        }
+        return Chart.of(
+                "Where the time of an operation goes, in the mean",
+                ChartAxis.linear("time", "ms"),
+                ChartAxis.categories("", List.of("operations")),
+                series);
+    }
+
+    Chart nodes() {
+        List<NodeUse> nodes = RunReport.busiest(result.nodes());
+        return Chart.of(
+                "Share of the time in which it worked",
+                ChartAxis.categories(
+                        "", nodes.stream().map(node -> "node " + node.node()).toList()),
+                ChartAxis.linear("busy", "%"),
+                Stream.of(
+                                use("CPU", nodes, NodeUse::cpu),
+                                use("network card", nodes, NodeUse::networkCard),
+                                use("disk", nodes, NodeUse::disk))
+                        .filter(RunCharts::isModeled)
+                        .toList());
+    }
+
+    private static Series use(String name, List<NodeUse> nodes, ToDoubleFunction<NodeUse> share) {
+        return Series.overCategories(
+                name,
+                Form.BARS,
+                nodes.stream()
+                        .mapToDouble(node -> 100 * share.applyAsDouble(node))
+                        .toArray());
+    }
+
+    /** A network card without a bandwidth is never busy. */
+    private static boolean isModeled(Series use) {
+        return use.points().stream().anyMatch(point -> point.y() > 0);
+    }
+
+    private Series traffic(String name, ToDoubleFunction<TrafficByKind> figure, double all) {
+        List<Point> points = new ArrayList<>();
+        for (TrafficByKind kind : result.messages().values()) {
+            points.add(Point.of(100 * figure.applyAsDouble(kind) / Math.max(1, all), points.size()));
+        }
+        return new Series(name, Form.BARS, points);
+    }
+
+    /** Which share of operations took at most so long. */
+    static Chart cumulative(Map<String, LatencyHistogram> histograms) {
+        List<Series> series = new ArrayList<>();
+        histograms.forEach(
+                (name, histogram) -> series.add(new Series(name, Form.LINE, thinned(histogram.distribution()))));
+        return Chart.of(
+                "Operations that took at most so long",
+                ChartAxis.logarithmic("latency", "ms"),
+                ChartAxis.linear("operations", "%"),
+                series);
+    }
+
+    /** Which latency so many operations did not exceed, with room for the slowest ones. */
+    static Chart percentiles(Map<String, LatencyHistogram> histograms, Map<String, LatencySummary> summaries) {
+        List<Series> series = new ArrayList<>();
+        histograms.forEach((name, histogram) -> series.add(new Series(name, Form.LINE, curve(histogram))));
+        summaries.forEach((name, summary) -> series.add(new Series(name, Form.LINE, curve(summary))));
+        return Chart.of(
+                "Latency by percentile",
+                ChartAxis.percentiles("percentile"),
+                ChartAxis.logarithmic("latency", "ms"),
+                series);
+    }
+
+    /** Percentiles of which at least one operation is slower. */
+    private static List<Point> curve(LatencyHistogram histogram) {
+        List<Point> points = new ArrayList<>();
+        for (int step = 0; ; step++) {
+            double slower = Math.pow(10, -(double) step / POINTS_PER_NINE);
+            if (slower * histogram.count() < 1) {
+                return points;
+            }
+            double percent = 100 * (1 - slower);
+            points.add(Point.of(percent, histogram.percentileMillis(percent)));
+        }
+    }
+
+    private static List<Point> curve(LatencySummary summary) {
+        List<Point> points = new ArrayList<>();
+        PERCENTILES.forEach((percent, latency) -> {
+            if ((100 - percent) / 100 * summary.count() >= 1) {
+                points.add(Point.of(percent, latency.applyAsDouble(summary)));
+            }
+        });
+        return points;
+    }
+
+    /** Points some way apart in either direction, with the first and the last one. */
+    private static List<Point> thinned(LatencyDistribution distribution) {
+        List<LatencyDistribution.Point> all = distribution.points();
+        List<Point> points = new ArrayList<>();
+        if (all.isEmpty()) {
+            return points;
+        }
+        double last = logarithm(all.get(all.size() - 1));
+        double step = (last - logarithm(all.get(0))) / POINTS;
+        double reached = Double.NEGATIVE_INFINITY;
+        double shareReached = 0;
+        for (LatencyDistribution.Point point : all) {
+            double place = logarithm(point);
+            if (place - reached >= step || point.share() - shareReached >= 1.0 / POINTS || place == last) {
+                points.add(Point.of(point.millis(), 100 * point.share()));
+                reached = place;
+                shareReached = point.share();
+            }
+        }
+        return points;
+    }
+
+    private static double logarithm(LatencyDistribution.Point point) {
+        return Math.log(Math.max(point.millis(), 1e-6));
+    }
+}
