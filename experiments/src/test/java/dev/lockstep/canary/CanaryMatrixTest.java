@@ -101,7 +101,7 @@ class CanaryMatrixTest {
     }
 
     private static String failure(Defect defect) {
-        return "(violation of |invariant\\W+)%1$s|%1$s is broken".formatted(CAUGHT_BY.get(defect));
+        return "(violation of |invariant\\W+)%1$s|%1$s is violated".formatted(CAUGHT_BY.get(defect));
     }
 
     private Report test(EntryPoint entry, Defect defect, String checks, String bound) throws Exception {

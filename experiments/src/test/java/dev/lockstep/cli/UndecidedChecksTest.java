@@ -152,7 +152,7 @@ class UndecidedChecksTest {
         execute("run", scenario);
         execute("run", scenario, "--set", "options.bug=NONE");
 
-        assertThat(execute("history").out).contains(" 1 undecided ", " held ");
+        assertThat(execute("history").out).contains(" 1 undecided ", " passed ");
         JsonNode sessions = LockstepMapper.json().readTree(execute("history", "--json").out);
         String first = sessions.findValuesAsText("session").get(1);
         assertThat(execute("history", "show", first).out).contains("UNDECIDED: " + TEXT);

@@ -162,7 +162,7 @@ class LabServerTest {
             channel.lock();
             HttpResponse<String> answer = get("/api/sessions");
             assertThat(answer.statusCode()).isEqualTo(503);
-            assertThat(answer.body()).contains("is used by another process");
+            assertThat(answer.body()).contains("is still locked by another process");
             assertThat(ended(post("/api/start", QUORUMS.formatted("", "")))
                             .get("state")
                             .textValue())

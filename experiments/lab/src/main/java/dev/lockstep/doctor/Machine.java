@@ -8,7 +8,7 @@ public enum Machine {
     USUAL(
             Long.MAX_VALUE,
             0,
-            "as most people have it: English, UTC, UTF-8, 4 cores",
+            "reference: English, UTC, UTF-8, 4 cores",
             "-XX:hashCode=5",
             "-XX:+UseParallelGC",
             "-XX:ActiveProcessorCount=4",
@@ -20,8 +20,7 @@ public enum Machine {
     OTHER(
             Long.MAX_VALUE,
             400 * 86_400 + 12_345,
-            "other identity hashes, order of Set.of, language, time zone, encoding, cores and collector; the clock 400"
-                    + " days later; after a run with another seed",
+            "different identity hashes, Set.of order, locale, time zone, encoding, core count and GC; clock 400 days ahead; after a run with another seed",
             "-XX:hashCode=0",
             "-XX:+UseSerialGC",
             "-XX:ActiveProcessorCount=1",
@@ -34,7 +33,7 @@ public enum Machine {
     INTERPRETED(
             20_000,
             0,
-            "nothing is compiled, for the first 20,000 events",
+            "interpreter only (no JIT), first 20,000 events",
             "-Xint",
             "-XX:hashCode=3",
             "-XX:+UseSerialGC",

@@ -73,7 +73,7 @@ public final class Witness {
             count = 0;
             if (asked >= 0) {
                 isAsked = true;
-                throw new InvariantViolation("same-events", "somebody asks")
+                throw new InvariantViolation("same-events", "causal trace requested")
                         .at(seed, event.timeNanos(), event.event(), -1);
             }
         }

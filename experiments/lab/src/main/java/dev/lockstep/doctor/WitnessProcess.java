@@ -40,7 +40,7 @@ public final class WitnessProcess {
             out.writeUTF(Set.of("a", "b").iterator().next());
             out.flush();
         } catch (IOException e) {
-            throw new UncheckedIOException("nobody listens", e);
+            throw new UncheckedIOException("cannot connect to the parent process", e);
         }
     }
 
@@ -53,7 +53,7 @@ public final class WitnessProcess {
                 write(block, out);
                 return in.readLong();
             } catch (IOException e) {
-                throw new UncheckedIOException("nobody listens any more", e);
+                throw new UncheckedIOException("lost the connection to the parent process", e);
             }
         });
         try {
@@ -62,7 +62,7 @@ public final class WitnessProcess {
             out.write(text);
             out.flush();
         } catch (IOException e) {
-            throw new UncheckedIOException("nobody listens any more", e);
+            throw new UncheckedIOException("lost the connection to the parent process", e);
         }
     }
 

@@ -36,7 +36,7 @@ final class Export {
             case CSV -> database.rows(new CsvRows(out), wide(false), condition.values());
             case JSON -> database.rows(JsonRows.inOneObject(out), nested(), condition.values());
             case JSONL -> database.rows(JsonRows.inLines(out), nested(), condition.values());
-            case PARQUET -> throw new IllegalArgumentException("format=PARQUET must go to a file");
+            case PARQUET -> throw new IllegalArgumentException("format=PARQUET must be written to a file");
         }
     }
 
@@ -59,7 +59,7 @@ final class Export {
                         new BufferedOutputStream(Channels.newOutputStream(channel)), false, StandardCharsets.UTF_8);
                 print(format, out);
                 if (out.checkError()) {
-                    throw new IOException("not all of it could be written");
+                    throw new IOException("the export was only partly written");
                 }
             }
         });

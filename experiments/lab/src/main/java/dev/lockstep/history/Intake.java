@@ -40,7 +40,7 @@ final class Intake {
                     living.add(SpooledSession.idOf(file));
                 }
             } catch (InvalidInputException e) {
-                messages.accept("not taken into the history: " + e.getMessage());
+                messages.accept("not imported into the history: " + e.getMessage());
             }
         }
         endOthers(living);

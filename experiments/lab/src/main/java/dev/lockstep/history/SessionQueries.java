@@ -68,7 +68,7 @@ final class SessionQueries {
         throw new InvalidInputException(
                 found.isEmpty()
                         ? "session=" + id + " is unknown; 'lockstep history' lists the newest ones"
-                        : "session=" + id + " must name one session, but may be "
+                        : "session=" + id + " must identify one session, but matches "
                                 + String.join(
                                         " or ",
                                         found.stream().map(SessionRow::session).toList()));

@@ -41,8 +41,7 @@ final class SessionRows implements SpooledSession.Reader, AutoCloseable {
     @Override
     public void session(SessionLine line) {
         if (!line.id().equals(session)) {
-            throw new InvalidInputException(
-                    "its id=" + line.id() + " must be that of the name of the file, " + session);
+            throw new InvalidInputException("its id=" + line.id() + " must match the file name, " + session);
         }
         insert(line);
     }

@@ -43,7 +43,7 @@ final class StoreFormat {
             }
             Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
         } catch (IOException e) {
-            throw new InvalidInputException("history=" + file + " cannot be made: " + e, e);
+            throw new InvalidInputException("history=" + file + " cannot be created: " + e, e);
         }
     }
 
@@ -58,21 +58,22 @@ final class StoreFormat {
                 row -> row.getString(1),
                 "SELECT schema_name || '.' || table_name FROM duckdb_tables() WHERE NOT internal ORDER BY 1");
         if (!tables.contains("stored.format")) {
-            throw new InvalidInputException("history=" + file + " must be a history of Lockstep, but is a database "
+            throw new InvalidInputException("history=" + file + " must be a Lockstep run database, but is a database "
                     + (tables.isEmpty() ? "without tables" : "with the table " + tables.get(0)));
         }
         List<Found> found = database.query(
                 row -> new Found(row.getString(1), row.getInt(2), row.getString(3)),
                 "SELECT name, version, lockstep_version FROM stored.format");
         if (found.size() != 1 || !found.get(0).name().equals(NAME)) {
-            throw new InvalidInputException("history=" + file + " must be a history of Lockstep, but says that it is "
+            throw new InvalidInputException("history=" + file + " must be a Lockstep run database, but its format is "
                     + found.stream().map(Found::name).toList());
         }
         Found format = found.get(0);
         if (format.version() > VERSION) {
             throw new InvalidInputException("history=" + file + " has version " + format.version()
-                    + ", written by lockstep " + format.lockstepVersion() + "; this one, " + LockstepVersion.current()
-                    + ", understands versions up to " + VERSION);
+                    + ", written by lockstep " + format.lockstepVersion() + "; this release, "
+                    + LockstepVersion.current()
+                    + ", supports versions up to " + VERSION);
         }
     }
 

@@ -57,7 +57,7 @@ final class StoreLock implements AutoCloseable {
         try {
             channel.close();
         } catch (IOException e) {
-            throw new IllegalStateException("the lock of the history cannot be given back", e);
+            throw new IllegalStateException("cannot release the history lock", e);
         }
     }
 
@@ -68,7 +68,7 @@ final class StoreLock implements AutoCloseable {
         while (tryLock(channel) == null) {
             if (System.nanoTime() - startNanos >= patience.toNanos()) {
                 throw new InvalidInputException("the history " + files.store()
-                        + " is used by another process, still after " + patience.toSeconds() + " s");
+                        + " is still locked by another process after " + patience.toSeconds() + " s");
             }
             if (!isTold) {
                 messages.accept("waiting for another process that uses the history " + files.store());
@@ -91,7 +91,7 @@ final class StoreLock implements AutoCloseable {
             Thread.sleep(BETWEEN_TRIES_MILLIS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InvalidInputException("told to end while waiting for the history", e);
+            throw new InvalidInputException("interrupted while waiting for the history lock", e);
         }
     }
 }

@@ -67,7 +67,8 @@ final class TrendSeries {
         List<String> warnings = new ArrayList<>();
         for (Metric metric : watched) {
             if (redefined.contains(metric.name())) {
-                warnings.add("values of " + metric.name() + " that were measured by another definition are left out");
+                warnings.add(
+                        "values of " + metric.name() + " that were measured with a different definition are omitted");
             }
             if (metric.direction() == Metric.Direction.UNKNOWN) {
                 warnings.add(metric.name() + " has no registered direction, so CHANGED may mean worse");

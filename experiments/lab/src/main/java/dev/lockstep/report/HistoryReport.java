@@ -20,7 +20,7 @@ public final class HistoryReport {
     /** Prints the table. */
     public void print(PrintStream out) {
         TextTable table = new TextTable()
-                .text("id", "began, UTC", "command", "what")
+                .text("id", "started, UTC", "command", "subject")
                 .figures("runs")
                 .text("outcome")
                 .figures("op/s", "p99, ms")
@@ -49,7 +49,7 @@ public final class HistoryReport {
             return checks + session.state();
         }
         return switch (exitCode) {
-            case 0 -> session.undecided() == 0 ? "held" : Figures.whole(session.undecided()) + " undecided";
+            case 0 -> session.undecided() == 0 ? "passed" : Figures.whole(session.undecided()) + " undecided";
             case 1 -> session.failed() == 0 ? "exit code 1" : Figures.whole(session.failed()) + " failed";
             case 130 -> checks + "interrupted";
             default -> checks + "exit code " + exitCode;

@@ -30,11 +30,11 @@ public final class SessionReport {
     public void print(PrintStream out) {
         out.println("session      " + session.session() + "   " + HistoryReport.outcome(session));
         out.println("command      " + session.command());
-        out.println("began        " + session.startedAt()
+        out.println("started      " + session.startedAt()
                 + (session.endedAt() == null ? "" : "   ended " + session.endedAt()));
         out.println("lockstep     " + session.lockstepVersion());
         out.println("machine      " + session.host() + ", " + session.system() + ", " + session.processors()
-                + " processors, Java of " + session.jvm());
+                + " processors, Java " + session.jvm());
         if (session.fingerprint() != null) {
             out.println("fingerprint  " + session.fingerprint());
         }
@@ -55,7 +55,7 @@ public final class SessionReport {
             out.println("A CHECK FAILED: " + run.violation());
         }
         run.undecided().forEach(check -> out.println("UNDECIDED: " + UndecidedText.of(check)));
-        TextTable table = new TextTable().text("measure").figures("value");
+        TextTable table = new TextTable().text("metric").figures("value");
         run.figures().forEach((name, value) -> table.row(name, Figures.of(value)));
         out.println(table);
     }
@@ -92,7 +92,7 @@ public final class SessionReport {
         if (run.figures().containsKey(RunLine.UNCHECKED)) {
             return "not checked";
         }
-        return run.undecided().isEmpty() ? "held" : "undecided: " + UndecidedText.names(run.undecided());
+        return run.undecided().isEmpty() ? "passed" : "undecided: " + UndecidedText.names(run.undecided());
     }
 
     /** What was set in a scenario, in one line. */

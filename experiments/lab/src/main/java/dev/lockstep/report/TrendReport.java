@@ -79,8 +79,8 @@ public final class TrendReport {
         double share =
                 alert.reference() == 0 ? Double.NaN : (alert.value() - alert.reference()) / Math.abs(alert.reference());
         String by = Double.isNaN(share)
-                ? "was 0 in the period before"
-                : String.format(Locale.ROOT, "%+.1f %% over the period before", PERCENT * share);
+                ? "was 0 in the previous period"
+                : String.format(Locale.ROOT, "%+.1f %% compared with the previous period", PERCENT * share);
         return alert.from() + ": " + alert.measure() + " " + by + ", " + Figures.of(alert.reference()) + " -> "
                 + Figures.of(alert.value());
     }

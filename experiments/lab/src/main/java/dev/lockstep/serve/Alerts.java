@@ -86,8 +86,8 @@ final class Alerts {
                 .handle((answer, problem) -> {
                     if (problem != null || answer.statusCode() >= OK_BELOW) {
                         untold.incrementAndGet();
-                        complaints.accept("the webhook " + address.getHost() + " was not told of an alert: "
-                                + (problem == null ? "it answered " + answer.statusCode() : reason(problem)));
+                        complaints.accept("the webhook " + address.getHost() + " did not receive an alert: "
+                                + (problem == null ? "HTTP status " + answer.statusCode() : reason(problem)));
                     }
                     return null;
                 });

@@ -73,7 +73,8 @@ final class HistoryView {
         StoredRunResult stored = stored(id);
         RunRow run = stored.run();
         if (!run.clock().equals("virtual")) {
-            throw new Refusal(UNKNOWN, "run=" + id + " was on real threads, of which there is no report here");
+            throw new Refusal(
+                    UNKNOWN, "run=" + id + " ran on real threads; reports are available for simulated runs only");
         }
         try {
             RunResult result = LockstepMapper.json().bind(whole(stored.result()), RunResult.class);
@@ -109,7 +110,7 @@ final class HistoryView {
     /** One question at a time: DuckDB is opened by one process, and by one thread of it. */
     private synchronized <T> T ask(Function<HistoryStore, T> question) {
         if (files == null) {
-            throw new Refusal(UNKNOWN, "no history is kept");
+            throw new Refusal(UNKNOWN, "the run database is disabled");
         }
         HistoryStore opened;
         try {

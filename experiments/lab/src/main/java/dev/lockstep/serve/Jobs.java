@@ -47,7 +47,7 @@ final class Jobs implements AutoCloseable {
     synchronized Job start(ScenarioForm.Wish wish, Scenario scenario, ScenarioForm.Checked checked) {
         long underWay = jobs.values().stream().filter(job -> !job.isOver()).count();
         if (underWay >= MOST_WAITING) {
-            throw new Refusal(429, underWay + " runs wait already; stop some, or come back later");
+            throw new Refusal(429, underWay + " runs are already queued; stop some or retry later");
         }
         Job job = new Job(String.valueOf(++started), scenario, checked.seed(), wish.fields(), checked.thresholds());
         jobs.put(job.id(), job);

@@ -94,11 +94,11 @@ public final class LabServer implements AutoCloseable {
             return HttpServer.create(new InetSocketAddress(address, settings.port()), 0);
         } catch (BindException e) {
             throw new InvalidInputException(
-                    "port=" + settings.port() + " must be free, but " + place + " cannot be listened at: "
-                            + e.getMessage() + "; choose another with --port",
+                    "port=" + settings.port() + " must be free, but " + place + " cannot be bound: " + e.getMessage()
+                            + "; choose another with --port",
                     e);
         } catch (IOException e) {
-            throw new InvalidInputException("address=" + settings.address() + " must be one of this machine: " + e, e);
+            throw new InvalidInputException("address=" + settings.address() + " must be a local address: " + e, e);
         }
     }
 
@@ -126,7 +126,7 @@ public final class LabServer implements AutoCloseable {
                 answer = Answer.refusal(INVALID, String.valueOf(e.getMessage()));
             } catch (RuntimeException e) {
                 complaints.accept(exchange.getRequestURI().getPath() + " failed: " + e);
-                answer = Answer.refusal(DEFECT, "a defect of Lockstep: " + e);
+                answer = Answer.refusal(DEFECT, "internal error in Lockstep: " + e);
             }
             send(exchange, answer);
         }
@@ -153,13 +153,13 @@ public final class LabServer implements AutoCloseable {
         return switch (path) {
             case "/api/check", "/api/start", "/api/stop" -> {
                 if (!isPost) {
-                    throw new Refusal(WRONG_METHOD, path + " takes POST only");
+                    throw new Refusal(WRONG_METHOD, path + " accepts only POST");
                 }
                 yield change(path, Guard.body(exchange));
             }
             default -> {
                 if (isPost) {
-                    throw new Refusal(WRONG_METHOD, path + " takes GET only");
+                    throw new Refusal(WRONG_METHOD, path + " accepts only GET");
                 }
                 yield look(path, query);
             }
@@ -189,7 +189,7 @@ public final class LabServer implements AutoCloseable {
                                 .map(job -> job.view(Integer.MAX_VALUE))
                                 .toList()));
             case "/api/job" -> Answer.json(job(asked(query, "id")).view(number(query.getOrDefault("from", "0"))));
-            default -> throw new Refusal(NOT_FOUND, "there is no " + path);
+            default -> throw new Refusal(NOT_FOUND, "not found: " + path);
         };
     }
 
@@ -211,7 +211,7 @@ public final class LabServer implements AutoCloseable {
     }
 
     private Job job(String id) {
-        return jobs.find(id).orElseThrow(() -> new Refusal(NOT_FOUND, "run=" + id + " is not under way"));
+        return jobs.find(id).orElseThrow(() -> new Refusal(NOT_FOUND, "run=" + id + " is not in progress"));
     }
 
     private String report(String run) {
@@ -231,7 +231,7 @@ public final class LabServer implements AutoCloseable {
         try {
             return Integer.parseInt(text);
         } catch (NumberFormatException e) {
-            throw new Refusal(INVALID, "from=" + text + " must be a whole number");
+            throw new Refusal(INVALID, "from=" + text + " must be an integer");
         }
     }
 

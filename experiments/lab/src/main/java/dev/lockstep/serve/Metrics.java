@@ -14,9 +14,13 @@ final class Metrics {
         PrometheusText metrics = new PrometheusText();
         metrics.add("runs_started_total", "counter", "Runs that were started from the page.", jobs.started());
         metrics.add("alerts_total", "counter", "Runs that failed a check or a threshold.", alerts.raised());
-        metrics.add("webhook_failures_total", "counter", "Alerts that the webhook was not told of.", alerts.untold());
+        metrics.add(
+                "webhook_failures_total",
+                "counter",
+                "Alerts that could not be delivered to the webhook.",
+                alerts.untold());
         List<Job> underWay = jobs.all().stream().filter(job -> !job.isOver()).toList();
-        metrics.head("run_progress_ratio", "gauge", "Part of the virtual time of a run that is over.");
+        metrics.head("run_progress_ratio", "gauge", "Fraction of the run's virtual time that has elapsed.");
         underWay.forEach(job -> metrics.value(
                 "run_progress_ratio", labels(job), job.view(Integer.MAX_VALUE).progress()));
         metrics.head("run_operations_per_second", "gauge", "Successful operations in virtual time.");

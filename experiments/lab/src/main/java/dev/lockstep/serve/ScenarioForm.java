@@ -111,7 +111,7 @@ final class ScenarioForm {
                     ? 1
                     : Long.parseLong(wish.seed().strip());
         } catch (NumberFormatException e) {
-            mistakes.add(new Mistake(SEED, "seed=" + wish.seed() + " must be a whole number"));
+            mistakes.add(new Mistake(SEED, "seed=" + wish.seed() + " must be an integer"));
         }
         Thresholds thresholds = Thresholds.none();
         if (scenario != null) {

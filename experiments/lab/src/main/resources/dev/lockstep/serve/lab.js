@@ -28,7 +28,7 @@ async function ask(path, body) {
   try {
     response = await fetch(path, options);
   } catch (offline) {
-    throw new Error("The server does not answer. Was it stopped?");
+    throw new Error("The server is not responding. Was it stopped?");
   }
   const answer = await response.json();
   if (!response.ok && !answer.mistakes) throw new Error(answer.error || "status " + response.status);
@@ -37,6 +37,7 @@ async function ask(path, body) {
 
 const number = (value, digits = 2) => value === null || value === undefined ? "" :
   Number(value).toLocaleString("en-US", {maximumFractionDigits: Math.abs(value) >= 1000 ? 0 : digits});
+const stateText = job => job.state === "HELD" ? "no check failed" : job.state.toLowerCase();
 const minute = time => time.slice(0, 16).replace("T", " ");
 const link = (href, text) => h("a", {href}, text);
 const sessionLink = id => "#/session/" + encodeURIComponent(id);
@@ -57,19 +58,19 @@ function facts(values) {
 }
 
 function outcome(session) {
-  if (session.state === "running") return h("span", {}, "under way");
+  if (session.state === "running") return h("span", {}, "in progress");
   if (session.exitCode === 0 && session.undecided > 0) return h("span", {class: "warning"}, session.undecided + " undecided");
-  if (session.exitCode === 0) return h("span", {class: "good"}, "held");
+  if (session.exitCode === 0) return h("span", {class: "good"}, "passed");
   if (session.exitCode === 130) return h("span", {class: "warning"}, "interrupted");
   if (session.failed > 0) return h("span", {class: "bad"}, session.failed + " failed");
-  if (session.exitCode === 1) return h("span", {class: "bad"}, "not held");
+  if (session.exitCode === 1) return h("span", {class: "bad"}, "not passed");
   return h("span", {class: "warning"}, session.exitCode == null ? session.state : "exit code " + session.exitCode);
 }
 
 function runOutcome(run) {
   if (!run.held) return h("span", {class: "bad"}, run.violation || "failed");
   if (run.undecided.length > 0) return h("span", {class: "warning"}, "undecided");
-  return run.figures.unchecked ? h("span", {class: "warning"}, "not checked") : h("span", {class: "good"}, "held");
+  return run.figures.unchecked ? h("span", {class: "warning"}, "not checked") : h("span", {class: "good"}, "passed");
 }
 
 // ---- two runs to set beside each other
@@ -150,15 +151,15 @@ async function runs() {
   const list = h("div", {});
   const text = h("input", {type: "search", id: "text", oninput: () => draw()});
   const kind = h("select", {id: "kind", onchange: () => draw()}, h("option", {value: ""}, "all"), kinds.map(one => h("option", {value: one}, one)));
-  const failed = h("select", {id: "failed", onchange: () => draw()}, h("option", {value: ""}, "all"), h("option", {value: "yes"}, "not held"));
+  const failed = h("select", {id: "failed", onchange: () => draw()}, h("option", {value: ""}, "all"), h("option", {value: "yes"}, "not passed"));
   function draw() {
     const wanted = text.value.toLowerCase();
     const found = sessions.filter(session => (!kind.value || session.kind === kind.value)
       && (!failed.value || session.exitCode !== 0)
       && (session.subject + " " + session.command + " " + session.session).toLowerCase().includes(wanted));
     list.replaceChildren(found.length === 0
-      ? h("p", {}, sessions.length === 0 ? "Nothing has been run yet. Start a run, here or with the command line." : "No run is like that.")
-      : table([{name: ""}, {name: "what"}, {name: "command"}, {name: "began, UTC", optional: true}, {name: "runs", figure: true, optional: true},
+      ? h("p", {}, sessions.length === 0 ? "No runs yet. Start one here or from the command line." : "No runs match the filter.")
+      : table([{name: ""}, {name: "subject"}, {name: "command"}, {name: "started, UTC", optional: true}, {name: "runs", figure: true, optional: true},
           {name: "outcome"}, {name: "op/s", figure: true, optional: true}, {name: "p99, ms", figure: true, optional: true}, {name: "commit", optional: true}],
         found.map(session => [
           session.runs === 1 ? choice("s:" + session.session, session.subject + " of " + minute(session.startedAt)) : "",
@@ -183,14 +184,14 @@ function settingsOf(one, settings) {
   return [table([{name: "setting"}, {name: "runs", figure: true, optional: true}, {name: "checks"}, ...figureColumns],
     settings.map(row => [link(sessionLink(one.session) + "/" + row.scenarioHash, setting(row, varies) || row.scenario), number(row.runs),
       row.failed === 0 ? h("span", {}, "none failed") : h("span", {class: "bad"}, row.failed + " failed"), ...figureCells(row)])),
-    h("p", {}, "Means over the runs in which no check failed. A setting leads to its runs."),
+    h("p", {}, "Means over the runs in which no check failed. Select a setting to see its runs."),
     firstOf(settings.reduce((sum, row) => sum + row.runs, 0), one.runs)];
 }
 
 function runsOf(all) {
   return table([{name: ""}, {name: "run"}, {name: "seed", figure: true}, {name: "checks"}, ...figureColumns],
     all.map(run => [choice("r:" + run.run, run.scenario + " " + setting(run) + " seed " + run.seed),
-      run.clock === "virtual" ? link("/report?run=" + encodeURIComponent(run.run), "report") : "on threads", String(run.seed),
+      run.clock === "virtual" ? link("/report?run=" + encodeURIComponent(run.run), "report") : "real threads", String(run.seed),
       runOutcome(run), ...figureCells(run.figures)]));
 }
 
@@ -199,9 +200,9 @@ async function session(id, hash) {
   const one = answer.session;
   const wanted = answer.settings.find(row => row.scenarioHash === hash);
   return [h("h1", {}, one.subject),
-    facts({outcome: outcome(one), command: one.kind, runs: number(one.runs), "began, UTC": minute(one.startedAt)}),
+    facts({outcome: outcome(one), command: one.kind, runs: number(one.runs), "started, UTC": minute(one.startedAt)}),
     h("pre", {class: "sh", tabindex: 0}, "lockstep " + one.command),
-    h("p", {class: "note"}, one.host + ", " + one.system + ", Java of " + one.jvm + ", lockstep " + one.lockstepVersion),
+    h("p", {class: "note"}, one.host + ", " + one.system + ", Java " + one.jvm + ", lockstep " + one.lockstepVersion),
     wanted ? [h("h2", {}, setting(wanted) || wanted.scenario), h("p", {}, link(sessionLink(id), "All settings"))] : null,
     !wanted && answer.settings.length > 1 ? settingsOf(one, answer.settings) : [runsOf(answer.runs), firstOf(answer.runs.length, (wanted || one).runs)]];
 }
@@ -248,11 +249,11 @@ async function compare(first, second) {
     sides.map((side, index) => h("p", {}, h("strong", {}, names[index] + "  "),
       link("/report?run=" + encodeURIComponent(side.run.run), side.run.scenario), ", seed " + side.run.seed + ", " + minute(side.run.finishedAt) + ", ",
       runOutcome(side.run))),
-    plots, h("h2", {}, "What is set"),
+    plots, h("h2", {}, "Scenario differences"),
     different.length === 0 ? h("p", {}, "The scenarios are the same.")
       : table([{name: "field"}, {name: "A"}, {name: "B"}], different.slice(0, 100).map(name => [name, fields[0][name] || "", fields[1][name] || ""])),
-    h("h2", {}, "Figures"),
-    table([{name: "figure"}, {name: "A", figure: true}, {name: "B", figure: true}, {name: "change", figure: true}],
+    h("h2", {}, "Metrics"),
+    table([{name: "metric"}, {name: "A", figure: true}, {name: "B", figure: true}, {name: "change", figure: true}],
       figures.map(name => { const [a, b] = sides.map(side => side.run.figures[name]); return [name, number(a, 4), number(b, 4), change(a, b)]; }))];
 }
 
@@ -286,7 +287,7 @@ async function start(wanted) {
     Object.keys(fields).forEach(path => { const top = path.includes(".") ? path.split(".")[0] : ""; (groups[top] = groups[top] || []).push(path); });
     form.replaceChildren(
       h("div", {class: "fields"}, field("seed", "1"), (groups[""] || []).map(path => field(path, fields[path])), field("thresholds", "", true)),
-      h("p", {class: "note"}, "Thresholds stand one in a line, such as latency.p99<50ms. A run that does not keep them raises an alert."),
+      h("p", {class: "note"}, "Enter one threshold per line, such as latency.p99<50ms. A run that violates one raises an alert."),
       ...Object.entries(groups).filter(([top]) => top !== "").map(([top, paths]) => h("details", {class: "group", open: top === "workload" ? "" : null},
         h("summary", {}, top), h("div", {class: "fields"}, paths.map(path => field(path, fields[path]))))));
   }
@@ -319,9 +320,9 @@ async function start(wanted) {
 
 async function jobs() {
   const {jobs: all} = await ask("/api/jobs");
-  return [h("h1", {}, "Under way"), all.length === 0 ? h("p", {}, "No run has been started from here since the server was.")
+  return [h("h1", {}, "In progress"), all.length === 0 ? h("p", {}, "No runs have been started on this server yet.")
     : table([{name: "run"}, {name: "seed", figure: true}, {name: "state"}, {name: "done", figure: true}],
-      all.map(job => [link("#/watch/" + job.id, job.scenario), String(job.seed), job.state.toLowerCase(), number(100 * job.progress, 0) + " %"]))];
+      all.map(job => [link("#/watch/" + job.id, job.scenario), String(job.seed), stateText(job), number(100 * job.progress, 0) + " %"]))];
 }
 
 async function watch(id) {
@@ -343,7 +344,7 @@ async function watch(id) {
     job.stretches.forEach(stretch => { all.push(stretch); unsuccessful += stretch.unsuccessful; });
     const last = all[all.length - 1] || {};
     const isOpen = job.state === "HELD" && job.status !== "PASSED";
-    state.textContent = isOpen ? job.verdict : job.state.toLowerCase();
+    state.textContent = isOpen ? job.verdict : stateText(job);
     state.className = isOpen ? "warning" : {HELD: "good", FAILED: "bad", STOPPED: "warning"}[job.state] || "";
     bar.value = job.progress;
     values["op/s"].textContent = number(last.operationsPerSecond);
@@ -359,7 +360,7 @@ async function watch(id) {
     if (isOver) end.replaceChildren(...[...job.messages, ...job.alerts].map(text => h("p", {class: isOpen ? "verdict warning" : "verdict bad"}, text)),
       h("ul", {}, job.checks.map(check => h("li", {}, check.name + ": " + check.status.toLowerCase().replace("_", " ")
         + " (" + (check.reason || check.unit + ": " + number(check.examined)) + ")"))),
-      h("p", {}, job.session && job.state !== "STOPPED" ? link(sessionLink(job.session), "Its report, in the history") : "", "  ", link("#/start/" + encodeURIComponent(job.scenario), "Start another")));
+      h("p", {}, job.session && job.state !== "STOPPED" ? link(sessionLink(job.session), "Open the report") : "", "  ", link("#/start/" + encodeURIComponent(job.scenario), "Start another")));
     return isOver;
   }
   async function follow() {
@@ -398,7 +399,7 @@ async function route() {
   try {
     content = await (pages[name] || runs)(...rest);
   } catch (problem) {
-    content = [h("h1", {}, "That did not work"), h("p", {class: "verdict bad"}, problem.message), h("button", {onclick: route}, "Try again")];
+    content = [h("h1", {}, "Request failed"), h("p", {class: "verdict bad"}, problem.message), h("button", {onclick: route}, "Try again")];
   }
   if (turn !== shown) return;
   main.replaceChildren(...content.flat().filter(part => part !== null && part !== undefined));

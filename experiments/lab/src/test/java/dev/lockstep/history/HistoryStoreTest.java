@@ -105,7 +105,7 @@ class HistoryStoreTest {
         assertThat(messages)
                 .singleElement()
                 .asString()
-                .startsWith("not taken into the history: ")
+                .startsWith("not imported into the history: ")
                 .contains(spooled + ", line 3");
         assertThat(spooled).exists();
     }
@@ -119,7 +119,7 @@ class HistoryStoreTest {
         assertThatThrownBy(() -> HistoryStore.open(file()))
                 .isInstanceOf(InvalidInputException.class)
                 .hasMessageContaining("history=" + file() + " has version 2, written by lockstep 9.0.0")
-                .hasMessageContaining("understands versions up to 1");
+                .hasMessageContaining("supports versions up to 1");
     }
 
     @Test
@@ -135,7 +135,7 @@ class HistoryStoreTest {
         }
         assertThatThrownBy(() -> HistoryStore.open(other))
                 .isInstanceOf(InvalidInputException.class)
-                .hasMessageContaining("must be a history of Lockstep, but is a database with the table main.mine");
+                .hasMessageContaining("must be a Lockstep run database, but is a database with the table main.mine");
     }
 
     @Test

@@ -95,7 +95,7 @@ class KilledProcessTest {
         assertThat(output.readLine()).isEqualTo("open");
         assertThatThrownBy(() -> HistoryStore.open(files, Duration.ZERO, message -> {}))
                 .isInstanceOf(InvalidInputException.class)
-                .hasMessage("the history " + file() + " is used by another process, still after 0 s");
+                .hasMessage("the history " + file() + " is still locked by another process after 0 s");
         List<String> messages = new ArrayList<>();
         HistoryStore.open(files, Duration.ofMinutes(1), message -> {
                     messages.add(message);

@@ -23,7 +23,7 @@ public record Chart(String title, ChartAxis x, ChartAxis y, List<Series> series,
         series = List.copyOf(series);
         bands = List.copyOf(bands);
         if (x.hasCategories() && y.hasCategories()) {
-            throw new IllegalArgumentException("title=" + title + ": one of the axes must have numbers");
+            throw new IllegalArgumentException("title=" + title + ": at least one axis must be numeric");
         }
         for (Series one : series) {
             if (one.form().isBars() && !x.hasCategories() && !y.hasCategories()) {
@@ -45,7 +45,7 @@ public record Chart(String title, ChartAxis x, ChartAxis y, List<Series> series,
         int count = axis.categories().size();
         if (axis.hasCategories() && !(place >= 0 && place < count && place == Math.rint(place))) {
             throw new IllegalArgumentException(
-                    "place=" + place + " must be the number of one of the " + count + " categories of " + axis.name());
+                    "place=" + place + " must be the index of one of the " + count + " categories of " + axis.name());
         }
     }
 }

@@ -140,7 +140,7 @@ final class HtmlWriter {
 
     private void add(String title, Object data, Table figures) {
         begin(title, data);
-        html.append("<details>\n<summary>Figures</summary>\n");
+        html.append("<details>\n<summary>Data</summary>\n");
         add(figures);
         html.append("</details>\n</figure>\n");
     }
@@ -161,7 +161,7 @@ final class HtmlWriter {
                             html.append("<li>").append(escaped(band.label())).append("</li>\n"));
             html.append("</ol>\n");
         }
-        html.append("<details>\n<summary>Figures</summary>\n");
+        html.append("<details>\n<summary>Data</summary>\n");
         add(ChartTable.of(chart));
         if (!chart.bands().isEmpty()) {
             add(ChartTable.ofBands(chart));

@@ -24,7 +24,7 @@ public record Point(
             throw new IllegalArgumentException("x=" + x + " y=" + y + " must be finite");
         }
         if ((low == null) != (high == null)) {
-            throw new IllegalArgumentException("low=" + low + " high=" + high + " must be both there, or neither");
+            throw new IllegalArgumentException("low=" + low + " high=" + high + " must both be set or both be null");
         }
         if (low != null && high != null && !(Double.isFinite(low) && Double.isFinite(high) && low <= high)) {
             throw new IllegalArgumentException("low=" + low + " high=" + high + " must be finite and in this order");

@@ -127,7 +127,7 @@ final class ArmCharts {
 
     /** One chart of all figures; with a grid, one for each figure, with a row for each cell. */
     List<Block> forests() {
-        String title = "Difference from " + comparison.first() + ", with 95 % intervals";
+        String title = "Difference from " + comparison.first() + ", with 95 % confidence intervals";
         if (comparison.axes().isEmpty()) {
             return forest(title, comparison.differences(), Difference::measure, Difference::arm);
         }
@@ -178,7 +178,7 @@ final class ArmCharts {
                         .distinct()
                         .toList());
         if (!without.isEmpty()) {
-            blocks.add(new Prose("Not in the chart, as there is no part of 0: " + without + "."));
+            blocks.add(new Prose("Not charted, because the reference value is 0: " + without + "."));
         }
         return blocks;
     }

@@ -65,7 +65,7 @@ public final class BaselineReport {
     /** A row for each case and for each figure that has changed. */
     private TextTable table() {
         TextTable table = new TextTable()
-                .text("case", "behaviour", "figure")
+                .text("case", "behaviour", "metric")
                 .figures("baseline", "current", "change")
                 .text("");
         for (CaseComparison one : cases) {
@@ -152,11 +152,11 @@ public final class BaselineReport {
         if (costs != null && costs.impossible() != null) {
             sentences.add("costs        not compared: " + costs.impossible());
         } else if (costs != null) {
-            sentences.add("costs        CPU time in steps of a fixed calibration load, which takes "
+            sentences.add("costs        CPU time relative to a fixed calibration workload, which now takes "
                     + Figures.hundredths(costs.machine())
                     + " times as long as when the baseline was measured;");
-            sentences.add("             middle over JVMs, interval by the bootstrap; p: Mann-Whitney, exact, times the"
-                    + " number of protocols");
+            sentences.add(
+                    "             median over JVMs, bootstrap confidence interval; p: exact Mann-Whitney test, Bonferroni-corrected");
         }
         addNote(sentences, MetricNote.Kind.NEW, "new          not in the baseline, so not compared");
         addNote(sentences, MetricNote.Kind.REDEFINED, "redefined    not compared until the baseline is saved again");
@@ -164,8 +164,8 @@ public final class BaselineReport {
                 sentences,
                 MetricNote.Kind.UNKNOWN_DIRECTION,
                 "unknown      any change counts as worse until Protocol.metrics() gives a direction");
-        sentences.add("baseline     of lockstep " + version);
-        sentences.add(same + " of " + cases.size() + " cases run as they did, event by event; " + outcome());
+        sentences.add("baseline     saved by lockstep " + version);
+        sentences.add(same + " of " + cases.size() + " cases have unchanged fingerprints; " + outcome());
         return sentences;
     }
 
@@ -200,8 +200,8 @@ public final class BaselineReport {
             return new TextTable();
         }
         TextTable table = new TextTable()
-                .text("CPU time of an event")
-                .figures("baseline", "current", "times as much", "95 % interval", "p")
+                .text("CPU time per event")
+                .figures("baseline", "current", "ratio", "95 % CI", "p")
                 .text("");
         for (CostDifference one : costs.protocols()) {
             table.row(row(
@@ -222,7 +222,7 @@ public final class BaselineReport {
             return "not run";
         }
         return one.same() == one.seeds()
-                ? "the same"
+                ? "unchanged"
                 : "changed with " + (one.seeds() - one.same()) + " of " + one.seeds() + " seeds";
     }
 

@@ -120,8 +120,8 @@ public final class BenchReport {
                 .filter(index -> grades.grade(index) == Grade.MISSED)
                 .count();
         return missed == 0
-                ? new Verdict(Tone.GOOD, "every case keeps what is critical")
-                : new Verdict(Tone.BAD, missed + " of " + rows().size() + " cases MISSED what is critical");
+                ? new Verdict(Tone.GOOD, "every case meets its critical bounds")
+                : new Verdict(Tone.BAD, missed + " of " + rows().size() + " cases MISSED their critical bounds");
     }
 
     /** The report as fields of a JSON object. */
@@ -228,7 +228,7 @@ public final class BenchReport {
     /** What the long runs have carried, and what they took of this machine. */
     private TextTable longRunTable() {
         TextTable table = new TextTable()
-                .text("one long run")
+                .text("long run")
                 .figures(
                         "virtual, s",
                         "events",

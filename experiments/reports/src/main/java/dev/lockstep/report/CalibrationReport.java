@@ -13,7 +13,7 @@ public final class CalibrationReport {
     private static final double NANOS_PER_MICRO = 1e3;
     private static final int KIBIBYTE = 1 << 10;
 
-    private final TextTable table = new TextTable().text("for each").figures("us");
+    private final TextTable table = new TextTable().text("cost per").figures("us");
 
     private CalibrationReport() {}
 
@@ -25,14 +25,14 @@ public final class CalibrationReport {
         report.add("fsync, CPU time", calibration.fsyncCpu());
         report.add("KiB written to disk", calibration.disk().writeByteNanos() * KIBIBYTE);
         report.add("wake-up of a replica, CPU time", calibration.process().replicaWakeUp());
-        report.addSpread("wake-up, lateness", calibration.process().wakesLate());
+        report.addSpread("wake-up delay", calibration.process().wakesLate());
         return report.table.toString();
     }
 
     private void addCosts(CostModel costs) {
         add("message received", costs.receiveMessage());
         if (costs.handle() != null) {
-            costs.handle().forEach((kind, cost) -> add("  on top, " + kind, cost));
+            costs.handle().forEach((kind, cost) -> add("  extra for " + kind, cost));
         }
         add("KiB received", costs.receiveByteNanos() * KIBIBYTE);
         add("message sent", costs.sendMessage());
@@ -42,8 +42,8 @@ public final class CalibrationReport {
         add("KiB of a snapshot", costs.snapshotKib());
         add("digest (SHA-256)", costs.digest());
         add("MAC (HMAC-SHA-256)", costs.makeMac());
-        add("signature made (Ed25519)", costs.sign());
-        add("signature checked", costs.checkSignature());
+        add("signature created (Ed25519)", costs.sign());
+        add("signature verified", costs.checkSignature());
     }
 
     private void addSpread(String name, DurationDistribution spread) {

@@ -92,9 +92,9 @@ public final class ComparisonReport {
     List<String> meaning() {
         return List.of(
                 "difference from " + comparison.first()
-                        + ": mean ± half width of its 95 % interval (Student's t) over pairs of runs with the same seed, "
+                        + ": mean ± 95 % confidence interval (Student's t), paired by seed, seeds "
                         + comparison.seeds() + ";",
-                "effect: in standard deviations of the pairs; p: paired t-test, corrected for "
+                "effect: in standard deviations of the differences; p: paired t-test, corrected for "
                         + Figures.whole(comparison.looks()) + " comparisons (Holm)"
                         + (comparison.trends().isEmpty()
                                 ? ""
@@ -104,7 +104,7 @@ public final class ComparisonReport {
 
     /** What the bars of the table mean. */
     String barMeaning() {
-        return "the bar has 0 in the middle and ends at the largest difference of its measure: "
+        return "bars are centred on 0 and scaled to the largest difference of each metric: "
                 + widest.values().stream()
                         .map(end -> "±" + Numbers.digits(100 * end) + " %")
                         .collect(Collectors.joining(", "));
@@ -123,7 +123,7 @@ public final class ComparisonReport {
         List<String> findings = comparison.findings(smallest);
         return findings.isEmpty()
                 ? List.of("No difference of " + Numbers.digits(100 * smallest)
-                        + " % or more is significant: more seeds may tell, or there is none.")
+                        + " % or more is significant: either there is none, or detecting it requires more seeds.")
                 : findings;
     }
 
@@ -144,7 +144,7 @@ public final class ComparisonReport {
 
     /** A row for each difference. */
     TextTable table() {
-        TextTable table = new TextTable().text("measure");
+        TextTable table = new TextTable().text("metric");
         for (Axis axis : comparison.axes()) {
             if (NumericAxis.of(axis).isEmpty()) {
                 table.text(axis.path());

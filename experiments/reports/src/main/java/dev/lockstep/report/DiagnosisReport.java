@@ -93,10 +93,10 @@ public final class DiagnosisReport {
 
     /** What the columns of the table mean. */
     private String howToRead() {
-        return "gain: in " + goal.name() + ", over the scenario as it is" + asItIs()
-                + "; mean ± half width of the 95 % interval of pairs with\nthe same seed, "
+        return "gain: in " + goal.name() + ", relative to the unchanged scenario" + asItIs()
+                + "; mean ± 95 % confidence interval,\npaired over seeds "
                 + diagnosis.seeds().text()
-                + "; what helped or is worse has p below 5 % after Holm's correction, and differs by 1 % or more";
+                + "; an effect requires p < 0.05 (Holm-corrected) and a difference of at least 1 %";
     }
 
     private String asItIs() {
@@ -107,9 +107,9 @@ public final class DiagnosisReport {
     private static String effect(Tried tried) {
         return switch (tried.effect()) {
             case HELPED -> "helped";
-            case NOTHING -> "did nothing";
+            case NOTHING -> "no effect";
             case WORSE -> "made it worse";
-            case REFUSED -> "refused: " + tried.reason();
+            case REFUSED -> "rejected: " + tried.reason();
             case NOT_COMPARED -> "could not be compared";
         };
     }
@@ -158,7 +158,7 @@ public final class DiagnosisReport {
             }
         }
         return Chart.of(
-                "What each change gained, with 95 % intervals over the pairs",
+                "Gain per change, with paired 95 % confidence intervals",
                 ChartAxis.linear("gain in " + diagnosis.goal().name(), "%"),
                 ChartAxis.categories("", names),
                 List.of(new Series("gain", Form.POINTS, gains)));

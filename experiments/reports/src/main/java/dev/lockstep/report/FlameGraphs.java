@@ -28,7 +28,7 @@ public final class FlameGraphs {
     /** The file for a run of this name, out of collapsed stacks and their weights. */
     public static String html(String name, Map<String, Long> running, Map<String, Long> allocatedBytes) {
         return HEAD + "<title>" + escaped(name) + ": flame graphs</title>\n<p>" + escaped(name)
-                + " on real threads. Kinds of threads are at the bottom; a click zooms in. Time in the kernel, the compiler and the collector is not sampled.</p>\n"
+                + " on real threads. Stacks are grouped by thread type at the bottom; click to zoom. Time in the kernel, the compiler and the collector is not sampled.</p>\n"
                 + graph("CPU: samples of Java code", running) + graph("Allocation: bytes", allocatedBytes)
                 + "</html>\n";
     }

@@ -23,7 +23,7 @@ record GradeTable(BenchSuite suite, List<Integer> rows, BenchGrades grades) {
     /** By category; a row for each figure that has bounds. */
     TextTable table() {
         TextTable table = new TextTable()
-                .text("case", "grade", "measure", "measured, of target")
+                .text("case", "grade", "metric", "measured vs. target")
                 .figures("acceptable", "critical");
         String category = "";
         for (int index : rows) {

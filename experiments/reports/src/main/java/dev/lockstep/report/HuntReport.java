@@ -88,8 +88,8 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
         if (!prey.isEmpty()) {
             TextTable table = new TextTable()
                     .text("check")
-                    .figures("seed", "runs until found", "CPU s", "times", "steps")
-                    .text("what", DETAIL_WIDTH);
+                    .figures("seed", "runs until found", "CPU s", "occurrences", "steps")
+                    .text("violation", DETAIL_WIDTH);
             for (Prey one : prey) {
                 table.row(
                         one.violation().invariant(),
@@ -139,10 +139,10 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
     private String ofScope(Scope scope) {
         return String.format(
                 Locale.ROOT,
-                "%s: %,d orders of the first %d messages and timers, %,d states, %s",
+                "%s: %,d orderings of the first %d messages and timers, %,d states, %s",
                 scope.isExhausted()
                         ? "exhausted"
-                        : "not exhausted, but all was tried in which at most " + scope.overtaken() + " overtake",
+                        : "not exhausted, but complete for up to " + scope.overtaken() + " out-of-order events",
                 scope.orders(),
                 scope.depth(),
                 hunt.states(),
@@ -162,7 +162,7 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
     private String ofRuns() {
         return String.format(
                 Locale.ROOT,
-                "%,d runs, %.0f runs/s, %,d states of the protocol, %s",
+                "%,d runs, %.0f runs/s, %,d protocol states, %s",
                 hunt.runs(),
                 hunt.runs() / Math.max(hunt.wallSeconds(), 1e-3),
                 hunt.states(),

@@ -25,7 +25,7 @@ public final class LatencyChart {
      * @param all over all of them, drawn in black
      */
     public static XYChart cumulative(String title, Map<String, LatencyDistribution> groups, LatencyDistribution all) {
-        XYChart chart = emptyChart(title, "operations that took at most so long");
+        XYChart chart = emptyChart(title, "cumulative fraction of operations");
         chart.getStyler().setYAxisMin(0.0).setYAxisMax(1.0);
         draw(chart, groups, all, Point::share);
         return chart;
@@ -39,7 +39,7 @@ public final class LatencyChart {
      * @param all over all of them, drawn in black
      */
     public static XYChart tail(String title, Map<String, LatencyDistribution> groups, LatencyDistribution all) {
-        XYChart chart = emptyChart(title, "operations that took longer");
+        XYChart chart = emptyChart(title, "fraction of slower operations");
         chart.getStyler().setYAxisLogarithmic(true).setYAxisMax(1.0);
         draw(chart, groups, all, point -> 1 - point.share());
         return chart;

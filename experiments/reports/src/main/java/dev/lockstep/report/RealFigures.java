@@ -61,14 +61,14 @@ final class RealFigures {
         add(table, "availability, %", availabilityPercent(real.measures()), availabilityPercent(virtual.measures()));
         add(table, "messages per operation", messagesPerOperation(real.asRunResult()), messagesPerOperation(virtual));
         add(table, "CPU of replicas per operation, us", realCpuMicros(), modeledCpuMicros());
-        add(table, "CPU of all per operation, us", perOperation(processMicros(), measured()), simulatorCpuMicros());
-        add(table, "  of it the compiler's, us", perOperation(compilerMicros(), measured()), null);
+        add(table, "total CPU per operation, us", perOperation(processMicros(), measured()), simulatorCpuMicros());
+        add(table, "  of which JIT compiler, us", perOperation(compilerMicros(), measured()), null);
         add(
                 table,
                 "allocated by replicas per operation, bytes",
                 perOperation(replicas(ThreadUse::allocatedBytes), measured()),
                 null);
-        add(table, "allocated by all per operation, bytes", perOperation(allBytes(), measured()), simulatorBytes());
+        add(table, "total allocation per operation, bytes", perOperation(allBytes(), measured()), simulatorBytes());
         return table;
     }
 
@@ -96,19 +96,19 @@ final class RealFigures {
     List<String> cautions() {
         List<String> sentences = new ArrayList<>();
         if (!hasOperations()) {
-            sentences.add("There is nothing to compare: no operation succeeded on one of the sides.");
+            sentences.add("There is nothing to compare: in at least one of the two runs, no operation succeeded.");
         }
         if (isVoid()) {
             sentences.add(String.format(
                     Locale.ROOT,
-                    "The comparison is void: other processes were busy, and threads that were ready to run waited %.1f s for"
+                    "The comparison is invalid: other processes were busy, and runnable threads waited %.1f s for"
                             + " a core. Run it again when the machine is idle.",
                     keptWaitingSeconds));
         }
         if (real.seconds() < virtual.virtualSeconds() || !virtual.held()) {
             sentences.add(String.format(
                     Locale.ROOT,
-                    "These are not the same part of the scenario: real threads ran for %.1f s of it, virtual time for %.1f s.",
+                    "The runs cover different parts of the scenario: %.1f s on real threads, %.1f s in virtual time.",
                     real.seconds(),
                     virtual.virtualSeconds()));
         }
@@ -122,16 +122,15 @@ final class RealFigures {
         HeapGrowth.of(real)
                 .ifPresent(growth -> sentences.add(String.format(
                         Locale.ROOT,
-                        "After collections, and without the record, the heap changed by %+.2f MiB a minute, give or take %.2f:"
-                                + " %s.",
+                        "The heap after GC, excluding the event log, changed by %+.2f ± %.2f MiB per minute:" + " %s.",
                         growth.mebibytesPerMinute(),
                         growth.error(),
-                        growth.isCertain() ? "it grows" : "no sign of a leak")));
+                        growth.isCertain() ? "it is growing" : "no sign of a leak")));
         Degradation degradation = real.degradation();
         if (keptWaitingSeconds == null && degradation != null && degradation.throughputShare() > WORSE) {
             sentences.add(String.format(
                     Locale.ROOT,
-                    "Throughput was %.0f %% lower in the last tenth of the time than in the first.",
+                    "Throughput was %.0f %% lower in the last tenth of the run than in the first.",
                     100 * degradation.throughputShare()));
         }
     }
@@ -139,7 +138,7 @@ final class RealFigures {
     private void addRatios(List<String> sentences) {
         sentences.add(String.format(
                 Locale.ROOT,
-                "Real threads gave %.2f times the throughput that virtual time predicts, at %.2f times its median"
+                "Real threads reached %.2f times the throughput that virtual time predicts, at %.2f times its median"
                         + " latency and %.2f times its 99th percentile.",
                 real.operationsPerSecond() / virtual.operationsPerSecond(),
                 real.latency().p50Millis() / virtual.latency().p50Millis(),
@@ -149,7 +148,7 @@ final class RealFigures {
         if (measuredMicros != null && modeledMicros != null && modeledMicros > 0) {
             sentences.add(String.format(
                     Locale.ROOT,
-                    "An operation cost all replicas together %.1f us of CPU; the cost model of the scenario says %.1f us.",
+                    "The replicas used %.1f us of CPU per operation in total; the cost model predicts %.1f us.",
                     measuredMicros,
                     modeledMicros));
         }
@@ -166,8 +165,7 @@ final class RealFigures {
         if (compiler != null && all != null && compiler > COMPILING * all) {
             sentences.add(String.format(
                     Locale.ROOT,
-                    "The JVM was still compiling while this was measured, which took %.0f %% of its CPU time: a longer run"
-                            + " or --warm-up gives figures that last.",
+                    "JIT compilation took %.0f %% of the CPU time during the measurement. Use a longer run or --warm-up for steady-state results.",
                     100 * compiler / all));
         }
     }

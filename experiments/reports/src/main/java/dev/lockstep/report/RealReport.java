@@ -56,7 +56,7 @@ public final class RealReport {
         report.section(Report.RESULT).table(figures.rows());
         ResourceUse use = real.resources();
         if (use == null) {
-            report.gap().prose("the run ended before measuring began");
+            report.gap().prose("the run ended before the measurement started");
         } else {
             report.table(threads(use)).gap().aligned(machine(comparison, use.garbage()));
         }
@@ -96,7 +96,7 @@ public final class RealReport {
     private static TextTable threads(ResourceUse use) {
         double seconds = use.measuredNanos() / NANOS_PER_SECOND;
         TextTable table =
-                new TextTable().text("thread").figures("CPU, s", "of a core", "allocated, MiB/s", "callbacks");
+                new TextTable().text("thread").figures("CPU, s", "core usage", "allocated, MiB/s", "callbacks");
         addReplicas(table, use.replicas(), seconds);
         if (use.clients() != null) {
             addThread(table, "clients", use.clients(), seconds, "");
@@ -105,7 +105,7 @@ public final class RealReport {
         addThread(table, "workload, observers", use.conductor(), seconds, "");
         addJvmThread(table, "compiler", use.system().compilerNanos(), seconds);
         addJvmThread(table, "garbage collector", use.system().collectorNanos(), seconds);
-        addJvmThread(table, "the whole JVM", use.processCpuNanos(), seconds);
+        addJvmThread(table, "JVM total", use.processCpuNanos(), seconds);
         return table;
     }
 
@@ -165,22 +165,22 @@ public final class RealReport {
         HeapUse heap = real.heap();
         if (heap != null) {
             lines.add("             " + mebibytes(heap.bytes()) + " at the end, " + mebibytes(heap.recordBytes())
-                    + " of it the record that is kept for the checks");
+                    + " of which is the event log for the checks");
         }
         lines.add(String.format(
                 Locale.ROOT,
-                "deliveries   %,d; late by %.2f ms in the median, %.2f ms at the 99th percentile, %.2f ms at most",
+                "deliveries   %,d; scheduling delay p50 %.2f ms, p99 %.2f ms, max %.2f ms",
                 late.deliveries(),
                 late.p50Nanos() / NANOS_PER_MILLI,
                 late.p99Nanos() / NANOS_PER_MILLI,
                 late.maxNanos() / NANOS_PER_MILLI));
         long lost = real.drops().getOrDefault(DropReason.QUEUE_FULL.name(), 0L);
         if (lost > 0) {
-            lines.add("             " + Figures.whole(lost) + " messages lost at full inboxes or network cards");
+            lines.add("             " + Figures.whole(lost) + " messages dropped at full inboxes or NICs");
         }
         lines.add(String.format(
                 Locale.ROOT,
-                "time         %.1f s, measured from %.1f s on; virtual time took %.2f s",
+                "time         %.1f s, measured from %.1f s; the simulation took %.2f s",
                 real.seconds(),
                 real.measuredFromSeconds(),
                 comparison.virtual().result().wallSeconds()));
@@ -190,12 +190,12 @@ public final class RealReport {
     private static String collections(GarbageUse garbage) {
         Long count = garbage.collections();
         if (count != null && count == 0) {
-            return "no collection while measured";
+            return "no garbage collection during the measurement";
         }
         return mebibytes(garbage.heapAfterBytes()) + " in use after the last collection"
                 + "; " + orUnknown(count)
                 + (count != null && count == 1 ? " collection" : " collections") + beside(garbage) + ", paused for "
-                + millis(garbage.pausedNanos()) + " in all, " + millis(garbage.longestPauseNanos()) + " at most";
+                + millis(garbage.pausedNanos()) + " in total, " + millis(garbage.longestPauseNanos()) + " at most";
     }
 
     /** Cycles that run beside the threads are no pauses, and have several. */
@@ -207,7 +207,7 @@ public final class RealReport {
     }
 
     private static String mebibytes(@Nullable Long bytes) {
-        return bytes == null ? "an unknown part" : Figures.hundredths(bytes / BYTES_PER_MEBIBYTE) + " MiB";
+        return bytes == null ? "an unknown amount" : Figures.hundredths(bytes / BYTES_PER_MEBIBYTE) + " MiB";
     }
 
     private static String millis(@Nullable Long nanos) {

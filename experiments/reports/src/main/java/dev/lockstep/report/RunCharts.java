@@ -66,8 +66,8 @@ final class RunCharts {
         List<Block> blocks = new ArrayList<>();
         if (!result.messages().isEmpty()) {
             blocks.add(Chart.of(
-                    "Messages by type, as parts of all",
-                    ChartAxis.linear("part", "%"),
+                    "Traffic by message type",
+                    ChartAxis.linear("fraction", "%"),
                     ChartAxis.categories("", List.copyOf(result.messages().keySet())),
                     List.of(
                             traffic("messages", TrafficByKind::messages, RunReport.messages(result)),
@@ -82,7 +82,7 @@ final class RunCharts {
 
     private Chart latencyByGroup() {
         return Chart.of(
-                "Latency by the place of the client",
+                "Latency by client location",
                 ChartAxis.categories("", List.copyOf(result.latencyByGroup().keySet())),
                 ChartAxis.linear("latency", "ms"),
                 List.of(
@@ -104,7 +104,7 @@ final class RunCharts {
             series.add(new Series(phase.phase(), Form.STACKED_BARS, List.of(Point.of(phase.meanMillis(), 0))));
         }
         return Chart.of(
-                "Where the time of an operation goes, in the mean",
+                "Mean latency by phase",
                 ChartAxis.linear("time", "ms"),
                 ChartAxis.categories("", List.of("operations")),
                 series);
@@ -113,13 +113,13 @@ final class RunCharts {
     Chart nodes() {
         List<NodeUse> nodes = RunReport.busiest(result.nodes());
         return Chart.of(
-                "Share of the time in which it worked",
+                "Resource utilization",
                 ChartAxis.categories(
                         "", nodes.stream().map(node -> "node " + node.node()).toList()),
-                ChartAxis.linear("busy", "%"),
+                ChartAxis.linear("utilization", "%"),
                 Stream.of(
                                 use("CPU", nodes, NodeUse::cpu),
-                                use("network card", nodes, NodeUse::networkCard),
+                                use("NIC", nodes, NodeUse::networkCard),
                                 use("disk", nodes, NodeUse::disk))
                         .filter(RunCharts::isModeled)
                         .toList());
@@ -153,7 +153,7 @@ final class RunCharts {
         histograms.forEach(
                 (name, histogram) -> series.add(new Series(name, Form.LINE, thinned(histogram.distribution()))));
         return Chart.of(
-                "Operations that took at most so long",
+                "Cumulative latency distribution",
                 ChartAxis.logarithmic("latency", "ms"),
                 ChartAxis.linear("operations", "%"),
                 series);

@@ -124,8 +124,8 @@ public final class RunReport {
 
     /** What clients got on each step of a load in stairs. */
     private static TextTable loadSteps(RunResult result) {
-        TextTable table =
-                new TextTable().figures("step from, s", "asked/s", "done/s", "p50, ms", "p95", "p99", "not done");
+        TextTable table = new TextTable()
+                .figures("step from, s", "offered/s", "completed/s", "p50, ms", "p95", "p99", "incomplete");
         for (LoadStep step : result.loadSteps()) {
             LatencySummary latency = step.latency();
             table.row(
@@ -142,8 +142,9 @@ public final class RunReport {
 
     /** What became of operations by their kind. */
     private static TextTable kinds(RunResult result) {
-        TextTable table =
-                new TextTable().text("kind, ms").figures("succeeded", "failed", "given up", "p50", "p95", "p99", "max");
+        TextTable table = new TextTable()
+                .text("kind, ms")
+                .figures("succeeded", "failed", "abandoned", "p50", "p95", "p99", "max");
         for (KindLatency kind : result.operationsByKind()) {
             String onlyWay =
                     kind.ways().size() == 1 ? ", " + String.join("", kind.ways().keySet()) : "";
@@ -176,9 +177,9 @@ public final class RunReport {
     private static TextTable slowest(RunResult result, int most) {
         TextTable table = new TextTable()
                 .text("slowest", "key")
-                .figures("client", "asked at, s", "took, ms")
+                .figures("client", "requested at, s", "latency, ms")
                 .text("longest phase")
-                .text("meanwhile", FAULT_WIDTH);
+                .text("active faults", FAULT_WIDTH);
         for (SlowOperation slow :
                 result.slowestOperations().stream().limit(most).toList()) {
             Double phase = slow.phaseMillis();
@@ -199,7 +200,7 @@ public final class RunReport {
         long operations = result.phases().get(0).operations();
         TextTable table = new TextTable()
                 .text("phase, of " + Figures.whole(operations) + " operations")
-                .figures("mean, ms", "share", "p50", "p99", "max");
+                .figures("mean, ms", "fraction", "p50", "p99", "max");
         for (PhaseLatency phase : result.phases()) {
             table.row(
                     phase.phase(),
@@ -215,7 +216,7 @@ public final class RunReport {
     /** What clients felt of each fault; of many, of those after which nobody answered for longest. */
     private static TextTable faultImpacts(RunResult result) {
         TextTable table =
-                new TextTable().text("after a fault began").figures("longest outage, s", "throughput back after, s");
+                new TextTable().text("after a fault began").figures("longest outage, s", "throughput recovery, s");
         List<FaultImpact> impacts = result.faultImpacts();
         List<FaultImpact> worst = impacts.size() <= Timeline.MOST_FAULTS
                 ? impacts
@@ -252,7 +253,7 @@ public final class RunReport {
 
     /** Availability and the protocol's own metrics. */
     private static TextTable measures(RunResult result) {
-        TextTable table = new TextTable().text("measure").figures("value");
+        TextTable table = new TextTable().text("metric").figures("value");
         result.measures().forEach((name, value) -> table.row(name, Figures.of(value)));
         return table;
     }
@@ -276,7 +277,7 @@ public final class RunReport {
             }
         });
         if (result.damaged() > 0) {
-            table.row("arrived damaged", Figures.whole(result.damaged()), "");
+            table.row("delivered corrupted", Figures.whole(result.damaged()), "");
         }
         return table;
     }
@@ -296,7 +297,7 @@ public final class RunReport {
     }
 
     static TextTable administration(List<ActionOutcome> actions) {
-        TextTable table = new TextTable().figures("asked at, s").text("action", "outcome");
+        TextTable table = new TextTable().figures("requested at, s").text("action", "outcome");
         for (ActionOutcome action : actions) {
             table.row(
                     Figures.thousandths(action.requestedSeconds()),
@@ -312,13 +313,13 @@ public final class RunReport {
             return "pending at the end";
         }
         String after = " after " + Figures.thousandths(ended - action.requestedSeconds()) + " s";
-        return action.reason() == null ? "done" + after : "refused" + after + ": " + action.reason();
+        return action.reason() == null ? "done" + after : "rejected" + after + ": " + action.reason();
     }
 
     private static TextTable utilization(List<NodeUse> nodes) {
         TextTable table = new TextTable()
                 .text(utilizationTitle(nodes.size()))
-                .figures("CPU", "inbox, mean", "longest", "network card", "disk");
+                .figures("CPU", "inbox, mean", "max", "NIC", "disk");
         busiest(nodes)
                 .forEach(node -> table.row(
                         "node " + node.node(),
@@ -340,7 +341,9 @@ public final class RunReport {
     }
 
     private static String utilizationTitle(int nodes) {
-        return nodes <= MAX_NODE_ROWS ? "busy" : "the busiest " + MAX_NODE_ROWS + " of " + Figures.whole(nodes);
+        return nodes <= MAX_NODE_ROWS
+                ? "utilization"
+                : "utilization, top " + MAX_NODE_ROWS + " of " + Figures.whole(nodes);
     }
 
     private static String percent(double share) {

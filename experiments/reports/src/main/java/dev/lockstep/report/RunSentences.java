@@ -77,7 +77,7 @@ final class RunSentences {
         }
         lines.add(String.format(
                 Locale.ROOT,
-                "mean latency %,.2f ms, deviation %,.2f ms; p75 %,.2f, p95 %,.2f, p99.99 %,.2f ms; %.2f %% took over"
+                "mean latency %,.2f ms, std. dev. %,.2f ms; p75 %,.2f, p95 %,.2f, p99.99 %,.2f ms; %.2f %% took over"
                         + " 10 x p50",
                 all.meanMillis(),
                 all.deviationMillis(),
@@ -100,7 +100,7 @@ final class RunSentences {
         if (held != null && result.latency().count() > 0) {
             lines.add(String.format(
                     Locale.ROOT,
-                    "%,.0f ok per second or more in 80 %% of the seconds; variation %.1f %%",
+                    "sustained throughput %,.0f ok per second (reached in 80 %% of the seconds); variation %.1f %%",
                     held.perSecond(),
                     100 * held.variation()));
         }
@@ -108,7 +108,7 @@ final class RunSentences {
         if (degradation != null && degradation.latencyShare() != null) {
             lines.add(String.format(
                     Locale.ROOT,
-                    "in the last tenth of the time beside the first: %+.1f %% throughput, %+.1f %% mean latency",
+                    "last tenth of the run compared with the first: %+.1f %% throughput, %+.1f %% mean latency",
                     -100 * degradation.throughputShare(),
                     100 * degradation.latencyShare()));
         }
@@ -121,13 +121,13 @@ final class RunSentences {
         }
         lines.add(String.format(
                 Locale.ROOT,
-                "steady from %.1f s on (MSER-5): mean latency %s ms (95 %%, %d batch means), p99 %,.2f ms%s",
+                "steady state from %.1f s (MSER-5): mean latency %s ms (95 %% CI, %d batch means), p99 %,.2f ms%s",
                 steady.fromSeconds(),
                 new Estimate(steady.batches(), steady.meanMillis(), null, steady.halfWidthMillis(), 0.0, null)
                         .text(Figures::thousandths),
                 steady.batches(),
                 steady.latency().p99Millis(),
-                steady.settled() ? "" : "; not settled: the run is too short, or changes on the way"));
+                steady.settled() ? "" : "; not converged: the run is too short or not stationary"));
     }
 
     /** What is known of lost and inconsistent data: a check that fails ends the run, so there is none where all held. */
@@ -140,8 +140,8 @@ final class RunSentences {
         boolean isOpen = result.verdicts().get(LinearizableClients.NAME) == CheckVerdict.UNDECIDED;
         String answers = isLinearizable
                 ? "are linearizable"
-                : isOpen ? "may be linearizable or not" : "not checked for linearizability";
-        return "safety       " + properties + (result.operations().invoked() == 0 ? "" : "; answers " + answers);
+                : isOpen ? "have undecided linearizability" : "not checked for linearizability";
+        return "safety       " + properties + (result.operations().invoked() == 0 ? "" : "; responses " + answers);
     }
 
     /** What the run took: virtual time, events, and the machine's time. */
@@ -151,7 +151,7 @@ final class RunSentences {
         return List.of(
                 String.format(
                         Locale.ROOT,
-                        "time         %.1f s virtual in %.2f s on the wall: %s times as fast; %.2f s of CPU",
+                        "time         %.1f s virtual in %.2f s wall-clock (%sx real time); %.2f s of CPU",
                         result.virtualSeconds(),
                         result.wallSeconds(),
                         String.format(Locale.ROOT, pace < 1 ? "%.2g" : "%,.0f", pace),

@@ -30,7 +30,7 @@ public final class SaturationReport {
 
     /** What may be busy, by the name of the figure. */
     private static final Map<String, String> RESOURCES =
-            Map.of(RunFigures.CPU_MAX, "CPU", RunFigures.CARD_MAX, "network card", RunFigures.DISK_MAX, "disk");
+            Map.of(RunFigures.CPU_MAX, "CPU", RunFigures.CARD_MAX, "NIC", RunFigures.DISK_MAX, "disk");
 
     private static final double OPTIMAL_SUCCESS = 0.95;
 
@@ -66,8 +66,8 @@ public final class SaturationReport {
             lines.add(busiest());
         }
         lines.add("runs         " + runs() + " of " + seconds() + " virtual each, seeds "
-                + result.plan().seeds() + "; a rate that breaks is at most "
-                + ChartStyle.percent(result.plan().precision()) + " above one that does not");
+                + result.plan().seeds() + "; the saturation point is located to within "
+                + ChartStyle.percent(result.plan().precision()));
         return lines;
     }
 
@@ -90,14 +90,14 @@ public final class SaturationReport {
     private TextTable table() {
         TextTable table = new TextTable()
                 .figures(
-                        "asked for, op/s",
+                        "offered, op/s",
                         "completed",
-                        "held 80 % of the time",
+                        "sustained (80 %)",
                         "variation",
                         "succeeded",
                         "steady p50, ms",
                         "steady p99, ms",
-                        "bounds kept");
+                        "bounds met");
         for (LoadPoint point : result.curve()) {
             table.row(
                     rate(point.rate()),
@@ -115,34 +115,35 @@ public final class SaturationReport {
     private void addRate(List<String> lines) {
         Estimate rate = result.rate();
         if (rate != null) {
-            lines.add("saturation   " + text(rate, 1, 1, "") + " operations/s: the highest rate that keeps the bounds");
+            lines.add("saturation   " + text(rate, 1, 1, "")
+                    + " operations/s: the highest offered load that meets the bounds");
         }
         Map<String, Integer> reasons = new TreeMap<>();
         for (SeedSaturation seed : result.seeds()) {
             Double broken = seed.brokenRate();
             if (broken == null) {
-                lines.add("seed " + seed.seed() + ": all rates keep the bounds up to "
-                        + rate(result.plan().mostRate()) + " operations/s, where the search ends");
+                lines.add("seed " + seed.seed() + ": the bounds are met up to "
+                        + rate(result.plan().mostRate()) + " operations/s, the upper limit of the search");
             } else if (seed.keptRate() == null) {
-                lines.add("seed " + seed.seed() + ": even " + rate(broken) + " operations/s break "
+                lines.add("seed " + seed.seed() + ": even " + rate(broken) + " operations/s violate "
                         + String.join(", ", seed.crossed()));
             }
             seed.crossed().forEach(bound -> reasons.merge(bound, 1, Integer::sum));
         }
-        reasons.forEach((bound, seeds) -> lines.add("breaks first " + bound + ", with " + seeds + " of "
+        reasons.forEach((bound, seeds) -> lines.add("limited by   " + bound + ", with " + seeds + " of "
                 + result.seeds().size() + " seeds"));
     }
 
     private void addThroughput(List<String> lines) {
         LoadPoint highest = highest();
         if (highest != null) {
-            lines.add("maximum      " + text(throughput(highest), 1, 1, "") + " operations/s, when "
-                    + rate(highest.rate()) + " are asked for");
+            lines.add("maximum      " + text(throughput(highest), 1, 1, "") + " operations/s at an offered load of "
+                    + rate(highest.rate()));
         }
         LoadPoint optimal = optimal();
         if (optimal != null) {
-            lines.add("optimal      " + text(throughput(optimal), 1, 1, "") + " operations/s, when "
-                    + rate(optimal.rate()) + " are asked for: the most with at least 95 % success");
+            lines.add("optimal      " + text(throughput(optimal), 1, 1, "") + " operations/s at an offered load of "
+                    + rate(optimal.rate()) + ": the highest throughput with at least 95 % success");
         }
         if (optimal != null && held(optimal) != null) {
             lines.add("sustainable  " + text(held(optimal), 1, 1, "")
@@ -187,7 +188,7 @@ public final class SaturationReport {
                 .forEach(resource -> uses.add(
                         resource.getValue() + " " + text(point.measures().get(resource.getKey()), 100, 1, " %")));
         return "busiest node at " + rate(point.rate()) + " operations/s: "
-                + (uses.isEmpty() ? "nothing is modeled that could be busy" : String.join(", ", uses));
+                + (uses.isEmpty() ? "no resource costs are modeled" : String.join(", ", uses));
     }
 
     private int runs() {
@@ -231,13 +232,13 @@ public final class SaturationReport {
                 .map(point -> Point.of(point.rate(), point.rate()))
                 .toList();
         return new Chart(
-                "What is completed",
+                "Throughput",
                 OFFERED,
                 ChartAxis.linear("completed", "operations/s"),
                 List.of(
                         series("completed", RunFigures.OPERATIONS_PER_SECOND, 1),
-                        series("held 80 % of the time", RunFigures.OPERATIONS_PER_SECOND_HELD, 1),
-                        new Series("asked for", Form.LINE, asked)),
+                        series("sustained (80 %)", RunFigures.OPERATIONS_PER_SECOND_HELD, 1),
+                        new Series("offered load", Form.LINE, asked)),
                 marks());
     }
 
@@ -252,12 +253,12 @@ public final class SaturationReport {
 
     private Chart useChart() {
         return new Chart(
-                "Use of the busiest node",
+                "Utilization of the busiest node",
                 OFFERED,
-                ChartAxis.linear("busy", "%"),
+                ChartAxis.linear("utilization", "%"),
                 List.of(
                         series("CPU", RunFigures.CPU_MAX, PERCENT),
-                        series("network card", RunFigures.CARD_MAX, PERCENT),
+                        series("NIC", RunFigures.CARD_MAX, PERCENT),
                         series("disk", RunFigures.DISK_MAX, PERCENT)),
                 marks());
     }

@@ -17,9 +17,9 @@ public final class ScalingTable {
 
     /** What the columns mean. */
     static final String MEANING = """
-            speed-up: throughput beside that of the fewest nodes; efficiency: the same for each node;
-            busiest: the resource that worked most of the time under load, at the replica where it did;
-            spawn: CPU time to set up and start all nodes on this machine; kB/node: heap in use then, clients included""";
+            speed-up: throughput relative to the smallest cluster; efficiency: the same ratio per node;
+            busiest: the resource with the highest utilization under load, on any replica;
+            spawn: CPU time to set up and start all nodes on this machine; kB/node: heap after startup, clients included""";
 
     private static final double PERCENT = 100;
     private static final double MILLIS = 1e3;
@@ -88,7 +88,7 @@ public final class ScalingTable {
     private static Map<String, String> resources() {
         Map<String, String> resources = new LinkedHashMap<>();
         resources.put(RunFigures.CPU_MAX, "CPU");
-        resources.put(RunFigures.CARD_MAX, "card");
+        resources.put(RunFigures.CARD_MAX, "NIC");
         resources.put(RunFigures.DISK_MAX, "disk");
         return resources;
     }

@@ -27,7 +27,7 @@ public final class ScenarioBlock {
                 "yaml",
                 yaml.length() <= LONGEST
                         ? yaml
-                        : "# long texts and lists are cut here; run.json of 'lockstep run --out DIR' has all of them\n"
+                        : "# long strings and lists are truncated; 'lockstep run --out DIR' writes them in full to run.json\n"
                                 + LockstepMapper.yaml()
                                         .write(shortened(LockstepMapper.json().toTree(scenario))));
     }

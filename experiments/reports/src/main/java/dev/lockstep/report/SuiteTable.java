@@ -15,7 +15,7 @@ public record SuiteTable(BenchSuite suite) {
 
     /** Prints a line for each case, by category. */
     public void print(PrintStream out) {
-        TextTable table = new TextTable().text("case", "takes").text("shows", DESCRIPTION_WIDTH);
+        TextTable table = new TextTable().text("case", "duration").text("description", DESCRIPTION_WIDTH);
         for (String category : categories(suite)) {
             table.row(category, "", "");
             for (BenchCase one : suite.cases()) {
@@ -28,7 +28,7 @@ public record SuiteTable(BenchSuite suite) {
         out.println(table);
         out.println();
         long alone = suite.cases().stream().filter(BenchCase::isAlone).count();
-        out.println(suite.cases().size() + " cases, of which " + alone + " take minutes and are left out with --quick");
+        out.println(suite.cases().size() + " cases, of which " + alone + " take minutes and are skipped with --quick");
     }
 
     /** The cases and their bounds, as {@code bench --list --json} prints them. */

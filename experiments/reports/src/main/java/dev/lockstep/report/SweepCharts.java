@@ -234,7 +234,7 @@ final class SweepCharts {
             lines.add(line);
         }
         return Optional.of(new ParallelPlot(
-                "All parameters and measures, coloured by " + shared.get(shared.size() - 1), all, lines));
+                "All parameters and metrics, coloured by " + shared.get(shared.size() - 1), all, lines));
     }
 
     private static ChartAxis axis(Axis axis) {

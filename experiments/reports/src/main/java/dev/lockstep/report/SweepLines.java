@@ -35,7 +35,7 @@ public final class SweepLines {
         return List.of(
                 String.format(
                         Locale.ROOT,
-                        "%-12s %,d of %,d runs in %.2f s on the wall with %d %s, %.2f s of CPU",
+                        "%-12s %,d of %,d runs in %.2f s wall-clock with %d %s, %.2f s of CPU",
                         task,
                         result.runs(),
                         result.plan().runs(),
@@ -99,7 +99,7 @@ public final class SweepLines {
         List<String> lines = summary.lines();
         int more = count - listed.size();
         if (more > 0) {
-            lines.add("and some in " + Figures.whole(more) + " more runs");
+            lines.add("and undecided checks in " + Figures.whole(more) + " more runs");
         }
         return lines;
     }

@@ -80,8 +80,8 @@ final class SweepParts {
     private static Part intervals(SweepResult result, SweepAnalysis analysis) {
         boolean isBootstrap = analysis.questions().isBootstrap();
         List<Double> shares = analysis.questions().quantiles();
-        TextTable table = CellNames.columns(result.plan(), new TextTable().text("measure"))
-                .figures("runs", "mean", "Student's t");
+        TextTable table =
+                CellNames.columns(result.plan(), new TextTable().text("metric")).figures("runs", "mean", "Student's t");
         if (isBootstrap) {
             table.figures("bootstrap");
         }
@@ -99,16 +99,17 @@ final class SweepParts {
                 json.add(json(one));
             }
         }
-        return new Part("estimates", "Intervals", table, intervalLegend(isBootstrap, shares), List.of(), json);
+        return new Part(
+                "estimates", "Confidence intervals", table, intervalLegend(isBootstrap, shares), List.of(), json);
     }
 
     private static List<String> intervalLegend(boolean isBootstrap, List<Double> shares) {
         List<String> lines = new ArrayList<>();
         if (isBootstrap) {
-            lines.add("95 % intervals of the mean: Student's t, and bootstrap (BCa), which leans to where the runs do");
+            lines.add("95 % confidence intervals of the mean: Student's t, and bootstrap (BCa), which allows for skew");
         }
         if (!shares.isEmpty()) {
-            lines.add("quantiles over the seeds, with 95 % intervals from the sorted runs, which take "
+            lines.add("quantiles over the seeds, with 95 % confidence intervals from order statistics, which require "
                     + String.join(
                             ", ",
                             shares.stream()
@@ -164,11 +165,10 @@ final class SweepParts {
     }
 
     private static Part sensitivity(List<Sensitivity> all) {
-        TextTable table = new TextTable().text("measure", "parameter").figures("alone, %", "with others, %");
+        TextTable table = new TextTable().text("metric", "parameter").figures("first-order, %", "total, %");
         List<String> lines = new ArrayList<>();
         lines.add(
-                "part of the variance over all cells and seeds: of a parameter alone, whatever the others are, and with its"
-                        + " interplay\nwith them (first-order and total Sobol indices); the seeds are chance");
+                "Sobol indices: the fraction of the variance over all cells and seeds that a parameter explains\nalone (first-order) and including its interactions (total); seeds: random noise");
         lines.add("");
         for (Sensitivity one : all) {
             for (Sensitivity.Effect effect : one.parameters()) {
@@ -177,7 +177,7 @@ final class SweepParts {
             table.row(one.measure(), "seeds", percent(one.chance()), "");
             lines.add(sentence(one));
         }
-        return new Part("sensitivity", "What explains the measures", table, lines, List.of(), all);
+        return new Part("sensitivity", "Sensitivity analysis", table, lines, List.of(), all);
     }
 
     /** What comes from what, from the largest part on; what is less than a half percent is left out. */
@@ -185,9 +185,9 @@ final class SweepParts {
         Map<String, Double> parts = new LinkedHashMap<>();
         one.parameters().forEach(effect -> parts.put(effect.path(), effect.alone()));
         if (one.interplay() != null) {
-            parts.put("the interplay of parameters", one.interplay());
+            parts.put("parameter interactions", one.interplay());
         }
-        parts.put("chance", one.chance());
+        parts.put("noise", one.chance());
         return "variance of " + one.measure() + ": "
                 + parts.entrySet().stream()
                         .filter(part -> part.getValue() >= MIN_VARIANCE_FRACTION)
@@ -213,7 +213,7 @@ final class SweepParts {
                 List<String> row = new ArrayList<>(CellNames.values(plan, point.cell()));
                 row.add(point.first().text(Numbers::of));
                 row.add(point.second().text(Numbers::of));
-                row.add(point.place() == ParetoFront.Place.FRONT ? "yes" : "perhaps");
+                row.add(point.place() == ParetoFront.Place.FRONT ? "yes" : "possibly");
                 table.row(row.toArray(new String[0]));
             }
         }
@@ -222,7 +222,7 @@ final class SweepParts {
                 + front.second().text());
         if (!on(front, ParetoFront.Place.PERHAPS).isEmpty()) {
             lines.add(
-                    "perhaps: not significantly dominated (95 %, seed by seed), but has worse means or missing values");
+                    "possibly: not significantly dominated (95 % confidence, paired by seed), but has worse means or missing values");
         }
         lines.addAll(Warnings.lines(front.warnings()));
         return new Part("pareto", "Pareto front", table, lines, List.of(paretoChart(front, first, second)), front);
@@ -230,10 +230,10 @@ final class SweepParts {
 
     private static Chart paretoChart(ParetoFront front, String first, String second) {
         List<Series> series = new ArrayList<>();
-        series.add(new Series("not outdone", Form.LINE, points(on(front, ParetoFront.Place.FRONT))));
+        series.add(new Series("Pareto-optimal", Form.LINE, points(on(front, ParetoFront.Place.FRONT))));
         for (ParetoFront.Place place : List.of(ParetoFront.Place.PERHAPS, ParetoFront.Place.BEHIND)) {
             if (!on(front, place).isEmpty()) {
-                String name = place == ParetoFront.Place.PERHAPS ? "perhaps" : "outdone";
+                String name = place == ParetoFront.Place.PERHAPS ? "possibly" : "dominated";
                 series.add(new Series(name, Form.POINTS, points(on(front, place))));
             }
         }

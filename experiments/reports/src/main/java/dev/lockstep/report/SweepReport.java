@@ -166,10 +166,10 @@ public final class SweepReport {
 
     private String whyNoFigures() {
         if (result.runs() == 0) {
-            return "no run has ended, so there are no figures";
+            return "no run has finished, so there are no metrics";
         }
         if (result.failed() == result.runs()) {
-            return "a check failed in every run, so there are no figures";
+            return "a check failed in every run, so there are no metrics";
         }
         return "no clients, so neither throughput nor latency; --measure NAME shows: "
                 + String.join(", ", result.plan().measureNames());
@@ -181,13 +181,13 @@ public final class SweepReport {
             return whyNoFigures();
         }
         if (result.plan().seeds().count() == 1) {
-            return "seed " + result.plan().seeds() + " in every cell; an interval takes two seeds or more";
+            return "seed " + result.plan().seeds()
+                    + " in every cell; a confidence interval requires at least two seeds";
         }
-        return "mean ± half width of its 95 % interval (Student's t), over the runs of a cell in which no check"
-                + " failed;\n"
+        return "mean ± 95 % confidence interval (Student's t) over the runs of a cell in which no check failed;\n"
                 + (result.leftOut() == 0
                         ? "every cell has the same seeds, " + result.plan().seeds()
-                        : "every cell has the first of the same seeds, "
+                        : "every cell uses a prefix of the same seeds, "
                                 + result.plan().seeds());
     }
 

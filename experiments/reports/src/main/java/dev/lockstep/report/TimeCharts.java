@@ -34,7 +34,7 @@ final class TimeCharts {
             ResourceFigure.Unit.MEBIBYTES_PER_SECOND,
             "Allocation, disk and sockets",
             ResourceFigure.Unit.MILLIS_PER_SECOND,
-            "Pauses, locks and compiling",
+            "Pauses, locks and JIT compilation",
             ResourceFigure.Unit.PER_SECOND,
             "Counts per second",
             ResourceFigure.Unit.NUMBER,

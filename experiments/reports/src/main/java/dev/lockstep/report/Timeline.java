@@ -36,7 +36,7 @@ final class Timeline {
         List<String> lines = new ArrayList<>();
         lines.add(String.format(
                 Locale.ROOT,
-                "throughput, operations/s (a column is %s; a full one is %,.0f)",
+                "throughput, operations/s (%s per column, peak %,.0f)",
                 DurationText.format(Duration.ofSeconds(secondsPerColumn)),
                 highest));
         lines.add("  " + Sparkline.of(rates));

@@ -263,7 +263,7 @@ public record TrialsReport(
         undecided.forEach(trial -> summary.add("seed " + trial.seed(), trial.checks()));
         List<String> lines = summary.lines();
         if (undecidedTrials > undecided.size()) {
-            lines.add("and some in " + Figures.whole(undecidedTrials - undecided.size()) + " more trials");
+            lines.add("and undecided checks in " + Figures.whole(undecidedTrials - undecided.size()) + " more trials");
         }
         return lines;
     }
@@ -309,8 +309,7 @@ public record TrialsReport(
         return List.of(
                 String.format(
                         Locale.ROOT,
-                        "trials       %,d, seeds %d to %d; %,.1f s virtual; %.2f s on the wall and %.2f s of CPU,"
-                                + " added up",
+                        "trials       %,d, seeds %d to %d; %,.1f s virtual; %.2f s wall-clock and %.2f s of CPU in total",
                         trials,
                         seed,
                         seed + trials - 1,

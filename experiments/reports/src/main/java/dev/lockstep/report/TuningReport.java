@@ -33,8 +33,8 @@ public final class TuningReport {
 
     /** What the columns of the journal mean. */
     private static final String HOW_TO_READ = """
-            gain: over the setting so far, mean ± half width of the 95 % interval of pairs with the same seed;
-            try i since the last kept step must have p below 5 % / (i (i + 1)), so that all levels together are 5 %""";
+            gain: relative to the best setting so far, mean ± 95 % confidence interval, paired by seed;
+            attempt i after the last accepted step requires p < 0.05 / (i (i + 1)), so the overall level is 5 %""";
 
     private static final double PERCENT = 100;
 
@@ -106,8 +106,8 @@ public final class TuningReport {
                 .text("change")
                 .figures(goal.name())
                 .figures("gain")
-                .text("verdict", "why");
-        table.row("0", "the scenario as it is", value(tuning.start()), "", "", startNote());
+                .text("verdict", "reason");
+        table.row("0", "unchanged scenario", value(tuning.start()), "", "", startNote());
         for (Step step : tuning.steps()) {
             table.row(
                     Integer.toString(step.number()),
@@ -121,20 +121,20 @@ public final class TuningReport {
     }
 
     private String startNote() {
-        return tuning.startCrossed().isEmpty() ? "" : "breaks " + String.join(", ", tuning.startCrossed());
+        return tuning.startCrossed().isEmpty() ? "" : "violates " + String.join(", ", tuning.startCrossed());
     }
 
     /** Why the search ended. */
     private String ending() {
         return switch (tuning.ending()) {
             case NOTHING_GAINS ->
-                "the search ended after " + tuning.steps().size() + " steps, as no parameter gains any more";
+                "the search ended after " + tuning.steps().size() + " steps: no parameter change improves the result";
             case BUDGET ->
-                "the search ended after " + tuning.steps().size() + " steps, as its budget of "
-                        + DurationText.format(tuning.plan().budget()) + " was used up: there may be more to find";
+                "the search ended after " + tuning.steps().size() + " steps: its budget of "
+                        + DurationText.format(tuning.plan().budget()) + " is exhausted, so a better setting may exist";
             case INTERRUPTED ->
                 "the search was interrupted after " + tuning.steps().size() + " steps";
-            case FAILED -> "there was no search, as a check fails in the scenario as it is";
+            case FAILED -> "the search did not start, because a check fails in the unchanged scenario";
         };
     }
 
@@ -142,13 +142,13 @@ public final class TuningReport {
     private List<String> verdict() {
         if (!tuning.crossed().isEmpty()) {
             return List.of(
-                    "no setting was found that keeps " + String.join(", ", tuning.crossed()) + " with all seeds");
+                    "no setting was found that meets " + String.join(", ", tuning.crossed()) + " with all seeds");
         } else if (tuning.start() == null) {
             return List.of();
         } else if (!tuning.hasFound()) {
             return List.of(noGain());
         }
-        String search = "with the seeds of the search, " + tuning.plan().seeds().text() + ": "
+        String search = "on the search seeds, " + tuning.plan().seeds().text() + ": "
                 + sentence(tuning.start(), tuning.found(), tuning.gain());
         Verification verification = tuning.verification();
         return verification == null ? List.of(search) : List.of(search, verified(verification));
@@ -160,14 +160,14 @@ public final class TuningReport {
                 .filter(step -> step.verdict() == REVERTED && step.level() != null && step.gain() != null)
                 .max(Comparator.comparingDouble(TuningReport::meanGain));
         String tried = "no gain: of " + tuning.steps().size() + " other settings none gains "
-                + percent(tuning.plan().leastGain()) + " or more with significance";
+                + percent(tuning.plan().leastGain()) + " or more with statistical significance";
         return best.map(step -> tried + "; the best of them, " + step.path() + "=" + step.to() + ", gives "
                         + Figures.gain(step.gain()))
                 .orElse(tried);
     }
 
     private String verified(Verification verification) {
-        String text = "with seeds it has not seen, " + verification.seeds() + ": "
+        String text = "on held-out seeds, " + verification.seeds() + ": "
                 + sentence(verification.start(), verification.found(), verification.gain());
         if (!verification.crossed().isEmpty()) {
             return text + "; BREAKS " + String.join(", ", verification.crossed()) + " with some of them";
@@ -202,7 +202,7 @@ public final class TuningReport {
         if (!tuning.failures().isEmpty()) {
             return Verdicts.failed("in " + tuning.failures().size() + " runs");
         } else if (!tuning.keepsBounds()) {
-            return new Verdict(Tone.BAD, "the bounds are not kept");
+            return new Verdict(Tone.BAD, "the bounds are not met");
         }
         return tuning.hasFound()
                 ? new Verdict(Tone.GOOD, "a better setting was found")
@@ -223,14 +223,14 @@ public final class TuningReport {
             reverted.add(point(step.number(), isKept ? null : value));
         }
         return Chart.of(
-                "What each step gave, with 95 % intervals over the seeds",
+                "Result of each step, with 95 % confidence intervals over the seeds",
                 ChartAxis.linear("step", ""),
                 ChartAxis.linear(
                         tuning.plan().goal().name(), tuning.plan().goal().unit()),
                 List.of(
-                        new Series("setting so far", Form.STEP, best),
-                        new Series("kept", Form.POINTS, kept),
-                        new Series("not kept", Form.POINTS, reverted)));
+                        new Series("best so far", Form.STEP, best),
+                        new Series("accepted", Form.POINTS, kept),
+                        new Series("not accepted", Form.POINTS, reverted)));
     }
 
     /** A point with its interval, or a gap. */

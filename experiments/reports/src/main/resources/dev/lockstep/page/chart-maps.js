@@ -58,7 +58,7 @@ function heatMapOption(chart, theme, width) {
   return {
     animation: false,
     textStyle: { color: theme.ink, fontFamily: getComputedStyle(document.body).fontFamily },
-    aria: { enabled: true, label: { description: chart.title + ". The figures stand in the table below." } },
+    aria: { enabled: true, label: { description: chart.title + ". The table below has the data." } },
     grid: { left: 4, right: 8, top: 26, bottom: 66, containLabel: true },
     xAxis: cellAxis(chart.x),
     yAxis: Object.assign(cellAxis(chart.y), { name: chart.y.name, nameLocation: "start" }),
@@ -92,7 +92,7 @@ function parallelOption(chart, theme, width) {
   return {
     animation: false,
     textStyle: { color: theme.ink, fontFamily: getComputedStyle(document.body).fontFamily },
-    aria: { enabled: true, label: { description: chart.title + ". The figures stand in the table below." } },
+    aria: { enabled: true, label: { description: chart.title + ". The table below has the data." } },
     parallel: {
       layout: stacked ? "vertical" : "horizontal",
       left: stacked ? 16 : 48,

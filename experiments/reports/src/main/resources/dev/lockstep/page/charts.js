@@ -89,7 +89,7 @@ function option(chart, width) {
     animation: false,
     color: theme.palette,
     textStyle: { color: theme.ink, fontFamily: getComputedStyle(document.body).fontFamily },
-    aria: { enabled: true, label: { description: chart.title + ". The figures stand in the table below." } },
+    aria: { enabled: true, label: { description: chart.title + ". The table below has the data." } },
     legend: {
       show: hasLegend,
       type: "scroll",
@@ -152,7 +152,7 @@ function draw(place) {
 }
 
 function fail(place, error) {
-  place.textContent = "This chart could not be drawn (" + error.message + "); its figures stand below.";
+  place.textContent = "This chart could not be drawn (" + error.message + "); the table below has its data.";
   place.style.height = "auto";
   place.parentElement.querySelector("details").open = true;
 }

@@ -24,12 +24,12 @@ class ChartTest {
         Series third = Series.overCategories("p99", Form.POINTS, 1, 2, 3);
         assertThatThrownBy(() -> Chart.of("latency", ARMS, TIME, List.of(third)))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("place=2.0 must be the number of one of the 2 categories of arm");
+                .hasMessage("place=2.0 must be the index of one of the 2 categories of arm");
     }
 
     @Test
     void anIntervalHasTwoEndsInOrder() {
-        assertThatThrownBy(() -> new Point(0, 1, 2.0, null)).hasMessageContaining("must be both there, or neither");
+        assertThatThrownBy(() -> new Point(0, 1, 2.0, null)).hasMessageContaining("must both be set or both be null");
         assertThatThrownBy(() -> new Point(0, 1, 2.0, 1.0)).hasMessageContaining("in this order");
         assertThat(new Point(0, 1, 1.0, 1.0).low()).isEqualTo(1.0);
     }

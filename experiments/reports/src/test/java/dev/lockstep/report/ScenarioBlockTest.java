@@ -26,7 +26,7 @@ class ScenarioBlockTest {
     void longTracesAndPlansAreCutAndSayHowMuchIsMissing() {
         assertThat(ScenarioBlock.of(scenario(9_000, 2_000)).text())
                 .hasSizeLessThan(10_000)
-                .startsWith("# long texts and lists are cut here; ")
+                .startsWith("# long strings and lists are truncated; ")
                 .contains("0.001,put,a", "... and 1,980 more", "duration: ")
                 .containsPattern("\\.\\.\\. and 8,9\\d\\d more lines");
     }

@@ -12,14 +12,14 @@ class TimelineTest {
     @Test
     void aColumnIsASecondAndBarsGrowWithTheRate() {
         List<String> lines = new Timeline(List.of(0L, 1L, 50L, 100L)).lines(List.of());
-        assertThat(lines.get(0)).contains("a column is 1s").contains("a full one is 100");
+        assertThat(lines.get(0)).contains("1s per column").contains("peak 100");
         assertThat(lines.get(1)).isEqualTo("   ▁▄█");
     }
 
     @Test
     void aLongRunHasSixtyColumnsAtMost() {
         List<String> lines = new Timeline(Collections.nCopies(601, 7L)).lines(List.of());
-        assertThat(lines.get(0)).contains("a column is 11s");
+        assertThat(lines.get(0)).contains("11s per column");
         assertThat(lines.get(1).strip()).isEqualTo("█".repeat(55));
         assertThat(lines.get(2)).startsWith("  0s ").endsWith(" 10m1s");
     }

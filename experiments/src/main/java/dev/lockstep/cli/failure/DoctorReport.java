@@ -64,8 +64,7 @@ final class DoctorReport {
         if (hasForeign) {
             printCalls(finding);
         } else {
-            out.println(
-                    "The protocol is part of Lockstep, so none of its calls are suspicious: the build sees to that.");
+            out.println("The protocol is part of Lockstep, whose build already rejects nondeterministic calls.");
         }
     }
 
@@ -73,11 +72,11 @@ final class DoctorReport {
         JsonNode result = LockstepMapper.json().readTree(String.valueOf(finding.ending()));
         out.println(String.format(
                 Locale.ROOT,
-                "The runs are the same: %,d events, fingerprint %s.",
+                "The runs are identical: %,d events, fingerprint %s.",
                 finding.events(),
                 result.path("fingerprint").asText()));
         for (JsonNode violation : result.path("violations")) {
-            out.println("In all of them " + violation.path("invariant").asText() + " is broken: "
+            out.println("In all of them " + violation.path("invariant").asText() + " is violated: "
                     + violation.path("detail").asText());
         }
     }
@@ -88,7 +87,7 @@ final class DoctorReport {
         long timeNanos = first.event() == null && second != null ? second.timeNanos() : first.timeNanos();
         out.println(String.format(
                 Locale.ROOT,
-                "The runs differ from event %,d on, at %s of virtual time:",
+                "The runs diverge at event %,d, at %s of virtual time:",
                 finding.events() + 1,
                 DurationText.formatNanos(timeNanos)));
         printEvent(1, first);
@@ -105,7 +104,7 @@ final class DoctorReport {
     private void printStory(int jvm, Testimony testimony) {
         if (!testimony.story().isEmpty()) {
             out.println();
-            out.println("What led to it, in JVM " + jvm + ":");
+            out.println("Causal trace in JVM " + jvm + ":");
             testimony.story().forEach(sentence -> out.println("  " + sentence));
         }
     }
@@ -119,8 +118,8 @@ final class DoctorReport {
 
     /** All events are the same, so what differs was never sent, and only told to clients, checks or measures. */
     private void printResults(Examination.Finding finding, String ending, String otherEnding) {
-        out.println(String.format(
-                Locale.ROOT, "All %,d events are the same, but not what came of them:", finding.events()));
+        out.println(
+                String.format(Locale.ROOT, "All %,d events are identical, but the results differ:", finding.events()));
         JsonNode first = LockstepMapper.json().readTree(ending);
         JsonNode second = LockstepMapper.json().readTree(otherEnding);
         for (Iterator<String> names = first.fieldNames(); names.hasNext(); ) {
@@ -157,9 +156,9 @@ final class DoctorReport {
     }
 
     private static TextTable table(List<Call> calls, boolean agrees) {
-        TextTable table = new TextTable().text("where").text("call").figures("times");
+        TextTable table = new TextTable().text("where").text("call").figures("count");
         if (!agrees) {
-            table.text("made");
+            table.text("when");
         }
         for (Call call : calls) {
             String times = String.format(Locale.ROOT, "%,d", call.times());
@@ -175,7 +174,7 @@ final class DoctorReport {
     private static String made(Call call) {
         return switch (call.suspicion()) {
             case IN_CAUSE -> "just before";
-            case BY_NODE -> "by that node, before";
+            case BY_NODE -> "earlier, by that node";
             case ELSEWHERE -> "elsewhere";
         };
     }
@@ -184,7 +183,7 @@ final class DoctorReport {
         Set<Leak> leaks = EnumSet.noneOf(Leak.class);
         calls.forEach(call -> leaks.add(call.leak()));
         out.println();
-        TextTable table = new TextTable().text("what may get in").text("what to do", REMEDY_WIDTH);
+        TextTable table = new TextTable().text("source of nondeterminism").text("remedy", REMEDY_WIDTH);
         leaks.forEach(leak -> table.row(leak.cause(), leak.remedy()));
         out.println(table);
     }
@@ -208,7 +207,7 @@ final class DoctorReport {
         }
         Map<Leak, Integer> counts = new EnumMap<>(Leak.class);
         others.forEach(place -> counts.merge(place.leak(), 1, Integer::sum));
-        StringBuilder text = new StringBuilder("Not called in this run, and listed by --all: ");
+        StringBuilder text = new StringBuilder("Not called in this run (--all lists them): ");
         counts.forEach((leak, count) ->
                 text.append(count).append(" of ").append(leak.cause()).append(", "));
         out.println(text.substring(0, text.length() - 2));

@@ -62,7 +62,7 @@ class ExploreCommandTest {
         int exitCode = run("explore", "raft", "--strategy", "exhaustive", "--depth", "5", "--budget", "10m");
         assertThat(exitCode).as(text(err)).isZero();
         assertThat(text(out))
-                .containsPattern("\nexhausted: \\d+ orders of the first 5 messages and timers, \\d+ states");
+                .containsPattern("\nexhausted: \\d+ orderings of the first 5 messages and timers, \\d+ states");
     }
 
     @Test

@@ -37,8 +37,8 @@ class HistoryCommandTest {
         assertThat(output.exitCode).isZero();
         List<String> lines = output.out.lines().toList();
         assertThat(lines).hasSize(4);
-        assertThat(lines.get(2)).contains(" sweep ", " echo-test ", " 4  held ");
-        assertThat(lines.get(3)).contains(" run ", " echo-test ", " 1  held ");
+        assertThat(lines.get(2)).contains(" sweep ", " echo-test ", " 4  passed ");
+        assertThat(lines.get(3)).contains(" run ", " echo-test ", " 1  passed ");
         assertThat(output.err).isEmpty();
     }
 

@@ -33,9 +33,9 @@ class RealCommandTest {
         assertThat(output.exitCode).as(output.err).isZero();
         assertThat(output.out).startsWith("seed 1   scenario echo-test   real threads for 400ms");
         assertThat(output.out)
-                .contains("real threads", "virtual time", "latency p99, ms", "node 2", "the whole JVM")
-                .containsPattern("Real threads gave |The comparison is void")
-                .contains("of it the record that is kept", "all checks held, on the record of ");
+                .contains("real threads", "virtual time", "latency p99, ms", "node 2", "JVM total")
+                .containsPattern("Real threads reached |The comparison is invalid")
+                .contains("of which is the event log", "all checks held, on the record of ");
     }
 
     @Test
@@ -79,7 +79,7 @@ class RealCommandTest {
     @Test
     void aViolationInVirtualTimeIsNoComparison() {
         assertThat(execute("--set", "options.breakAfter=200").out)
-                .contains("These are not the same part of the scenario: real threads ran for 0.4 s of it");
+                .contains("The runs cover different parts of the scenario: 0.4 s on real threads");
     }
 
     @Test
@@ -100,7 +100,7 @@ class RealCommandTest {
                 "throughput>1000000000");
         assertThat(output.exitCode).as("a threshold was crossed").isEqualTo(1);
         assertThat(output.out).contains("threshold    throughput>1000000000", "report       " + page);
-        assertThat(Files.readString(page)).contains("on real threads", "Resources", "the whole JVM");
+        assertThat(Files.readString(page)).contains("on real threads", "Resources", "JVM total");
         assertThat(folder.resolve("flames.html"))
                 .content(StandardCharsets.UTF_8)
                 .contains("CPU: ", "Allocation: ");

@@ -48,8 +48,8 @@ class BaselineCommandTest {
         Output same = execute("baseline", "compare", file.toString());
         assertThat(same.exitCode).isZero();
         assertThat(same.out)
-                .containsPattern("quick-echo +the same")
-                .contains("1 of 1 cases run as they did, event by event; no case is worse");
+                .containsPattern("quick-echo +unchanged")
+                .contains("1 of 1 cases have unchanged fingerprints; no case is worse");
         // what was kept is of a network that was faster than the one that is there now
         String text = Files.readString(file);
         Files.writeString(file, text.replace("\"mesh\":{\"delay\":\"", "\"mesh\":{\"delay\":\"9"));
@@ -74,7 +74,7 @@ class BaselineCommandTest {
         Output saved = execute("baseline", "save", "before", "--suite", suite, "--seeds", "1..2");
         assertThat(saved.err).isEmpty();
         assertThat(saved.out).endsWith("baseline     before\n");
-        assertThat(execute("baseline", "compare", "before").out).contains("1 of 1 cases run as they did");
+        assertThat(execute("baseline", "compare", "before").out).contains("1 of 1 cases have unchanged fingerprints");
         assertThat(execute("baseline", "list").out).containsPattern("before +20\\S+ .* 1 +1\\.\\.2");
         JsonNode list = LockstepMapper.json().readTree(execute("baseline", "list", "--json").out);
         assertThat(list.get("baselines").get(0).get("name").textValue()).isEqualTo("before");

@@ -109,7 +109,7 @@ class BenchCommandTest {
         assertThat(output.exitCode).isZero();
         assertThat(output.out)
                 .startsWith("bench   0 cases x 2 seeds and 1 that take minutes, once = 1 runs\n")
-                .containsPattern("one long run .*growth")
+                .containsPattern("long run .*growth")
                 .contains("1 of 1 runs");
         JsonNode run = LockstepMapper.json()
                 .readTree(execute("bench", "--suite", suite, "--case", "quick-echo", "--json").out)

@@ -31,7 +31,7 @@ class CompareCommandTest {
         assertThat(output.out)
                 .startsWith("compare   echo-test | " + SLOWER + "   4 seeds = 8 runs\n")
                 .containsPattern("latencyP50Millis  " + SLOWER + " +[\\d.]+ +80\\.\\d+ +\\+[\\d.]+ ± [\\d.]+ .*●")
-                .contains("over pairs of runs with the same seed, 1..4;")
+                .contains("paired by seed, seeds 1..4;")
                 .containsPattern("latencyP50Millis of " + SLOWER + " is [\\d,.]+ % higher than of echo-test: 80\\.")
                 .endsWith("all checks held in all runs\n");
     }

@@ -50,11 +50,11 @@ class SaturateCommandTest {
         assertThat(output.out)
                 .startsWith("saturate   scenario server\n")
                 .contains("bounds       succeeded>=95%\n")
-                .containsPattern("saturation   1,0[3-6]\\d\\.\\d ± [\\d.]+ operations/s: the highest rate")
-                .contains("breaks first succeeded>=95%, with 3 of 3 seeds")
-                .containsPattern("maximum      (999|1,000)\\.\\d ± [\\d.]+ operations/s, when 1,\\d+")
+                .containsPattern("saturation   1,0[3-6]\\d\\.\\d ± [\\d.]+ operations/s: the highest offered load")
+                .contains("limited by   succeeded>=95%, with 3 of 3 seeds")
+                .containsPattern("maximum      (999|1,000)\\.\\d ± [\\d.]+ operations/s at an offered load of 1,\\d+")
                 .containsPattern(
-                        "optimal      99\\d\\.\\d ± [\\d.]+ operations/s, when 1,0\\d\\d are asked for: the most")
+                        "optimal      99\\d\\.\\d ± [\\d.]+ operations/s at an offered load of 1,0\\d\\d: the highest")
                 .containsPattern(
                         "sustainable  (99\\d|1,000)\\.\\d ± [\\d.]+ operations/s or more in 80 % of the seconds")
                 .containsPattern("busiest node at 1,\\d+ operations/s: CPU (99|100)\\.\\d")
@@ -86,10 +86,10 @@ class SaturateCommandTest {
     @Test
     void aSearchWithoutAnEndSaysSo() {
         assertThat(saturate("--seeds", "1", "--most", "300", "--precision", "10%").out)
-                .contains("seed 1: all rates keep the bounds up to 300 operations/s, where the search ends");
+                .contains("seed 1: the bounds are met up to 300 operations/s, the upper limit of the search");
         assertThat(saturate("--seeds", "1", "--threshold", "latency.p50<1us").out)
                 .contains("seed 1: even ")
-                .contains(" operations/s break latency.p50<1us");
+                .contains(" operations/s violate latency.p50<1us");
     }
 
     @Test

@@ -43,7 +43,7 @@ class SweepCommandTest {
                         row -> assertThat(row).startsWith("5", "3", "0"));
         assertThat(output.out)
                 .containsPattern(" [\\d,]+\\.\\d+ ± [\\d,]+\\.\\d+ ")
-                .contains("95 % interval (Student's t)")
+                .contains("95 % confidence interval (Student's t)")
                 .contains("every cell has the same seeds, 1..3")
                 .contains("sweep        6 of 6 runs in ")
                 .endsWith("all checks held in all runs\n");
@@ -54,7 +54,7 @@ class SweepCommandTest {
         Output output = sweep("--seeds", "7");
         assertThat(output.out)
                 .contains("1 seed = 1 runs")
-                .contains("an interval takes two seeds")
+                .contains("a confidence interval requires at least two seeds")
                 .doesNotContain("±");
     }
 
@@ -123,7 +123,7 @@ class SweepCommandTest {
         Output output = sweep("--set", "options.breakAfter=5", "--seeds", "1..2", "--out", folder.toString());
         assertThat(output.exitCode).isEqualTo(1);
         assertThat(output.out)
-                .contains("a check failed in every run, so there are no figures")
+                .contains("a check failed in every run, so there are no metrics")
                 .doesNotContain("no clients");
     }
 

@@ -35,7 +35,7 @@ class SweepQuestionsTest {
                 "--set", "nodes=3,5", "--seeds", "1..9", "--bootstrap", "--quantile", "0.5,0.9", "--out", folder + "");
         assertThat(output.err).isEmpty();
         assertThat(output.out)
-                .containsPattern("measure +nodes +runs +mean +Student's t +bootstrap +quantile 0.5 +quantile 0.9")
+                .containsPattern("metric +nodes +runs +mean +Student's t +bootstrap +quantile 0.5 +quantile 0.9")
                 .contains("6 runs for 0.5, 36 runs for 0.9");
         List<String> cells = Files.readAllLines(folder.resolve("cells.csv"));
         assertThat(cells.get(0))
@@ -84,7 +84,7 @@ class SweepQuestionsTest {
                 folder.toString());
         assertThat(output.err).isEmpty();
         assertThat(output.out)
-                .containsPattern("measure +cell +nodes=5, duration=2s +this cell +difference")
+                .containsPattern("metric +cell +nodes=5, duration=2s +this cell +difference")
                 .contains("corrected for 3 comparisons (Holm)")
                 .contains("messages of nodes=5, duration=3s is ");
         List<String> cells = Files.readAllLines(folder.resolve("cells.csv")).stream()
@@ -100,7 +100,7 @@ class SweepQuestionsTest {
         Output output = sweep("--set", "duration=2s,4s", "--seeds", "1..90", "--until", "throughput ±1 %");
         assertThat(output.err).isEmpty();
         assertThat(output.out)
-                .contains("every cell has the first of the same seeds, 1..90")
+                .contains("every cell uses a prefix of the same seeds, 1..90")
                 .contains("until throughput ±1 %: reached in 2 of 2 cells, with 30 to 68 seeds")
                 .contains("98 of 180 runs");
     }
@@ -291,7 +291,7 @@ class SweepQuestionsTest {
 
         assertThat(output.out)
                 .containsPattern("1300ms .* \\([1-5] of 6 runs\\)")
-                .containsPattern("1300ms .* perhaps")
+                .containsPattern("1300ms .* possibly")
                 .containsPattern("3s .* yes")
                 .contains("latencyP99Millis", "batches has no registered better direction");
     }

@@ -79,10 +79,10 @@ class TuneCommandTest {
                         "1  options.replication.maxBatchEntries 1 -> 16 +[\\d,.]+ ± [\\d.]+ +\\+[\\d,.]+ % ± [\\d.]+ %"
                                 + " +kept")
                 .containsPattern("reverted +(no better|gains too little|p )")
-                .containsPattern("the search ended after \\d+ steps, as no parameter gains any more")
+                .containsPattern("the search ended after \\d+ steps: no parameter change improves the result")
                 .contains("setting --set options.replication.maxBatchEntries=")
                 .contains("  options:\n    replication:\n      maxBatchEntries: ")
-                .containsPattern("with seeds it has not seen, 6..10: throughput .* gains [\\d,.]+ % ± ");
+                .containsPattern("on held-out seeds, 6..10: throughput .* gains [\\d,.]+ % ± ");
         assertThat(Files.readString(report))
                 .startsWith("# tune narrow\n")
                 .contains(
@@ -102,7 +102,7 @@ class TuneCommandTest {
                 run("tune", "--maximize", "throughput", "--set", "options={}", BATCH, WINDOW, "--seeds", "1..3");
         assertThat(output.exitCode).isZero();
         assertThat(output.out)
-                .containsPattern("no gain: of \\d+ other settings none gains 5 % or more with significance")
+                .containsPattern("no gain: of \\d+ other settings none gains 5 % or more with statistical significance")
                 .doesNotContain("setting --set");
     }
 
@@ -116,7 +116,7 @@ class TuneCommandTest {
                 "latency.p50<1ms",
                 "--over=options.replication.parallelDiskWrite=true,false");
         assertThat(output.exitCode).isEqualTo(ExitCode.FAILED);
-        assertThat(output.out).contains("no setting was found that keeps latency.p50<1ms with all seeds");
+        assertThat(output.out).contains("no setting was found that meets latency.p50<1ms with all seeds");
     }
 
     @Test
@@ -148,7 +148,7 @@ class TuneCommandTest {
     void theBudgetEndsTheSearch() {
         Output output = run("tune", "--maximize", "throughput", BATCH, "--budget", "1ns");
         assertThat(output.exitCode).isZero();
-        assertThat(output.out).contains("as its budget of 1ns was used up: there may be more to find");
+        assertThat(output.out).contains("its budget of 1ns is exhausted, so a better setting may exist");
     }
 
     @Test
@@ -204,7 +204,7 @@ class TuneCommandTest {
                 .containsPattern("limit: (window|batch size); options.replication")
                 .containsPattern("best change: --set options.replication")
                 .contains("all checks held in all runs");
-        assertThat(Files.readString(report)).startsWith("# diagnose narrow\n").contains("What was tried");
+        assertThat(Files.readString(report)).startsWith("# diagnose narrow\n").contains("Changes tried");
     }
 
     @Test
