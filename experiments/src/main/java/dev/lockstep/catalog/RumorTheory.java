@@ -26,7 +26,7 @@ final class RumorTheory {
     private final RumorOptions options;
     private final RumorTrials trials;
     private final TextTable table = new TextTable()
-            .text("figure")
+            .text("metric")
             .figures("measured")
             .figures("expected")
             .text("by");
