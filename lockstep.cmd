@@ -1,5 +1,5 @@
 @echo off
-rem Starts Lockstep, see the file lockstep beside this one. In the folder of the project it first builds what has changed.
+rem Starts Lockstep on Windows. In a source checkout it first rebuilds changed code.
 setlocal
 set "HERE=%~dp0"
 set "JAVA=java"
@@ -7,30 +7,30 @@ if defined JAVA_HOME set "JAVA=%JAVA_HOME%\bin\java.exe"
 rem Older ones do not know this option.
 "%JAVA%" --enable-native-access=ALL-UNNAMED -version >nul 2>&1
 if errorlevel 1 (
-  echo lockstep: there is no Java, or an old one: install a JDK, 17 or newer, and set JAVA_HOME to its folder>&2
+  echo lockstep: Java is missing or too old: install a JDK, 17 or newer, and set JAVA_HOME to its home directory>&2
   exit /b 2
 )
 if not exist "%HERE%pom.xml" (
   set "CLASSPATH=%HERE%..\lib\lockstep.jar"
   if exist "%HERE%..\lib\lockstep.jar" goto start
-  echo lockstep: lib\lockstep.jar is missing: unpack the whole zip, and start bin\lockstep in it>&2
+  echo lockstep: lib\lockstep.jar is missing: extract the complete zip and run bin\lockstep from there>&2
   exit /b 2
 )
 set "STATE=%HERE%target\lockstep"
 if not exist "%STATE%" mkdir "%STATE%" 2>nul
 if not exist "%STATE%" (
-  echo lockstep: this folder cannot be written to, and has to be built: copy it to a folder of yours, and start it there>&2
+  echo lockstep: this directory needs a build but is not writable: copy it to a writable directory and run it there>&2
   exit /b 2
 )
 powershell -NoProfile -Command "$s = Get-Item -LiteralPath $env:STATE\libraries -ErrorAction SilentlyContinue; $n = Get-ChildItem $env:HERE\pom.xml, $env:HERE\*\pom.xml, $env:HERE\*\src\main, $env:HERE\*\*\pom.xml, $env:HERE\*\*\src\main -Recurse | Where-Object { $s -and $_.LastWriteTime -gt $s.LastWriteTime }; if (!$s -or $n) { exit 1 }"
 if errorlevel 1 (
-  echo lockstep: building, which takes minutes the first time: Maven may download 120 MB>&2
+  echo lockstep: building; the first build takes a few minutes and may download 120 MB>&2
   del "%STATE%\libraries" 2>nul
   pushd "%HERE%"
   call mvn -q -pl experiments -am compile dependency:build-classpath -DincludeScope=runtime "-Dmdep.outputFile=%STATE%\libraries" 1>&2
   if errorlevel 1 (
     popd
-    echo lockstep: the build failed: mend what is named above. It needs Maven, 3.8.7 or newer, and a JDK, 17 or newer>&2
+    echo lockstep: the build failed: fix the errors above. The build requires Maven, 3.8.7 or newer, and a JDK, 17 or newer>&2
     exit /b 2
   )
   popd

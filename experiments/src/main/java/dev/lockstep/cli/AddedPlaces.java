@@ -85,8 +85,8 @@ public final class AddedPlaces extends URLClassLoader implements Probed {
         if (!names(Protocol.class) && !names(CatalogEntry.class)) {
             throw refused(
                     String.join(" " + AddedProtocols.OPTION + " ", typed),
-                    "must have a protocol: a file META-INF/services/" + Protocol.class.getName()
-                            + " with the name of its class");
+                    "must contain a protocol: a file META-INF/services/" + Protocol.class.getName()
+                            + " that names its class");
         }
         for (Protocol<?> protocol : Protocols.all()) {
             for (Method method : protocol.getClass().getMethods()) {
@@ -173,7 +173,7 @@ public final class AddedPlaces extends URLClassLoader implements Probed {
     private static List<Path> files(String place) {
         Path path = path(place);
         if (!Files.exists(path)) {
-            throw refused(place, "must be a jar, a folder of classes or a Maven project, but there is no such file");
+            throw refused(place, "must be a jar, a class directory or a Maven project, but there is no such file");
         }
         if (!Files.isDirectory(path)) {
             requireJar(place, path);
@@ -186,7 +186,7 @@ public final class AddedPlaces extends URLClassLoader implements Probed {
     private static List<Path> ofProject(String place, Path project) {
         Path classes = project.resolve("target").resolve("classes");
         if (!Files.isDirectory(classes)) {
-            throw refused(place, "must be a Maven project that is built: run mvn compile there first");
+            throw refused(place, "must be a compiled Maven project: run mvn compile there first");
         }
         List<Path> files = new ArrayList<>(List.of(classes));
         Path libraries = project.resolve("target").resolve("dependency");
@@ -204,7 +204,7 @@ public final class AddedPlaces extends URLClassLoader implements Probed {
         try {
             return Path.of(place);
         } catch (InvalidPathException e) {
-            throw refused(place, "must be a jar, a folder of classes or a Maven project");
+            throw refused(place, "must be a jar, a class directory or a Maven project");
         }
     }
 

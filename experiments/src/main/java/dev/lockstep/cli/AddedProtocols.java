@@ -1,6 +1,7 @@
 package dev.lockstep.cli;
 
 import com.google.common.base.Throwables;
+import dev.lockstep.cli.CommandForm.MavenForm;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.doctor.WitnessProcess;
 import dev.lockstep.node.Internal;
@@ -35,11 +36,10 @@ public final class AddedProtocols implements IExecutionStrategy {
     /** Called for each command on the command line that has the option, with the places of that command. */
     @Option(
             names = OPTION,
-            paramLabel = "PLACE",
+            paramLabel = "PATH",
             scope = ScopeType.INHERIT,
-            description =
-                    "Adds a protocol that is not part of Lockstep: its jar, its folder of classes, or the folder of"
-                            + " its Maven project. May be repeated, also for the libraries that it needs.")
+            description = "Load a third-party protocol from a jar, class directory or Maven project. Repeat the"
+                    + " option for its libraries.")
     private void add(List<String> more) {
         more.stream().filter(place -> !places.contains(place)).forEach(places::add);
     }
@@ -97,14 +97,13 @@ public final class AddedProtocols implements IExecutionStrategy {
         String reason;
         if (error instanceof UnsupportedClassVersionError) {
             reason = " must be built for Java " + Runtime.version().feature()
-                    + " or older, as this is the Java that runs: compile with --release, or set JAVA_HOME to a newer"
-                    + " JDK";
+                    + " or older, the version in use: compile with --release, or set JAVA_HOME to a newer JDK";
         } else if (between.isEmpty() || String.valueOf(error.getMessage()).contains("lockstep")) {
-            reason = " must fit to Lockstep " + LockstepVersion.current()
-                    + ": build it against this version, and name the libraries that it needs with " + OPTION + ", too";
+            reason = " must be compatible with Lockstep " + LockstepVersion.current()
+                    + ": build it against this version, and add its libraries with " + OPTION;
         } else {
-            reason = " must be built against the versions of its libraries that lie beside it. What does not fit is in "
-                    + String.join(" and ", between);
+            reason = " must be built against the library versions supplied with it. The incompatible classes"
+                    + " are in " + String.join(" and ", between);
         }
         String text = OPTION + " " + String.join(" " + OPTION + " ", places) + reason + " (" + error + ")";
         return new ExecutionException(parsed.commandSpec().commandLine(), text, new InvalidInputException(text, error));

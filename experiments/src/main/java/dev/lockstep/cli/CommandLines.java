@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.cli.CommandForm.MavenForm;
 import dev.lockstep.node.Internal;
 import java.nio.file.Path;
 import java.util.ArrayList;

@@ -3,18 +3,22 @@ package dev.lockstep.cli;
 import com.google.common.base.Throwables;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.Suggestions;
 import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.InvalidSweepException;
-import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
+import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
+import picocli.CommandLine.UnmatchedArgumentException;
 
-/** Tells of input that cannot be used in one line, and of defects with all that helps to find them. */
+/** Reports bad input in one line, and internal errors with a stack trace. */
 @Internal
-public final class Failures implements IExecutionExceptionHandler {
+public final class Failures implements IExecutionExceptionHandler, IParameterExceptionHandler {
 
     private static final long BYTES_PER_MEGABYTE = 1_000_000;
 
@@ -42,17 +46,18 @@ public final class Failures implements IExecutionExceptionHandler {
         if (problems.size() == 1) {
             terminal.err().println("lockstep: " + oneLine(problems.get(0)));
         } else {
-            terminal.err().println("lockstep: nothing was run, as there are " + problems.size() + " mistakes:");
+            terminal.err().println("lockstep: nothing was run because of " + problems.size() + " errors:");
             problems.forEach(problem -> terminal.err().println("  " + oneLine(problem)));
         }
         return ExitCode.BAD_INPUT;
     }
 
-    /** Tells where the capsule of a run lies in which a check failed, how to replay it, and what tells and draws it. */
-    public static void printReplay(PrintStream stream, Path capsule) {
-        stream.println("capsule  " + capsule);
-        stream.println("explain  " + CommandLines.explain(capsule));
-        stream.println("replay   " + CommandLines.replay(capsule));
+    /** The path of a capsule and the commands that explain and replay it. */
+    public static List<String> replayLines(Path capsule) {
+        return List.of(
+                "capsule  " + capsule,
+                "explain  " + CommandLines.explain(capsule),
+                "replay   " + CommandLines.replay(capsule));
     }
 
     private static String oneLine(String text) {
@@ -71,13 +76,43 @@ public final class Failures implements IExecutionExceptionHandler {
         if (Throwables.getRootCause(failure) instanceof OutOfMemoryError) {
             long megabytes = Runtime.getRuntime().maxMemory() / BYTES_PER_MEGABYTE;
             terminal.err()
-                    .println("lockstep: out of memory, as the heap may have " + megabytes
-                            + " MB only: give it more (with exec:java, MAVEN_OPTS=-Xmx4g; else,"
-                            + " java -Xmx4g), or run less");
+                    .println("lockstep: out of memory with a maximum heap of " + megabytes
+                            + " MB: reduce the scenario or increase the heap (LOCKSTEP_JAVA_OPTS=-Xmx4g, java -Xmx4g,"
+                            + " or MAVEN_OPTS=-Xmx4g with exec:java)");
         } else {
-            terminal.err().println("lockstep: a defect of Lockstep or of the protocol: " + failure.getMessage());
+            terminal.err().println("lockstep: internal error in Lockstep or the protocol: " + failure.getMessage());
         }
         failure.printStackTrace(terminal.err());
         return ExitCode.DEFECT;
+    }
+
+    @Override
+    public int handleParseException(ParameterException e, String[] args) {
+        String message =
+                String.valueOf(e.getMessage()).lines().findFirst().orElse("").replaceFirst("^Error: ", "");
+        String command = e.getCommandLine().getCommandSpec().qualifiedName().replaceFirst("^lockstep ?", "");
+        terminal.err()
+                .println("lockstep: " + unknownCommand(e).orElse(message + suggestions(e)) + " (see "
+                        + CommandLines.mention((command + " --help").strip()) + ")");
+        return ExitCode.BAD_INPUT;
+    }
+
+    private static String suggestions(ParameterException e) {
+        List<String> suggestions =
+                e instanceof UnmatchedArgumentException unmatched ? unmatched.getSuggestions() : List.of();
+        return suggestions.isEmpty() ? "" : "; did you mean " + String.join(" or ", suggestions) + "?";
+    }
+
+    /** What is wrong with a word in the place of a command, or nothing if that is not it. */
+    private static Optional<String> unknownCommand(ParameterException e) {
+        List<String> commands = List.copyOf(e.getCommandLine().getSubcommands().keySet());
+        if (commands.isEmpty() || !(e instanceof UnmatchedArgumentException unmatched)) {
+            return Optional.empty();
+        }
+        String word = unmatched.getUnmatched().get(0);
+        return word.startsWith("-")
+                ? Optional.empty()
+                : Optional.of((e.getCommandLine().getCommand() instanceof ListCommand ? "topic=" : "command=")
+                        + Suggestions.unknown(word, commands));
     }
 }

@@ -1,55 +1,189 @@
 package dev.lockstep.cli;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.byzantine.Behaviours;
+import dev.lockstep.cli.CommandSession.SharedOption;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.Suggestions;
 import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.Protocol;
+import dev.lockstep.report.MetricReference;
 import dev.lockstep.scenario.Catalog;
-import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.ScenarioSchema;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
 
-/** {@code lockstep list}. */
+/** {@code lockstep list} and its topics. */
 @Command(
         name = "list",
-        description = "Lists the experiments and the protocols, or the metrics.",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class)
-final class ListCommand implements Runnable {
+        description = "List the given topic. Default: all topics except metrics.%n",
+        synopsisSubcommandLabel = "[TOPIC]",
+        commandListHeading = "%nTopics:%n")
+final class ListCommand extends Subcommand {
 
-    private final Terminal terminal;
+    private enum Topic {
+        EXPERIMENTS("Experiments, for 'lockstep run NAME'"),
+        PROTOCOLS("Protocols, for the scenario field 'protocol'"),
+        FAULTS("Faults and their fields ([optional]), as in 'faults: [{crash: {node: 0, at: 5s}}]'"),
+        BEHAVIOURS("Byzantine behaviours, as in 'byzantine: {node: 0, at: 5s, behaviour: silent}'");
 
-    ListCommand(Terminal terminal) {
-        this.terminal = terminal;
+        private final String heading;
+
+        Topic(String heading) {
+            this.heading = heading;
+        }
+
+        String word() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    /** One row of a list. */
+    record Item(String name, String description) {}
+
+    private final List<Topic> topics;
+
+    private ListCommand(Terminal terminal, Topic... topics) {
+        super(terminal, SharedOption.JSON);
+        this.topics = List.of(topics);
+    }
+
+    /** The parser of {@code list}, with a subcommand for each topic. */
+    static CommandLine withTopics(Terminal terminal) {
+        CommandLine list = new ListCommand(terminal, Topic.values()).parser();
+        for (Topic topic : Topic.values()) {
+            CommandLine parser = new ListCommand(terminal, topic).parser().setCommandName(topic.word());
+            parser.getCommandSpec().usageMessage().description(topic.heading + ".");
+            list.addSubcommand(parser);
+        }
+        return list.addSubcommand(new Metrics(terminal).parser());
     }
 
     @Override
-    public void run() {
-        terminal.out().println("experiments, for 'lockstep run':");
-        for (CatalogEntry entry : Catalog.all()) {
-            print(entry.name(), entry.description());
+    protected int execute() {
+        Map<String, List<Item>> lists = new LinkedHashMap<>();
+        topics.forEach(topic -> lists.put(topic.word(), items(topic)));
+        session.print(() -> lists, this::print);
+        return ExitCode.HELD;
+    }
+
+    private void print(PrintStream out) {
+        for (Topic topic : topics) {
+            List<Item> items = items(topic);
+            int width =
+                    items.stream().mapToInt(item -> item.name().length()).max().orElse(0);
+            out.println(topic.heading + ":");
+            items.forEach(item -> printRow(item, width, out));
+            out.println();
         }
-        terminal.out().println();
-        terminal.out().println("protocols, for the field 'protocol' of your own scenarios:");
-        Protocols.all().forEach(protocol -> print(protocol.name(), protocol.description()));
-        terminal.out().println();
-        terminal.out().println("behaviours, for faults such as 'byzantine: {node: 0, at: 5s, behaviour: silent}':");
-        printBehaviours("every protocol", new Behaviours(List.of()).all());
-        for (Protocol<?> protocol : Protocols.all()) {
-            if (!protocol.behaviours().isEmpty()) {
-                printBehaviours(protocol.name(), protocol.behaviours());
+        Set<String> subtopics = session.command().subcommands().keySet();
+        if (!subtopics.isEmpty()) {
+            out.println("Topics for 'lockstep list TOPIC': " + String.join(", ", subtopics));
+        }
+    }
+
+    /** Prints the name and wraps the description within its column. */
+    private static void printRow(Item item, int nameWidth, PrintStream out) {
+        StringBuilder line = new StringBuilder(
+                "  " + item.name() + " ".repeat(nameWidth - item.name().length() + 1));
+        int indent = line.length();
+        for (String word : item.description().strip().split("\\s+", -1)) {
+            if (line.length() > indent && line.length() + 1 + word.length() > Lockstep.WIDTH) {
+                out.println(line);
+                line = new StringBuilder(" ".repeat(indent));
+            }
+            line.append(' ').append(word);
+        }
+        out.println(line);
+    }
+
+    private static List<Item> items(Topic topic) {
+        return switch (topic) {
+            case EXPERIMENTS ->
+                Catalog.all().stream()
+                        .map(entry -> new Item(entry.name(), entry.description()))
+                        .toList();
+            case PROTOCOLS ->
+                Protocols.all().stream()
+                        .map(protocol -> new Item(protocol.name(), protocol.description()))
+                        .toList();
+            case FAULTS -> faults();
+            case BEHAVIOURS -> behaviours();
+        };
+    }
+
+    /** Derived from the schema, so that a new kind of fault needs no entry here. */
+    private static List<Item> faults() {
+        JsonNode schema = ScenarioSchema.create();
+        List<Item> items = new ArrayList<>();
+        for (JsonNode kind : schema.at("/$defs/Fault/oneOf")) {
+            for (Map.Entry<String, JsonNode> fault : kind.path("properties").properties()) {
+                JsonNode type = schema.at(fault.getValue().path("$ref").asText().substring(1));
+                items.add(new Item(fault.getKey(), fields(type)));
             }
         }
+        return items;
     }
 
-    private void printBehaviours(String protocol, List<ByzantineBehaviour> behaviours) {
-        terminal.out().println("  of " + protocol);
-        for (ByzantineBehaviour behaviour : behaviours) {
-            print(behaviour.name(), (behaviour.isForClients() ? "a client " : "") + behaviour.description());
+    private static String fields(JsonNode type) {
+        List<String> required = new ArrayList<>();
+        type.path("required").forEach(field -> required.add(field.asText()));
+        return type.path("properties").properties().stream()
+                .map(Map.Entry::getKey)
+                .map(field -> required.contains(field) ? field : "[" + field + "]")
+                .collect(Collectors.joining(", "));
+    }
+
+    private static List<Item> behaviours() {
+        List<Item> items = new ArrayList<>();
+        new Behaviours(List.of()).all().forEach(behaviour -> items.add(item("any protocol", behaviour)));
+        for (Protocol<?> protocol : Protocols.all()) {
+            protocol.behaviours().forEach(behaviour -> items.add(item(protocol.name(), behaviour)));
         }
+        return items;
     }
 
-    private void print(String name, String description) {
-        terminal.out().println("  " + name + " ".repeat(Math.max(2, 26 - name.length())) + description);
+    private static Item item(String scope, ByzantineBehaviour behaviour) {
+        return new Item(
+                behaviour.name(), scope + (behaviour.isForClients() ? " client: " : ": ") + behaviour.description());
+    }
+
+    @Command(name = "metrics", description = "Metrics with their aliases, unit, better direction and definition.")
+    private static final class Metrics extends Subcommand {
+
+        @Option(names = "--protocol", paramLabel = "NAME", description = "Omit the metrics of other protocols.")
+        @Nullable
+        String protocol;
+
+        Metrics(Terminal terminal) {
+            super(terminal, SharedOption.JSON);
+        }
+
+        @Override
+        protected int execute() {
+            List<Protocol<?>> all = Protocols.all();
+            List<Protocol<?>> chosen = all.stream()
+                    .filter(one -> protocol == null || Suggestions.isSameName(one.name(), protocol))
+                    .toList();
+            if (protocol != null && chosen.isEmpty()) {
+                throw new InvalidInputException("--protocol "
+                        + Suggestions.unknown(
+                                protocol, all.stream().map(Protocol::name).toList()));
+            }
+            MetricReference reference = new MetricReference(chosen);
+            session.print(reference::toJson, reference::print);
+            return ExitCode.HELD;
+        }
     }
 }

@@ -36,41 +36,32 @@ import java.io.OutputStream;
 import java.io.PrintStream;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IVersionProvider;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.UsageMessageSpec;
 
 /** The command line of Lockstep. */
 @Command(
         name = "lockstep",
-        description = "Runs consensus protocols in virtual time over a modeled network,"
-                + " bit-for-bit reproducible from a seed.%n",
+        description = "Deterministic discrete-event simulation of consensus protocols, with fault injection.",
         mixinStandardHelpOptions = true,
         versionProvider = Lockstep.Version.class,
-        synopsisSubcommandLabel = "COMMAND",
+        customSynopsis = "lockstep [--with PATH] COMMAND [OPTIONS]    (also: --help, --version)",
         footer = {
             "",
-            "First steps:",
-            "  lockstep list                         what there is to run",
-            "  lockstep run raft-across-regions      run it; add --seed 7 --set nodes=7 --set network.loss=0.01",
-            "  lockstep run my.yaml --json           your own scenario, one JSON object as output",
-            "  lockstep sweep raft-across-regions --set nodes=3,5 --seeds 1..5",
-            "  lockstep compare my.yaml --arm nodes=7  what differs, with the same seeds",
-            "  lockstep bench --quick                a suite of cases, graded",
-            "  lockstep saturate my.yaml             the highest rate at which it keeps its bounds",
-            "  lockstep diagnose my.yaml             what holds it back",
-            "  lockstep tune my.yaml --maximize throughput   a better setting, by search",
-            "  lockstep real raft-on-threads         the same nodes on threads, beside virtual time",
-            "  lockstep history                      what has been run so far",
-            "  lockstep serve                        the same in a browser, with runs to start and to watch",
-            "",
-            "Exit codes: 0 no check failed, 1 a check failed, 2 bad input, 3 a defect of Lockstep or a protocol,",
-            "130 ended by Ctrl-C."
+            "First steps: 'lockstep list', 'lockstep run raft-across-regions', 'lockstep run --help'.",
+            "--with PATH loads your own protocol from a jar, class directory or Maven project.",
+            "Exit codes: 0 no check failed, 1 a check failed, 2 bad input, 3 internal error, 130 interrupted."
         })
 public final class Lockstep {
+
+    /** The width of help texts and lists, in columns. */
+    static final int WIDTH = 100;
 
     @Mixin
     private final AddedProtocols added = new AddedProtocols();
@@ -80,25 +71,29 @@ public final class Lockstep {
     /** Runs a command and ends the process with its exit code. */
     public static void main(String[] args) {
         String noColor = Objects.requireNonNullElse(System.getenv("NO_COLOR"), "");
-        boolean isColored = VerdictColors.areWanted(Terminal.isConsole(), noColor);
+        boolean isInteractive = Terminal.isStandardOutputTerminal();
+        boolean isColored = VerdictColors.areWanted(isInteractive, noColor);
         OutputStream shown = isColored ? new VerdictColors(System.out) : System.out;
         PrintStream out = new PrintStream(shown, false, StandardCharsets.UTF_8);
         PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
         Thread.setDefaultUncaughtExceptionHandler(new LostRuns(new Terminal(out, err)));
-        int exitCode = execute(args, out, err);
+        int exitCode = execute(args, new Terminal(out, err, isInteractive));
         out.flush();
         System.exit(exitCode);
     }
 
     /** Runs a command, printing to these streams, and returns its exit code. */
     public static int execute(String[] args, PrintStream out, PrintStream err) {
-        Terminal terminal = new Terminal(out, err);
-        // to read the options of all commands takes longer than many a run
+        return execute(args, new Terminal(out, err));
+    }
+
+    static int execute(String[] args, Terminal terminal) {
+        // building the parsers of all commands takes longer than a short run
         CommandLine commandLine = args.length > 0 && args[0].equals("run")
-                ? commandLine(terminal, root -> root.addSubcommand(new RunCommand(terminal)))
+                ? commandLine(terminal, List.of(new Group("", List.of(entry(new RunCommand(terminal), "")))))
                 : commandLine(terminal);
         if (args.length == 0) {
-            commandLine.usage(out);
+            commandLine.usage(terminal.out());
             return ExitCode.BAD_INPUT;
         }
         try {
@@ -109,57 +104,117 @@ public final class Lockstep {
         }
     }
 
-    /** All commands. */
+    /** A command and its line in {@code --help}. */
+    private record Entry(CommandLine parser, String summary) {}
+
+    /** The commands for one task. */
+    private record Group(String heading, List<Entry> entries) {}
+
+    private static Entry entry(Subcommand command, String summary, Subcommand... subcommands) {
+        return new Entry(command.parser(subcommands), summary);
+    }
+
+    private static List<Entry> runCommands(Terminal terminal) {
+        return List.of(
+                entry(new RunCommand(terminal), "Simulate a scenario in virtual time and check its properties"),
+                entry(new RealCommand(terminal), "Run it on real threads and compare with the simulation"),
+                entry(new CalibrateCommand(terminal), "Measure the CPU and disk costs of a protocol on this machine"),
+                entry(new PredictCommand(terminal), "Predict real-thread performance and report the prediction error"));
+    }
+
+    private static List<Entry> studyCommands(Terminal terminal) {
+        return List.of(
+                entry(
+                        new SweepCommand(terminal),
+                        "Run parameter combinations over many seeds, with confidence intervals"),
+                entry(new MergeCommand(terminal), "Combine the shards of a sweep"),
+                entry(new CompareCommand(terminal), "Compare scenarios in paired runs"),
+                entry(new SaturateCommand(terminal), "Find the highest offered load that meets your thresholds"),
+                entry(new DiagnoseCommand(terminal), "Find the bottleneck"),
+                entry(new TuneCommand(terminal), "Search for better parameter values"),
+                entry(new BenchCommand(terminal), "Run a benchmark suite and grade the results"),
+                entry(
+                        new BaselineCommand(terminal),
+                        "Save benchmark results and detect regressions",
+                        new BaselineSaveCommand(terminal),
+                        new BaselineCompareCommand(terminal),
+                        new BaselineListCommand(terminal)));
+    }
+
+    private static List<Entry> failureCommands(Terminal terminal) {
+        return List.of(
+                entry(new ExploreCommand(terminal), "Search for bugs with random faults, workloads and options"),
+                entry(new ReplayCommand(terminal), "Reproduce a failure from its capsule (reproduction file)"),
+                entry(new ShrinkCommand(terminal), "Reduce a failure to a minimal counterexample"),
+                entry(new ExplainCommand(terminal), "Print the causal trace of a failure"),
+                entry(new DebugCommand(terminal), "Step forward and backward through a failed run"),
+                entry(new DiffCommand(terminal), "Find the first event at which two runs diverge"),
+                entry(new DoctorCommand(terminal), "Find nondeterminism in a protocol"),
+                entry(new CheckCommand(terminal), "Check a recorded operation history for linearizability"));
+    }
+
+    private static List<Entry> historyCommands(Terminal terminal) {
+        return List.of(
+                entry(
+                        new HistoryCommand(terminal),
+                        "List, query and export past runs",
+                        new HistoryShowCommand(terminal),
+                        new HistoryTrendsCommand(terminal),
+                        new HistoryExportCommand(terminal),
+                        new HistorySqlCommand(terminal),
+                        new HistoryPruneCommand(terminal)),
+                entry(new ServeCommand(terminal), "Browse, start and monitor runs in a web UI"));
+    }
+
+    private static List<Entry> referenceCommands(Terminal terminal) {
+        return List.of(
+                new Entry(
+                        ListCommand.withTopics(terminal),
+                        "List experiments, protocols, faults, Byzantine behaviours or metrics"),
+                entry(new SchemaCommand(terminal), "Print the JSON Schema of scenario files"),
+                entry(new CompletionCommand(terminal), "Print a completion script for bash and zsh"),
+                new Entry(new CommandLine(new CommandLine.HelpCommand()), "Show the options of a command"));
+    }
+
+    private static String overview(List<Group> groups) {
+        StringBuilder text = new StringBuilder(System.lineSeparator());
+        for (Group group : groups) {
+            text.append(group.heading()).append(':').append(System.lineSeparator());
+            for (Entry entry : group.entries()) {
+                text.append(
+                        String.format(Locale.ROOT, "  %-12s%s%n", entry.parser().getCommandName(), entry.summary()));
+            }
+        }
+        return text.toString();
+    }
+
+    /** The parser of all commands. */
     static CommandLine commandLine(Terminal terminal) {
         return commandLine(
                 terminal,
-                root -> root.addSubcommand(new RunCommand(terminal))
-                        .addSubcommand(new ExploreCommand(terminal))
-                        .addSubcommand(new SweepCommand(terminal))
-                        .addSubcommand(new MergeCommand(terminal))
-                        .addSubcommand(new CompareCommand(terminal))
-                        .addSubcommand(new BenchCommand(terminal))
-                        .addSubcommand(new CommandLine(new BaselineCommand())
-                                .addSubcommand(new BaselineSaveCommand(terminal))
-                                .addSubcommand(new BaselineCompareCommand(terminal))
-                                .addSubcommand(new BaselineListCommand(terminal)))
-                        .addSubcommand(new SaturateCommand(terminal))
-                        .addSubcommand(new DiagnoseCommand(terminal))
-                        .addSubcommand(new TuneCommand(terminal))
-                        .addSubcommand(new RealCommand(terminal))
-                        .addSubcommand(new CalibrateCommand(terminal))
-                        .addSubcommand(new PredictCommand(terminal))
-                        .addSubcommand(new CommandLine(new HistoryCommand(terminal))
-                                .addSubcommand(new HistoryShowCommand(terminal))
-                                .addSubcommand(new HistoryTrendsCommand(terminal))
-                                .addSubcommand(new HistoryExportCommand(terminal))
-                                .addSubcommand(new HistorySqlCommand(terminal))
-                                .addSubcommand(new HistoryPruneCommand(terminal)))
-                        .addSubcommand(new ServeCommand(terminal))
-                        .addSubcommand(new ReplayCommand(terminal))
-                        .addSubcommand(new ShrinkCommand(terminal))
-                        .addSubcommand(new ExplainCommand(terminal))
-                        .addSubcommand(new DebugCommand(terminal))
-                        .addSubcommand(new CommandLine(new ListCommand(terminal))
-                                .addSubcommand(new ListMetricsCommand(terminal)))
-                        .addSubcommand(new SchemaCommand(terminal))
-                        .addSubcommand(new DiffCommand(terminal))
-                        .addSubcommand(new DoctorCommand(terminal))
-                        .addSubcommand(new CheckCommand(terminal))
-                        .addSubcommand(new CompletionCommand(terminal))
-                        .addSubcommand(new CommandLine.HelpCommand()));
+                List.of(
+                        new Group("Run a scenario", runCommands(terminal)),
+                        new Group("Measure performance", studyCommands(terminal)),
+                        new Group("Find and debug failures", failureCommands(terminal)),
+                        new Group("Browse results", historyCommands(terminal)),
+                        new Group("Reference", referenceCommands(terminal))));
     }
 
-    private static CommandLine commandLine(Terminal terminal, UnaryOperator<CommandLine> withCommands) {
+    private static CommandLine commandLine(Terminal terminal, List<Group> groups) {
         Lockstep lockstep = new Lockstep();
-        return NumberConverters.addTo(withCommands.apply(new CommandLine(lockstep)))
+        CommandLine root = new CommandLine(lockstep);
+        groups.forEach(group -> group.entries().forEach(entry -> root.addSubcommand(entry.parser())));
+        root.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_OPTION_LIST);
+        root.getHelpSectionMap().remove(UsageMessageSpec.SECTION_KEY_COMMAND_LIST_HEADING);
+        root.getHelpSectionMap().put(UsageMessageSpec.SECTION_KEY_COMMAND_LIST, help -> overview(groups));
+        return OptionValues.registerConverters(root)
                 .setOut(new PrintWriter(terminal.out(), true, StandardCharsets.UTF_8))
                 .setErr(new PrintWriter(terminal.err(), true, StandardCharsets.UTF_8))
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 .setUsageHelpAutoWidth(false)
-                .setUsageHelpWidth(110)
+                .setUsageHelpWidth(WIDTH)
                 .setExecutionStrategy(lockstep.added)
-                .setParameterExceptionHandler(new BadInput(terminal))
+                .setParameterExceptionHandler(new Failures(terminal))
                 .setExecutionExceptionHandler(new Failures(terminal));
     }
 

@@ -26,7 +26,7 @@ public final class LostRuns implements Thread.UncaughtExceptionHandler {
         terminal.err().println("lockstep: " + lost.getMessage());
         try {
             Path capsule = Capsule.of(lost.run(), lost.result()).write(Path.of(""));
-            Failures.printReplay(terminal.err(), capsule);
+            Failures.replayLines(capsule).forEach(terminal.err()::println);
         } finally {
             // hooks would wait for the thread that never ends
             Runtime.getRuntime().halt(ExitCode.FAILED);

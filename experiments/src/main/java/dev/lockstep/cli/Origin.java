@@ -43,7 +43,7 @@ public final class Origin {
     /** A page that says where its figures come from, at its end. */
     static Page on(Page page) {
         List<Section> sections = new ArrayList<>(page.sections());
-        sections.add(Section.of("Where and when", new Preformatted("", String.join("\n", lines()))));
+        sections.add(Section.of("Environment", new Preformatted("", String.join("\n", lines()))));
         return new Page(page.title(), page.subtitle(), sections);
     }
 }

@@ -19,7 +19,7 @@ public final class ProgressDisplay implements ProgressListener, AutoCloseable {
     private static final int WIDTH = 100;
     private static final String RUNNING = "running";
 
-    private final Terminal terminal;
+    private final CommandSession session;
     private final boolean isShown;
     private final String task;
     private final String unit;
@@ -30,10 +30,9 @@ public final class ProgressDisplay implements ProgressListener, AutoCloseable {
     private final long startNanos = System.nanoTime();
     private @Nullable ProgressBar bar;
 
-    private ProgressDisplay(
-            Terminal terminal, boolean isShown, String task, String unit, long stepSize, long stepsPerUnit) {
-        this.terminal = terminal;
-        this.isShown = isShown;
+    private ProgressDisplay(CommandSession session, String task, String unit, long stepSize, long stepsPerUnit) {
+        this.session = session;
+        this.isShown = session.isInteractive();
         this.task = task;
         this.unit = unit;
         this.stepSize = stepSize;
@@ -41,46 +40,43 @@ public final class ProgressDisplay implements ProgressListener, AutoCloseable {
     }
 
     /** Shows the virtual seconds of one run. */
-    public static ProgressDisplay ofRun(Terminal terminal, boolean isWanted) {
-        return ofRun(terminal, isWanted, RUNNING);
+    public static ProgressDisplay ofRun(CommandSession session) {
+        return ofRun(session, RUNNING);
     }
 
     /** Shows the virtual seconds of one run of many, which has a name. */
-    public static ProgressDisplay ofRun(Terminal terminal, boolean isWanted, String name) {
-        return new ProgressDisplay(
-                terminal, isWanted && terminal.isInteractive(), name, " virtual s", NANOS_PER_MILLI, MILLIS_PER_SECOND);
+    public static ProgressDisplay ofRun(CommandSession session, String name) {
+        return new ProgressDisplay(session, name, " virtual s", NANOS_PER_MILLI, MILLIS_PER_SECOND);
     }
 
     /** Shows the seconds of a run on real threads. */
-    public static ProgressDisplay ofRealRun(Terminal terminal, boolean isWanted) {
-        return new ProgressDisplay(
-                terminal, isWanted && terminal.isInteractive(), RUNNING, " s", NANOS_PER_MILLI, MILLIS_PER_SECOND);
+    public static ProgressDisplay ofRealRun(CommandSession session) {
+        return new ProgressDisplay(session, RUNNING, " s", NANOS_PER_MILLI, MILLIS_PER_SECOND);
     }
 
     /** Shows the seconds of a run that warms up the JVM. */
-    public static ProgressDisplay ofWarmUp(Terminal terminal, boolean isWanted) {
-        return new ProgressDisplay(
-                terminal, isWanted && terminal.isInteractive(), "warming up", " s", NANOS_PER_MILLI, MILLIS_PER_SECOND);
+    public static ProgressDisplay ofWarmUp(CommandSession session) {
+        return new ProgressDisplay(session, "warming up", " s", NANOS_PER_MILLI, MILLIS_PER_SECOND);
     }
 
     /** Shows the number of trials. */
-    public static ProgressDisplay ofTrials(Terminal terminal, boolean isWanted) {
-        return new ProgressDisplay(terminal, isWanted && terminal.isInteractive(), RUNNING, " trials", 1, 1);
+    public static ProgressDisplay ofTrials(CommandSession session) {
+        return new ProgressDisplay(session, RUNNING, " trials", 1, 1);
     }
 
     /** Shows the number of runs of a sweep that have ended. */
-    public static ProgressDisplay ofSweep(Terminal terminal, boolean isWanted) {
-        return new ProgressDisplay(terminal, isWanted && terminal.isInteractive(), RUNNING, " runs", 1, 1);
+    public static ProgressDisplay ofSweep(CommandSession session) {
+        return new ProgressDisplay(session, RUNNING, " runs", 1, 1);
     }
 
     /** Shows the number of JVMs that have measured costs. */
-    public static ProgressDisplay ofProcesses(Terminal terminal, boolean isWanted) {
-        return new ProgressDisplay(terminal, isWanted && terminal.isInteractive(), RUNNING, " JVMs", 1, 1);
+    public static ProgressDisplay ofProcesses(CommandSession session) {
+        return new ProgressDisplay(session, RUNNING, " JVMs", 1, 1);
     }
 
     /** Shows the number of simpler runs that were tried. */
-    static ProgressDisplay ofShrinking(Terminal terminal, boolean isWanted) {
-        return new ProgressDisplay(terminal, isWanted && terminal.isInteractive(), "shrinking", " runs", 1, 1);
+    static ProgressDisplay ofShrinking(CommandSession session) {
+        return new ProgressDisplay(session, "shrinking", " runs", 1, 1);
     }
 
     @Override
@@ -119,7 +115,7 @@ public final class ProgressDisplay implements ProgressListener, AutoCloseable {
                 .setInitialMax(end)
                 .setUnit(unit, stepsPerUnit)
                 .setStyle(ProgressBarStyle.ASCII)
-                .setConsumer(new ConsoleProgressBarConsumer(terminal.err(), WIDTH))
+                .setConsumer(new ConsoleProgressBarConsumer(session.err(), WIDTH))
                 .clearDisplayOnFinish()
                 .build();
     }

@@ -2,6 +2,7 @@ package dev.lockstep.cli;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.SourceLines;
+import dev.lockstep.data.Suggestions;
 import dev.lockstep.data.TextFiles;
 import dev.lockstep.data.TextLimits;
 import dev.lockstep.node.Internal;
@@ -12,9 +13,9 @@ import dev.lockstep.scenario.ScenarioTree;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what {@code SCENARIO} on the command line stands for. */
@@ -31,15 +32,29 @@ public final class ScenarioSource {
         }
         Path file = path(nameOrFile);
         if (Files.isDirectory(file)) {
-            throw new InvalidInputException("scenario=" + nameOrFile + " must be a YAML file, but is a folder");
+            throw new InvalidInputException("scenario=" + nameOrFile + " must be a YAML file, but is a directory");
         }
         if (!Files.exists(file)) {
-            String names = Catalog.all().stream().map(CatalogEntry::name).collect(Collectors.joining(", "));
-            throw new InvalidInputException("scenario=" + nameOrFile + " must be one of: " + names
-                    + "; or a YAML file, but there is no such file");
+            throw notFound(nameOrFile, List.of());
         }
         TextLimits.requireSmall("scenario", file);
         return read(file);
+    }
+
+    /**
+     * The error for an argument that is neither a file nor a known name.
+     *
+     * @param protocols the protocol names that the command accepts in addition to experiments
+     */
+    public static InvalidInputException notFound(String argument, List<String> protocols) {
+        List<String> names = new ArrayList<>(protocols);
+        Catalog.all().forEach(entry -> names.add(entry.name()));
+        return new InvalidInputException("file not found: scenario=" + argument + " must be a YAML file"
+                + (protocols.isEmpty() ? "" : ", a protocol (" + String.join(", ", protocols) + ")")
+                + " or a name from '" + CommandLines.mention("list experiments") + "'"
+                + Suggestions.closest(argument, names)
+                        .map(name -> "; did you mean " + name + "?")
+                        .orElse(""));
     }
 
     private static FileEntry read(Path file) {

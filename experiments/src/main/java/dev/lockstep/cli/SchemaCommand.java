@@ -6,19 +6,16 @@ import picocli.CommandLine.Command;
 /** {@code lockstep schema}. */
 @Command(
         name = "schema",
-        description = "Prints a JSON Schema (2020-12) of scenarios, for editors and other tools.",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class)
-final class SchemaCommand implements Runnable {
-
-    private final Terminal terminal;
+        description = "Print the JSON Schema (2020-12) of scenario files, for editors and other tools.")
+final class SchemaCommand extends Subcommand {
 
     SchemaCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
-    public void run() {
-        terminal.out().println(ScenarioSchema.create().toPrettyString());
+    protected int execute() {
+        session.out().println(ScenarioSchema.create().toPrettyString());
+        return ExitCode.HELD;
     }
 }

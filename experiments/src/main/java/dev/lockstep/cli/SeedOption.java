@@ -7,7 +7,7 @@ import picocli.CommandLine.Option;
 @Internal
 public final class SeedOption {
 
-    @Option(names = "--seed", paramLabel = "N", description = "Decides every random draw; 1 if not given.")
+    @Option(names = "--seed", paramLabel = "N", description = "Random seed. Default: 1.")
     private long seed = 1;
 
     /** The seed. */

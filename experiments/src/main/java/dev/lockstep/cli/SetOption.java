@@ -13,7 +13,7 @@ public final class SetOption {
     @Option(
             names = "--set",
             paramLabel = "PATH=VALUE",
-            description = "Changes a field of the scenario, such as nodes=7. May be repeated.")
+            description = "Override a scenario field, such as nodes=7. Repeatable.")
     private List<String> assignments = new ArrayList<>();
 
     /** The changes as they were typed. */

@@ -1,6 +1,5 @@
 package dev.lockstep.cli;
 
-import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
 import dev.lockstep.shrink.NotReproducedException;
 import dev.lockstep.shrink.ScenarioText;
@@ -14,50 +13,54 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 
 /** Shrinks failures for the command line: shows how it gets on, keeps what was found, and tells of it. */
 @Internal
 public final class ShrinkSession {
 
+    /** The description of {@code --shrink}. */
+    public static final String OPTION_HELP = "If a check fails, also minimize the failure as 'lockstep shrink' does.";
+
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final Terminal terminal;
+    private final CommandSession session;
     private final ShrinkLimits limits;
     private final boolean json;
 
-    public ShrinkSession(Terminal terminal, ShrinkLimits limits, boolean json) {
-        this.terminal = terminal;
+    public ShrinkSession(CommandSession session, ShrinkLimits limits, boolean json) {
+        this.session = session;
         this.limits = limits;
         this.json = json;
     }
 
+    /** Implements {@code --shrink}: prints text after the command's own result and writes next to the capsule. */
+    public static void afterFailure(CommandSession session, Path capsule) {
+        session.messages().println();
+        new ShrinkSession(session, ShrinkLimits.defaults(), false)
+                .shrink(capsule, Capsule.read(capsule), Objects.requireNonNullElse(capsule.getParent(), Path.of("")));
+    }
+
     /** Shrinks the run of a capsule up to the end, or to Ctrl-C, writes the files into a folder, and returns the exit code. */
     public int shrink(Path file, Capsule capsule, Path folder) {
-        if (!json) {
-            terminal.out()
-                    .println("seed " + capsule.seed() + "   scenario "
-                            + capsule.resolvedScenario().name());
-            terminal.out().flush();
-        }
+        session.status("seed " + capsule.seed() + "   scenario "
+                + capsule.resolvedScenario().name());
         Shrinker shrinker = new Shrinker(limits);
-        try (Interruption interruption = new Interruption(shrinker::stop)) {
+        session.onInterrupt(shrinker::stop);
+        try {
             long startNanos = System.nanoTime();
             Shrunk shrunk = shrunk(shrinker, capsule);
             ShrunkFiles files = ShrunkFiles.write(file, shrunk.capsule(), folder);
             report(shrunk, files, (System.nanoTime() - startNanos) / NANOS_PER_SECOND);
-            return interruption.hasHappened() ? ExitCode.INTERRUPTED : ExitCode.FAILED;
+            return session.isInterrupted() ? ExitCode.INTERRUPTED : ExitCode.FAILED;
         } catch (NotReproducedException e) {
-            messages().println("nothing to shrink: " + e.getMessage());
+            session.messages().println("nothing to shrink: " + e.getMessage());
             return e.isAnotherFailure() ? ExitCode.FAILED : ExitCode.HELD;
         }
     }
 
-    private PrintStream messages() {
-        return json ? terminal.err() : terminal.out();
-    }
-
     private Shrunk shrunk(Shrinker shrinker, Capsule capsule) {
-        try (ProgressDisplay progress = ProgressDisplay.ofShrinking(terminal, !json)) {
+        try (ProgressDisplay progress = ProgressDisplay.ofShrinking(session)) {
             return shrinker.shrink(
                     capsule.resolvedScenario(),
                     capsule.seed(),
@@ -68,28 +71,27 @@ public final class ShrinkSession {
 
     private void report(Shrunk shrunk, ShrunkFiles files, double seconds) {
         Capsule capsule = shrunk.capsule();
-        PrintStream out = terminal.out();
+        PrintStream out = session.messages();
         if (json) {
-            out.println(LockstepMapper.json().write(toJson(shrunk, files, seconds)));
+            session.printJson(toJson(shrunk, files, seconds));
         } else {
             out.println(String.format(
                     Locale.ROOT,
-                    "%d of %d steps left, after %,d simpler %s in %.1f s%s",
+                    "%d of %d steps left, after %,d candidate %s in %.1f s%s",
                     shrunk.steps(),
                     shrunk.stepsBefore(),
                     shrunk.runs(),
                     shrunk.runs() == 1 ? "run" : "runs",
                     seconds,
-                    shrunk.isCutShort() ? "; ended before everything was tried" : ""));
+                    shrunk.isCutShort() ? "; the search stopped early" : ""));
             out.println();
             ScenarioText.of(capsule.resolvedScenario()).lines().forEach(line -> out.println("  " + line));
             out.println();
             out.println(capsule.violation().text());
             out.println("scenario " + files.scenario());
             out.println("test     " + files.test());
-            Failures.printReplay(out, files.capsule());
+            session.printReplay(files.capsule());
         }
-        out.flush();
     }
 
     private static Map<String, Object> toJson(Shrunk shrunk, ShrunkFiles files, double seconds) {

@@ -2,30 +2,45 @@ package dev.lockstep.cli;
 
 import dev.lockstep.node.Internal;
 import java.io.Console;
+import java.io.IOException;
 import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
 
 /**
  * Where output goes.
  *
  * @param out results
  * @param err progress and errors
+ * @param isInteractive whether {@code out} is a terminal
  */
 @Internal
-public record Terminal(PrintStream out, PrintStream err) {
+public record Terminal(PrintStream out, PrintStream err, boolean isInteractive) {
 
-    /** Whether a person watches. */
-    public boolean isInteractive() {
-        return isConsole();
+    /** Streams that are not a terminal. */
+    public Terminal(PrintStream out, PrintStream err) {
+        this(out, err, false);
     }
 
-    /** Whether this process reads from a terminal and writes to one. */
-    static boolean isConsole() {
+    /** Whether the standard output of this process is a terminal. */
+    static boolean isStandardOutputTerminal() {
+        try {
+            // unlike Console, this also works when standard input is redirected
+            String device = Files.readSymbolicLink(Path.of("/proc/self/fd/1")).toString();
+            return device.startsWith("/dev/pts/") || device.startsWith("/dev/tty");
+        } catch (IOException | UnsupportedOperationException notLinux) {
+            return isConsole();
+        }
+    }
+
+    @SuppressWarnings("SystemConsoleNull") // isTerminal is called by reflection
+    private static boolean isConsole() {
         Console console = System.console();
         if (console == null) {
             return false;
         }
         try {
-            // from JDK 22 on there may be a console without a terminal, and this method to tell them apart
+            // JDK 22 and later can return a console for redirected streams
             return (Boolean) Console.class.getMethod("isTerminal").invoke(console);
         } catch (ReflectiveOperationException olderJdk) {
             return true;

@@ -12,8 +12,8 @@ public final class ThresholdOption {
     @Option(
             names = "--threshold",
             paramLabel = "BOUND",
-            description = "What every run must keep, such as 'latency.p95<500ms', 'failed<1%%', 'throughput>=1000' or a"
-                    + " measure of the protocol; if one does not, the exit code is 1. May be repeated.")
+            description = "A threshold that every run must meet, such as 'latency.p95<500ms', 'failed<1%%' or"
+                    + " 'throughput>=1000' (see 'lockstep list metrics'). Exit code 1 if it is crossed. Repeatable.")
     private List<String> thresholds = new ArrayList<>();
 
     /** What was given, one after the other. */

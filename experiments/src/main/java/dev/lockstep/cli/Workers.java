@@ -12,7 +12,7 @@ public final class Workers {
     @Option(
             names = "--parallel",
             paramLabel = "N",
-            description = "So many runs at the same time; as many as there are cores if not given.")
+            description = "Number of parallel runs. Default: the number of cores.")
     private int parallel = Runtime.getRuntime().availableProcessors();
 
     /**

@@ -70,7 +70,7 @@ final class EdnReader {
     @Nullable
     Object next() {
         if (!hasNext()) {
-            throw wrong("the text ends within a value");
+            throw wrong("unexpected end of input inside a value");
         }
         char c = text.charAt(at);
         return switch (c) {
@@ -79,7 +79,7 @@ final class EdnReader {
             case '{' -> map();
             case '"' -> string();
             case '#' -> tagged();
-            case ']', ')', '}' -> throw wrong("there is a " + c + " too many");
+            case ']', ')', '}' -> throw wrong("unmatched " + c);
             default -> atom(word());
         };
     }
@@ -102,7 +102,7 @@ final class EdnReader {
             items.add(next());
         }
         if (at >= text.length()) {
-            throw new InvalidInputException("line " + begun + ": what begins here has no " + end + " at its end");
+            throw new InvalidInputException("line " + begun + ": missing closing " + end);
         }
         at++;
         return Collections.unmodifiableList(items);
@@ -132,7 +132,7 @@ final class EdnReader {
             line += c == '\n' ? 1 : 0;
             string.append(c == '\\' ? escaped() : c);
         }
-        throw new InvalidInputException("line " + begun + ": a text has no \" at its end");
+        throw new InvalidInputException("line " + begun + ": unterminated string");
     }
 
     private char escaped() {

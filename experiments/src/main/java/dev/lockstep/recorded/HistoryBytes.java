@@ -18,7 +18,7 @@ final class HistoryBytes {
 
     static String read(Path file) {
         if (Files.isDirectory(file)) {
-            throw new InvalidInputException("history=" + file + " must be a file, but is a folder");
+            throw new InvalidInputException("history=" + file + " must be a file, but is a directory");
         }
         try {
             byte[] bytes = Files.readAllBytes(file);
@@ -29,7 +29,7 @@ final class HistoryBytes {
             }
             return text(bytes);
         } catch (IOException e) {
-            throw new InvalidInputException("history=" + file + " must be a file that can be read", e);
+            throw new InvalidInputException("history=" + file + " must be a readable file", e);
         }
     }
 

@@ -61,7 +61,7 @@ public record HistoryCheck(
         return HistoryModel.all().stream()
                 .filter(model -> functions.stream().allMatch(function -> model.functionOf(function) != null))
                 .findFirst()
-                .orElseThrow(() -> new InvalidInputException("no model knows all of " + String.join(", ", functions)
+                .orElseThrow(() -> new InvalidInputException("no model supports all of " + String.join(", ", functions)
                         + "; --model must be one of " + String.join(", ", models())));
     }
 
@@ -75,8 +75,9 @@ public record HistoryCheck(
             undecided.add("no operation succeeded, so there is no response to check");
         }
         for (Judgement.Open open : judgement.open()) {
-            undecided.add(open.part() + ", with " + open.operations() + " operations: the search gave up after "
-                    + open.configurations() + " steps; --limit may be raised");
+            undecided.add(
+                    open.part() + ", with " + open.operations() + " operations: the search reached its limit after "
+                            + open.configurations() + " steps; increase --limit");
         }
         return new HistoryCheck(
                 model.name(), history.size(), contradiction == null ? null : history.text(contradiction), undecided);

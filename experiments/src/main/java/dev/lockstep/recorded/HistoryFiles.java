@@ -45,8 +45,8 @@ public final class HistoryFiles {
         }
         long characters = HistoryLines.charactersRead(history);
         if (characters > MOST_CHARACTERS) {
-            return "the history is not written: the values that clients read have " + characters
-                    + " characters, and at most " + MOST_CHARACTERS + " are kept";
+            return "the operation history was not saved: the values read by clients total " + characters
+                    + " characters, and the limit is " + MOST_CHARACTERS;
         }
         write(folder.resolve(JSON_LINES), history, HistoryFiles::json);
         write(

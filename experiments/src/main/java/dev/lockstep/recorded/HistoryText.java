@@ -56,8 +56,9 @@ final class HistoryText {
             history.readLog(text);
         }
         if (history.events.isEmpty()) {
-            throw new InvalidInputException("there is no operation in it; a history has lines such as"
-                    + " {:process 0, :type :invoke, :f :read, :value nil}, the same as JSON, or lines of Jepsen's log");
+            throw new InvalidInputException(
+                    "no operations found; expected lines such as {:process 0, :type :invoke, :f :read,"
+                            + " :value nil}, their JSON equivalent, or Jepsen log lines");
         }
         return history.events;
     }
@@ -83,7 +84,7 @@ final class HistoryText {
         } catch (JsonProcessingException e) {
             throw new InvalidInputException("line " + e.getLocation().getLineNr() + ": " + e.getOriginalMessage(), e);
         } catch (IOException e) {
-            throw new IllegalStateException("a text cannot fail to be read", e);
+            throw new IllegalStateException("unexpected I/O error while reading a string", e);
         }
     }
 
@@ -137,7 +138,7 @@ final class HistoryText {
         }
         if (process == null || fields.get("f") == null) {
             throw new InvalidInputException("line " + line + ": " + (process == null ? "process" : "f")
-                    + " must be there; each line needs :type, :process and :f");
+                    + " must be present; each line requires :type, :process and :f");
         }
         events.add(new RecordedEvent(
                 line,

@@ -94,7 +94,7 @@ final class RecordedHistory<O, R> {
                 return;
             }
             throw new IllegalArgumentException(
-                    "process=" + event.process() + " must have something under way that can end");
+                    "process=" + event.process() + " must have a pending invocation to complete");
         }
         ends.set(begun.id, event.line());
         if (event.type() == RecordedEvent.Type.OK) {
@@ -114,8 +114,8 @@ final class RecordedHistory<O, R> {
         Open before = open.get(event.process());
         if (before != null) {
             throw new IllegalArgumentException(
-                    "process=" + event.process() + " must do one thing after the other, but what it began in line "
-                            + before.line + " has not ended");
+                    "process=" + event.process() + " must invoke operations sequentially, but its invocation on line "
+                            + before.line + " has not completed");
         }
         String function = model.functionOf(event.function());
         if (function == null) {
@@ -179,7 +179,7 @@ final class RecordedHistory<O, R> {
         String words = contradiction.words(this::name);
         return "no order of the operations explains " + name(contradiction.unexplained())
                 + ": "
-                + (words.isEmpty() ? "all were tried, and this is as far as the best one goes" : words);
+                + (words.isEmpty() ? "every order was tried, and the longest linearizable prefix ends here" : words);
     }
 
     private String name(Entry<O, R> entry) {
@@ -191,7 +191,7 @@ final class RecordedHistory<O, R> {
         return "\"" + begun.call + "\" of process " + begun.process
                 + (answer.equals("null") || answer.equals(String.valueOf(begun.call.argument()))
                         ? ""
-                        : ", which gave " + shortened(answer))
+                        : ", which returned " + shortened(answer))
                 + " (" + lines + ")";
     }
 

@@ -69,7 +69,7 @@ class AddedProtocolsTest {
     @Test
     void aProtocolForAnotherLockstepIsRefusedInOneLine() throws Exception {
         writeProtocol("dev/lockstep/protocol/Protocal");
-        assertRefused(folder.toString(), "must fit to Lockstep ");
+        assertRefused(folder.toString(), "must be compatible with Lockstep ");
     }
 
     @Test
@@ -82,7 +82,7 @@ class AddedProtocolsTest {
 
         assertThat(execute("--with", folder.toString(), "run", scenario.toString()))
                 .startsWith("2")
-                .contains("lockstep: --with " + folder + " must be built against the versions of its libraries")
+                .contains("lockstep: --with " + folder + " must be built against the library versions")
                 .contains(folder.getFileName() + " (java.lang.NoSuchMethodError: ");
     }
 
@@ -91,7 +91,7 @@ class AddedProtocolsTest {
         Path text = Files.writeString(folder.resolve("notes.txt"), "no jar");
         Path project = Files.createDirectory(folder.resolve("project"));
         Files.writeString(project.resolve("pom.xml"), "<project/>");
-        assertRefused(folder.toString(), "must have a protocol: a file " + SERVICE);
+        assertRefused(folder.toString(), "must contain a protocol: a file " + SERVICE);
         assertRefused(text.toString(), "must be a jar");
         assertRefused(folder + "/no.jar", "there is no such file");
         assertRefused(project.toString(), "run mvn compile");

@@ -113,7 +113,7 @@ class CommandLineTest {
         Files.writeString(capsule, Files.readString(capsule).replace("\"breakAfter\":100", "\"breakAfter\":0"));
         Output output = execute("replay", capsule.toString());
         assertThat(output.exitCode).isZero();
-        assertThat(output.out).contains("all checks held, the failure did not come back");
+        assertThat(output.out).contains("all checks held, the failure did not recur");
     }
 
     @Test
@@ -223,7 +223,10 @@ class CommandLineTest {
                 .contains("raft", "answers what it is asked")
                 .contains("twins", "runs a second copy")
                 .contains(
-                        "of pbft", "equivocate-checkpoints", "bad-authenticators", "a client sends requests with MACs");
+                        "pbft: ",
+                        "equivocate-checkpoints",
+                        "bad-authenticators",
+                        "pbft client: sends requests with MACs");
     }
 
     @Test
@@ -255,10 +258,10 @@ class CommandLineTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "run nonsense | scenario=nonsense must be one of: echo-test",
+                "run nonsense | file not found: scenario=nonsense must be a YAML file",
                 "rnu echo-test | did you mean run",
                 "run echo-test --sed 4 | did you mean --seed",
-                "run echo-test --seed x | '--seed': x must be a whole number",
+                "run echo-test --seed x | '--seed': x must be an integer",
                 "run | Missing required parameter: 'SCENARIO'",
                 "run echo-test --set nodes | --set nodes must have the form path=value",
                 "run echo-test --set nodes=abc | nodes=abc must be an integer",
@@ -297,7 +300,7 @@ class CommandLineTest {
                 "run echo-test --set faults.0={partition:{at:1s,groups:[[0],[null]]}} | faults[0].partition.groups",
                 "run echo-test --set network.topology={regions:{names:[null]}} | names[0]=null must be a string",
                 "run echo-test --trials 0 | --trials 0 must be at least 1",
-                "run echo-test --json --trials x | x must be a whole number",
+                "run echo-test --json --trials x | x must be an integer",
                 "run echo-test --json --set network.loss=2 | network.loss=2.0 must be a probability between 0 and 1",
                 "replay nowhere.json | file=nowhere.json cannot be read: there is no such file",
                 "diff nowhere.json elsewhere.json | file=nowhere.json cannot be read: there is no such file"
@@ -337,7 +340,7 @@ class CommandLineTest {
                 write("tab.yaml", "protocol: echo\n\tnodes: 3\n"), "line 2, column 1: the line is indented with a tab");
         assertRefused(write("two.yaml", "protocol: echo\n---\nprotocol: echo\n"), "only one value is allowed");
         assertRefused(write("twice.yaml", "protocol: echo\nnodes: 3\nnodes: 4\n"), "Duplicate field 'nodes'");
-        assertRefused(folder, "must be a YAML file, but is a folder");
+        assertRefused(folder, "must be a YAML file, but is a directory");
         Path binary = folder.resolve("binary.yaml");
         Files.write(binary, new byte[] {(byte) 0xff, (byte) 0xfe, 0, 1});
         assertRefused(binary, "must be UTF-8 text");
@@ -355,7 +358,7 @@ class CommandLineTest {
         Path file = write("taken", "");
         Output output = execute("run", "echo-test", "--out", file.toString());
         assertThat(output.exitCode).isEqualTo(2);
-        assertThat(output.err.lines()).singleElement().asString().contains("must be a folder that can be made");
+        assertThat(output.err.lines()).singleElement().asString().contains("must be a directory that can be created");
         assertThat(output.out).isEmpty();
     }
 

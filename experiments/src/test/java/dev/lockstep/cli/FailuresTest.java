@@ -18,7 +18,7 @@ class FailuresTest {
     @Test
     void whatElseFailsIsADefect() {
         assertThat(defect(new IllegalStateException("planted")))
-                .startsWith("lockstep: a defect of Lockstep or of the protocol: planted");
+                .startsWith("lockstep: internal error in Lockstep or the protocol: planted");
     }
 
     private static String defect(Throwable failure) {

@@ -33,9 +33,10 @@ class HistoryCheckTest {
     @Test
     void aStaleReadIsNamedWithItsLinesAndWhatItContradicts() {
         assertThat(check(STALE).contradiction())
-                .isEqualTo("no order of the operations explains \"read\" of process 1, which gave 1 (lines 5 and 6):"
-                        + " it observes what \"write 1\" of process 0 (lines 1 and 2) wrote,"
-                        + " but that value had been overwritten, as \"write 2\" of process 0 (lines 3 and 4) shows");
+                .isEqualTo(
+                        "no order of the operations explains \"read\" of process 1, which returned 1 (lines 5 and 6):"
+                                + " it observes what \"write 1\" of process 0 (lines 1 and 2) wrote,"
+                                + " but that value had been overwritten, as \"write 2\" of process 0 (lines 3 and 4) shows");
         assertThat(check(CURRENT).contradiction()).isNull();
     }
 
@@ -151,14 +152,14 @@ class HistoryCheckTest {
     void whatIsWrongIsNamedWithFileLineAndWhatIsAllowed() {
         refused(
                 STALE + "{:process 1, :type :ok, :f :read, :value 1}",
-                "line 7: process=1 must have something under way");
+                "line 7: process=1 must have a pending invocation");
         refused(
                 STALE.replace(":process 1, :type :invoke", ":process 0, :type :perhaps"),
                 "line 5: type=perhaps must be");
-        refused(STALE + "{:process 1, :type :invoke", "line 7: what begins here has no } at its end");
+        refused(STALE + "{:process 1, :type :invoke", "line 7: missing closing }");
         refused("{\"process\": 1, \"type\": \"invoke\", \"f\": }", "line 1: ");
-        refused("nothing\nof the kind", "there is no operation in it");
-        refused("", "there is no operation in it");
+        refused("nothing\nof the kind", "no operations found");
+        refused("", "no operations found");
         assertThatThrownBy(() -> HistoryCheck.of(save(STALE), "mutex", 10))
                 .hasMessageContaining("line 1: f=write must be one of acquire, release with model mutex");
         assertThatThrownBy(() -> HistoryCheck.of(save(STALE), "lock", 10))

@@ -1,7 +1,7 @@
 package dev.lockstep.cli.failure;
 
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.debug.Debugger;
@@ -14,43 +14,38 @@ import java.io.PrintStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code lockstep debug}. */
 @Command(
         name = "debug",
-        description = "Walks through the failed run of a capsule, event by event, forward and backward, and tells what"
-                + " would have been without a fault or a message. Commands are read line by line; 'help' lists them.%n",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
-        footer = {"", "Exit codes: 0 ended by 'quit' or the end of the input, 2 bad input."})
-public final class DebugCommand implements Callable<Integer> {
+        description = "Step forward and backward through a failed run, and see what changes without a fault or"
+                + " message. Reads commands from standard input; 'help' lists them.%n",
+        footer = {"", "Exit codes: 0 after 'quit' or end of input, 2 bad input."})
+public final class DebugCommand extends Subcommand {
 
     private static final String PROMPT = "> ";
 
-    private final Terminal terminal;
-
-    @Parameters(paramLabel = "CAPSULE", description = "The file that a failed run has written.")
+    @Parameters(paramLabel = "CAPSULE", description = "The capsule (reproduction file) written by a failed run.")
     private Path file = Path.of("");
 
     public DebugCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
-    public Integer call() {
+    protected int execute() {
         Capsule capsule = Capsule.read(file);
-        PrintStream out = terminal.out();
+        PrintStream out = session.out();
         Violation violation = capsule.violation();
         Debugger debugger = Debugger.of(capsule);
         out.println("seed " + capsule.seed() + "   scenario "
                 + capsule.resolvedScenario().name());
-        out.println("the failure is at event " + violation.event() + ", "
-                + DurationText.formatNanos(violation.timeNanos()) + " of virtual time: 'end' goes there, 'help' lists"
-                + " what else there is");
-        DebugConsole console = new DebugConsole(debugger, violation, terminal);
+        out.println(
+                "the failure is at event " + violation.event() + ", " + DurationText.formatNanos(violation.timeNanos())
+                        + " of virtual time: 'end' jumps to it, 'help' lists the commands");
+        DebugConsole console = new DebugConsole(debugger, violation, session);
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
         try {
             prompt();
@@ -64,9 +59,9 @@ public final class DebugCommand implements Callable<Integer> {
     }
 
     private void prompt() {
-        if (terminal.isInteractive()) {
-            terminal.out().print(PROMPT);
+        if (session.isInteractive()) {
+            session.out().print(PROMPT);
         }
-        terminal.out().flush();
+        session.out().flush();
     }
 }

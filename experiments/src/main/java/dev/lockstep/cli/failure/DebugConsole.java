@@ -1,7 +1,7 @@
 package dev.lockstep.cli.failure;
 
+import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ProgressDisplay;
-import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
@@ -25,15 +25,15 @@ final class DebugConsole {
 
     private final Debugger debugger;
     private final Violation failure;
-    private final Terminal terminal;
+    private final CommandSession session;
     private final PrintStream out;
     private String last = "help";
 
-    DebugConsole(Debugger debugger, Violation failure, Terminal terminal) {
+    DebugConsole(Debugger debugger, Violation failure, CommandSession session) {
         this.debugger = debugger;
         this.failure = failure;
-        this.terminal = terminal;
-        this.out = terminal.out();
+        this.session = session;
+        this.out = session.out();
     }
 
     /** Obeys a line; an empty one means the last again. Returns false if that was to quit. */
@@ -66,7 +66,7 @@ final class DebugConsole {
             }
             case "node", "n" -> {
                 if (!debugger.toNodesNextEvent((int) Math.min(Integer.MAX_VALUE, number(words, 1)))) {
-                    out.println("it has no further event");
+                    out.println("the node has no more events");
                 }
                 printHere();
             }
@@ -117,7 +117,7 @@ final class DebugConsole {
         } catch (NumberFormatException e) {
             // told below, as is a negative one
         }
-        throw new InvalidInputException(words[0] + " " + text + " must have a whole number from 0 on");
+        throw new InvalidInputException(words[0] + " " + text + " must be a non-negative integer");
     }
 
     private void printHere() {
@@ -135,7 +135,7 @@ final class DebugConsole {
 
     private void printState() {
         RunState state = debugger.state();
-        out.println("behind event " + state.event() + ", " + DurationText.formatNanos(state.timeNanos()));
+        out.println("after event " + state.event() + ", " + DurationText.formatNanos(state.timeNanos()));
         for (RunState.NodeState node : state.nodes()) {
             StringBuilder line = new StringBuilder(String.format(Locale.ROOT, "  %-10s", node.name()));
             line.append(node.isUp() ? "up  " : "DOWN").append(' ').append(String.join(", ", node.roles()));
@@ -146,7 +146,7 @@ final class DebugConsole {
                             .append(DurationText.formatNanos(expires - state.timeNanos())));
             out.println(line.toString().stripTrailing());
         }
-        out.println("messages on their way: " + state.underWay().size());
+        out.println("messages in flight: " + state.underWay().size());
         state.underWay().stream()
                 .limit(MOST_MESSAGES)
                 .forEach(message -> out.println("  " + message.from() + " → " + message.to() + " in "
@@ -177,13 +177,13 @@ final class DebugConsole {
     }
 
     private void printWithout(String[] words) {
-        String what = word(words, 1, "what to leave out, as in: without fault 0, or: without event 120");
+        String what = word(words, 1, "a fault or event to omit, as in: without fault 0, or: without event 120");
         long number = number(words, 2);
         if (!what.equals("fault") && !what.equals("event")) {
             throw new InvalidInputException("without=" + Suggestions.unknown(what, List.of("fault", "event")));
         }
         Futures futures;
-        try (ProgressDisplay progress = ProgressDisplay.ofRun(terminal, true)) {
+        try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
             futures = what.equals("fault")
                     ? debugger.withoutFault((int) Math.min(Integer.MAX_VALUE, number), progress)
                     : debugger.withoutEvent(number, progress);
@@ -192,8 +192,8 @@ final class DebugConsole {
             out.println("nothing changes: " + futures.asItWas().end());
             return;
         }
-        out.println("the two futures part at " + DurationText.formatNanos(futures.partNanos()));
-        print("as it was", futures.asItWas());
+        out.println("the runs diverge at " + DurationText.formatNanos(futures.partNanos()));
+        print("original run", futures.asItWas());
         print("without " + what + " " + number, futures.instead());
     }
 
@@ -204,24 +204,24 @@ final class DebugConsole {
             out.println("  " + first.seconds() + "  " + first.text());
         }
         future.turns().forEach(turn -> out.println("  " + turn.seconds() + "  " + turn.text()));
-        out.println("  in the end: " + future.end());
+        out.println("  outcome: " + future.end());
     }
 
     private void printHelp() {
         out.println("""
-              step [N]          the next event, or the next N
-              back [N]          the event before
-              event N           to event N, before or behind this one
-              time 1.5s         to the last event up to this time
-              node N            to the next event of node N
-              end               to the event at which the check failed
-              state             nodes, their roles and timers, and messages on their way
-              show N            what node N knows: the fields of its object
-              faults            the faults of this run, with their numbers
-              without fault N   what would have been without this fault
-              without event N   what would have been if its node had heard nothing of event N
+              step [N]          advance N events (default: 1)
+              back [N]          go back N events (default: 1)
+              event N           jump to event N
+              time 1.5s         jump to the last event at or before this time
+              node N            jump to the next event of node N
+              end               jump to the event at which the check failed
+              state             show nodes, roles, timers and in-flight messages
+              show N            show the fields of node N
+              faults            list the faults with their numbers
+              without fault N   rerun without fault N and compare
+              without event N   rerun without delivering event N and compare
               quit
-            an empty line does the last again\
+            an empty line repeats the last command\
             """.stripTrailing());
     }
 }

@@ -1,7 +1,7 @@
 package dev.lockstep.cli.failure;
 
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.kernel.DivergenceFinder;
@@ -14,7 +14,6 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -23,33 +22,32 @@ import picocli.CommandLine.Parameters;
 /** {@code lockstep diff}. */
 @Command(
         name = "diff",
-        description = "Finds the first event in which two runs differ, by running both again side by side, and tells"
-                + " what led to it.%n",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
+        description =
+                "Replay two runs side by side, and show the first event at which they diverge and its" + " causes.%n",
         footer = {"", "Exit codes: 0 the runs are the same, 1 they differ, 2 bad input."})
-public final class DiffCommand implements Callable<Integer> {
+public final class DiffCommand extends Subcommand {
 
     private static final Pattern CAUSE = Pattern.compile(" \\(caused by #\\d+\\)$");
     private static final Pattern NANOS = Pattern.compile("(?<= at )(\\d{1,18}) ns");
 
-    private final Terminal terminal;
-
-    @Parameters(paramLabel = "RUN_A", index = "0", description = "A folder of 'run --out', its run.json, or a capsule.")
+    @Parameters(
+            paramLabel = "RUN_A",
+            index = "0",
+            description = "A directory from 'run --out', its run.json, or a capsule.")
     private Path left = Path.of("");
 
-    @Parameters(paramLabel = "RUN_B", index = "1", description = "Another one.")
+    @Parameters(paramLabel = "RUN_B", index = "1", description = "The run to compare it with.")
     private Path right = Path.of("");
 
     public DiffCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
-    public Integer call() {
+    protected int execute() {
         RecordedRun a = RecordedRun.read(left);
         RecordedRun b = RecordedRun.read(right);
-        PrintStream out = terminal.out();
+        PrintStream out = session.out();
         out.println("A: " + heading(a) + "   " + left);
         out.println("B: " + heading(b) + "   " + right);
         if (a.fingerprint().equals(b.fingerprint()) && a.checkpoints().equals(b.checkpoints())) {
@@ -64,7 +62,8 @@ public final class DiffCommand implements Callable<Integer> {
                 .find();
         divergence.ifPresentOrElse(
                 this::print,
-                () -> out.println("run again by this version they do not differ: the files were written by others"));
+                () -> out.println(
+                        "the runs do not differ when replayed by this version: a different version wrote the files"));
         return ExitCode.FAILED;
     }
 
@@ -79,17 +78,17 @@ public final class DiffCommand implements Callable<Integer> {
             same++;
         }
         if (same == 0) {
-            terminal.out().println("the runs differ before their first checkpoint in common");
+            session.out().println("the runs differ before their first common checkpoint");
         } else {
             CheckpointText last = a.get(same - 1);
-            terminal.out()
+            session.out()
                     .println("the recorded checkpoints agree up to event " + last.events() + ", "
                             + DurationText.formatNanos(last.timeNanos()) + " of virtual time");
         }
     }
 
     private void print(Divergence divergence) {
-        terminal.out().println("the first event that differs:");
+        session.out().println("the first event that differs:");
         print("A", divergence.left(), divergence.leftCauses());
         print("B", divergence.right(), divergence.rightCauses());
     }
@@ -101,7 +100,7 @@ public final class DiffCommand implements Callable<Integer> {
     }
 
     private void print(String name, @Nullable Dispatch event, List<Dispatch> causes) {
-        PrintStream out = terminal.out();
+        PrintStream out = session.out();
         if (event == null) {
             out.println("  " + name + " has ended");
             return;

@@ -3,13 +3,12 @@ package dev.lockstep.cli.failure;
 import dev.lockstep.cli.AddedPlaces;
 import dev.lockstep.cli.AddedProtocols;
 import dev.lockstep.cli.CommandForm;
+import dev.lockstep.cli.CommandForm.MavenForm;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Lockstep;
-import dev.lockstep.cli.MavenForm;
-import dev.lockstep.cli.Notes;
 import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.SeedOption;
 import dev.lockstep.cli.SetOption;
+import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cost.JvmClassPath;
 import dev.lockstep.data.InvalidInputException;
@@ -29,7 +28,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,13 +37,9 @@ import picocli.CommandLine.Parameters;
 /** {@code lockstep doctor}. */
 @Command(
         name = "doctor",
-        description =
-                "Runs a scenario in JVMs that differ in all that may differ, and tells whether it is the same run. If"
-                        + " not, tells the first event that differs, what led to it, and which calls of the protocol and"
-                        + " its libraries may be the reason.%n",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
-        sortOptions = false,
+        description = "Check determinism by running a scenario in differently configured JVMs. If the runs"
+                + " diverge, show the first differing event, its causes, and suspicious calls in the"
+                + " protocol and its libraries.%n",
         footer = {
             "",
             "Examples:",
@@ -55,11 +49,9 @@ import picocli.CommandLine.Parameters;
             "",
             "Exit codes: 0 the runs are the same, 1 they differ, 2 bad input."
         })
-public final class DoctorCommand implements Callable<Integer> {
+public final class DoctorCommand extends Subcommand {
 
-    private final Terminal terminal;
-
-    @Parameters(paramLabel = "SCENARIO", description = "A name out of 'lockstep list', or a YAML file.")
+    @Parameters(paramLabel = "SCENARIO", description = "A YAML file or a name from 'lockstep list experiments'.")
     private String scenario = "";
 
     @Mixin
@@ -68,22 +60,21 @@ public final class DoctorCommand implements Callable<Integer> {
     @Mixin
     private final SetOption changes = new SetOption();
 
-    @Option(names = "--jdk", paramLabel = "DIR", description = "The folder of another JDK, which runs the second JVM.")
+    @Option(names = "--jdk", paramLabel = "DIR", description = "Home directory of a different JDK for the second JVM.")
     private @Nullable Path jdk;
 
     @Option(
             names = "--all",
-            description =
-                    "Lists each suspicious call of the protocol and its libraries, also those that the run did not"
-                            + " make.")
+            description = "List all suspicious calls in the protocol and its libraries, including those that were"
+                    + " not executed.")
     private boolean all;
 
     public DoctorCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
-    public Integer call() {
+    protected int execute() {
         Scenario changed = changes.changed(scenario);
         Optional<Machine> machine = WitnessProcess.machine();
         if (machine.isPresent()) {
@@ -92,21 +83,21 @@ public final class DoctorCommand implements Callable<Integer> {
             return ExitCode.HELD;
         }
         if (jdk != null && !Files.isDirectory(jdk.resolve("bin"))) {
-            throw new InvalidInputException("--jdk " + jdk + " must be the folder of a JDK, but has no folder bin");
+            throw new InvalidInputException("--jdk " + jdk + " must be a JDK home directory, but has no bin directory");
         }
-        terminal.out().println("seed " + seed.value() + "   scenario " + changed.name());
-        Notes.print(List.of(changed), terminal.out());
-        terminal.out().flush();
+        session.out().println("seed " + seed.value() + "   scenario " + changed.name());
+        session.notes(List.of(changed));
+        session.out().flush();
         List<Path> foreign = foreign();
         List<Place> suspects = Suspects.in(foreign);
         try {
             Examination.Finding finding = examine(changed);
-            new DoctorReport(terminal.out(), !foreign.isEmpty(), suspects, all).print(finding);
+            new DoctorReport(session.out(), !foreign.isEmpty(), suspects, all).print(finding);
             return finding.agrees() ? ExitCode.HELD : ExitCode.FAILED;
         } catch (WitnessFailedException e) {
-            terminal.out().flush();
+            session.out().flush();
             boolean isBadInput = e.exitCode() == ExitCode.BAD_INPUT;
-            terminal.err().println(isBadInput ? e.errors() : "lockstep: " + e.getMessage());
+            session.err().println(isBadInput ? e.errors() : "lockstep: " + e.getMessage());
             return isBadInput ? ExitCode.BAD_INPUT : ExitCode.DEFECT;
         }
     }
@@ -120,7 +111,7 @@ public final class DoctorCommand implements Callable<Integer> {
                 String.join(File.pathSeparator, classPath),
                 DoctorProcess.class.getName(),
                 words());
-        try (ProgressDisplay progress = ProgressDisplay.ofRun(terminal, true)) {
+        try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
             return new Examination(sides, changed.duration().toNanos()).examine(progress);
         } finally {
             sides.forEach(Side::close);

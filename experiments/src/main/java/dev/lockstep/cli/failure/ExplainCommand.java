@@ -2,17 +2,16 @@ package dev.lockstep.cli.failure;
 
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.PictureOption;
 import dev.lockstep.cli.ProgressDisplay;
+import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
-import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.story.Recording;
 import dev.lockstep.story.Story;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -21,39 +20,31 @@ import picocli.CommandLine.Parameters;
 /** {@code lockstep explain}. */
 @Command(
         name = "explain",
-        description =
-                "Runs the failed run of a capsule again, and tells what led to the failure, a sentence an event.%n",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
-        footer = {"", "Exit codes: 0 told, 1 no check failed this time, so that there is nothing to tell, 2 bad input."
-        })
-public final class ExplainCommand implements Callable<Integer> {
+        description = "Replay a failed run and print its causal trace, one sentence per event.%n",
+        footer = {"", "Exit codes: 0 the failure was explained, 1 it did not recur, 2 bad input."})
+public final class ExplainCommand extends Subcommand {
 
-    private final Terminal terminal;
-
-    @Parameters(paramLabel = "CAPSULE", description = "The file that a failed run has written.")
+    @Parameters(paramLabel = "CAPSULE", description = "The capsule (reproduction file) written by a failed run.")
     private Path file = Path.of("");
 
-    @Option(names = "--sentences", paramLabel = "N", description = "The most that are told; 16 if not given.")
+    @Option(names = "--sentences", paramLabel = "N", description = "Maximum number of sentences. Default: 16.")
     private int sentences = Story.USUAL_SENTENCES;
 
     @Mixin
     private final PictureOption picture = new PictureOption();
 
     public ExplainCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal);
     }
 
     @Override
-    public Integer call() {
-        if (sentences < 1) {
-            throw new InvalidInputException("--sentences " + sentences + " must be at least 1");
-        }
+    protected int execute() {
+        OptionValues.requirePositive("--sentences", sentences);
         picture.requireRoom();
         Capsule capsule = Capsule.read(file);
-        PrintStream out = terminal.out();
+        PrintStream out = session.out();
         Recording recording;
-        try (ProgressDisplay progress = ProgressDisplay.ofRun(terminal, true)) {
+        try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
             recording = Recording.of(
                     capsule.resolvedScenario(),
                     capsule.seed(),
@@ -64,8 +55,8 @@ public final class ExplainCommand implements Callable<Integer> {
         out.println(
                 "seed " + capsule.seed() + "   scenario " + recording.result().scenario());
         if (recording.result().held() && !capsule.showsAssertion()) {
-            out.println("no check failed this time: the failure did not come back (" + CommandLines.mention("replay")
-                    + " says in what the runs differ)");
+            out.println("no check failed this time: the failure did not recur (" + CommandLines.mention("replay")
+                    + " shows how the runs differ)");
             return ExitCode.FAILED;
         }
         out.print(recording.story(sentences).text());

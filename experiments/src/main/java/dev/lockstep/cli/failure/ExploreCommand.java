@@ -1,44 +1,46 @@
 package dev.lockstep.cli.failure;
 
 import dev.lockstep.cli.CommandLines;
+import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Interruption;
-import dev.lockstep.cli.JsonOption;
-import dev.lockstep.cli.Lockstep;
-import dev.lockstep.cli.Notes;
-import dev.lockstep.cli.OutputFolder;
+import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.ProgressDisplay;
+import dev.lockstep.cli.ScenarioSource;
+import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
-import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.data.Suggestions;
 import dev.lockstep.explore.HuntPlan;
+import dev.lockstep.explore.Pins;
+import dev.lockstep.explore.StartingPoint;
 import dev.lockstep.explore.StrategyName;
+import dev.lockstep.protocol.Protocol;
 import dev.lockstep.report.HuntReport;
+import dev.lockstep.scenario.Catalog;
+import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Seeds;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.Callable;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code lockstep explore}. */
 @Command(
         name = "explore",
-        description =
-                "Hunts for bugs: runs one seed after the other on all cores, each with faults, load and options of"
-                        + " its own, and collects what fails.%n",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
-        sortOptions = false,
+        description = "Search for bugs with randomized fault injection. Runs seeds in parallel, each with its"
+                + " own faults, workload and options, and collects the failures.%n",
         footer = {
             "",
             "Examples:",
@@ -48,100 +50,94 @@ import picocli.CommandLine.Parameters;
             "",
             "The exit code is 1 if a check failed in a run."
         })
-public final class ExploreCommand implements Callable<Integer> {
+public final class ExploreCommand extends Subcommand {
 
     private static final Duration USUAL_BUDGET = Duration.ofMinutes(1);
     private static final int MOST_JOBS = 1024;
     private static final long MOST_SEEDS = 1_000_000;
 
-    private final Terminal terminal;
-
     @Parameters(
             paramLabel = "SCENARIO",
-            description = "The name of a protocol, a name out of 'lockstep list', or a YAML file.")
+            description = "A protocol, a YAML file, or a name from 'lockstep list experiments'.")
     private String scenario = "";
 
-    @Option(names = "--budget", paramLabel = "TIME", description = "Time on the wall; 60s if no seeds are given.")
+    @Option(
+            names = "--budget",
+            paramLabel = "TIME",
+            description = "Wall-clock time limit. Default: 60s, unless --seeds is given.")
     private @Nullable String budget;
 
-    @Option(names = "--seeds", paramLabel = "SEEDS", description = "Runs these seeds, such as 1..1000.")
+    @Option(names = "--seeds", paramLabel = "SEEDS", description = "Seeds to run, such as 1..1000.")
     private @Nullable String seeds;
 
     @Option(
             names = "--strategy",
             paramLabel = "NAME",
-            description = "How runs are chosen: ${COMPLETION-CANDIDATES}; ${DEFAULT-VALUE} if not given.")
+            description = "Search strategy: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
     private StrategyName strategy = StrategyName.MIXED;
 
     @Option(
             names = "--depth",
             paramLabel = "N",
-            description = "With --strategy exhaustive, every order is tried in which servers can handle the first N"
-                    + " messages among them and timers; 8 if not given.")
+            description = "With --strategy exhaustive, try every interleaving of the first N inter-server messages"
+                    + " and timers. Default: 8.")
     private @Nullable Integer depth;
 
     @Option(
             names = "--crashes",
             paramLabel = "N",
-            description = "With --strategy exhaustive, up to N servers crash at any point of these orders, and are back"
-                    + " at once; 0 if not given.")
+            description = "With --strategy exhaustive, inject up to N crashes with immediate restart at any point"
+                    + " of an interleaving. Default: 0.")
     private @Nullable Integer crashes;
 
     @Option(
             names = "--set",
             paramLabel = "PATH=VALUE",
-            description = "Fixes a field of the scenario in all runs, such as nodes=7. May be repeated.")
+            description = "Pin a scenario field in all runs, such as nodes=7. Repeatable.")
     private List<String> assignments = new ArrayList<>();
 
     @Option(
             names = {"--jobs", "--parallel"},
             paramLabel = "N",
-            description = "So many runs at the same time; as many as there are cores if not given.")
+            description = "Number of parallel runs. Default: the number of cores.")
     private int jobs = Runtime.getRuntime().availableProcessors();
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Where capsules go, and how far the hunt has come: the same command goes on from there."
-                    + " Without it, capsules go into the working folder.")
+            description = "Save capsules and progress in DIR; repeating the command resumes the exploration."
+                    + " Default: capsules only, in the working directory.")
     private @Nullable Path out;
 
-    @Mixin
-    private final JsonOption json = new JsonOption();
-
     public ExploreCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal, SharedOption.JSON);
     }
 
     @Override
-    public Integer call() {
+    protected int execute() {
         HuntPlan plan = plan();
-        if (out != null) {
-            OutputFolder.prepare(out);
-        }
+        OptionValues.createOutputDirectory(out);
         HuntKeeper keeper = new HuntKeeper(plan, out);
-        PrintStream messages = json.messages(terminal);
+        PrintStream messages = session.messages();
         messages.println("explore   scenario " + plan.scenario().name() + "   strategy "
                 + strategy.name().toLowerCase(Locale.ROOT));
-        Notes.print(List.of(plan.scenario()), messages);
-        try (ProgressDisplay progress = plan.budget() == null
-                ? ProgressDisplay.ofSweep(terminal, !json.isGiven())
-                : ProgressDisplay.ofRealRun(terminal, !json.isGiven())) {
-            HuntSession session = new HuntSession(plan, keeper, messages, progress);
-            try (Interruption interruption = new Interruption(session::stop)) {
-                HuntReport report = session.run();
-                print(report);
-                if (interruption.hasHappened()) {
-                    return ExitCode.INTERRUPTED;
-                }
-                return report.hunt().checks().status() == CheckStatus.FAILED ? ExitCode.FAILED : ExitCode.HELD;
+        session.notes(List.of(plan.scenario()));
+        try (ProgressDisplay progress =
+                plan.budget() == null ? ProgressDisplay.ofSweep(session) : ProgressDisplay.ofRealRun(session)) {
+            HuntSession exploration = new HuntSession(plan, keeper, messages, progress);
+            session.onInterrupt(exploration::stop);
+            HuntReport report = exploration.run();
+            session.print(() -> report.toJson(CommandLines::replay), text -> report.print(text, CommandLines::replay));
+            if (session.isInterrupted()) {
+                return ExitCode.INTERRUPTED;
             }
+            return report.hunt().checks().status() == CheckStatus.FAILED ? ExitCode.FAILED : ExitCode.HELD;
         }
     }
 
     private HuntPlan plan() {
-        HuntSource source = HuntSource.find(scenario, assignments, strategy);
-        Duration time = budget == null ? null : budget(budget);
+        Source source = Source.find(scenario, assignments, strategy);
+        Duration time = budget == null ? null : OptionValues.duration("--budget", budget);
         if (jobs < 1 || jobs > MOST_JOBS) {
             throw new InvalidInputException("--jobs " + jobs + " must be between 1 and " + MOST_JOBS);
         }
@@ -163,20 +159,30 @@ public final class ExploreCommand implements Callable<Integer> {
                 jobs);
     }
 
-    private void print(HuntReport report) {
-        if (json.isGiven()) {
-            terminal.out().println(LockstepMapper.json().write(report.toJson(CommandLines::replay)));
-        } else {
-            report.print(terminal.out(), CommandLines::replay);
-        }
-        terminal.out().flush();
-    }
+    /** What {@code lockstep explore} begins with: a scenario, and what of it the user has said. */
+    private record Source(Scenario scenario, Pins pins) {
 
-    private static Duration budget(String text) {
-        try {
-            return DurationText.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw new InvalidInputException("--budget " + text + ": " + e.getMessage(), e);
+        /** The scenario of a protocol's name, of an experiment or in a file, with some fields changed. */
+        static Source find(String name, List<String> assignments, StrategyName strategy) {
+            Optional<Protocol<?>> protocol = Protocols.all().stream()
+                    .filter(known -> Suggestions.isSameName(known.name(), name))
+                    .findFirst();
+            if (protocol.isPresent() && Catalog.named(name).isEmpty()) {
+                String known = protocol.get().name();
+                Scenario usual =
+                        strategy == StrategyName.EXHAUSTIVE ? StartingPoint.small(known) : StartingPoint.of(known);
+                return new Source(ScenarioTree.of(usual).with(assignments).bind(), new Pins(assignments));
+            }
+            if (Catalog.named(name).isEmpty() && !name.contains(".") && !Files.exists(Path.of(name))) {
+                throw ScenarioSource.notFound(
+                        name, Protocols.all().stream().map(Protocol::name).toList());
+            }
+            CatalogEntry entry = ScenarioSource.find(name);
+            Scenario changed = ScenarioSource.changed(entry, assignments);
+            boolean isFile = Catalog.named(name).isEmpty();
+            return new Source(
+                    changed,
+                    isFile ? Pins.ofFile(ScenarioSource.tree(entry), changed, assignments) : new Pins(assignments));
         }
     }
 }

@@ -80,8 +80,8 @@ final class HuntSession implements HuntListener {
             messages.println(String.format(
                     Locale.ROOT,
                     before.runs() == plan.seeds().count()
-                            ? "all %,d runs took place before, %d found"
-                            : "goes on after %,d runs, %d found",
+                            ? "all %,d runs already completed, %d found"
+                            : "resuming after %,d runs, %d found",
                     before.runs(),
                     before.findings().size()));
             messages.flush();
@@ -113,7 +113,7 @@ final class HuntSession implements HuntListener {
         keeper.write(finding, capsule);
         keeper.keep(explorer.trail());
         progress.close();
-        messages.println("seed " + capsule.seed() + ": " + capsule.violation().invariant() + " is broken");
+        messages.println("seed " + capsule.seed() + ": " + capsule.violation().invariant() + " is violated");
         messages.flush();
     }
 
@@ -135,7 +135,7 @@ final class HuntSession implements HuntListener {
             steps = shrunk.steps();
             keeper.write(finding, capsule);
         } catch (NotReproducedException e) {
-            messages.println("seed " + capsule.seed() + " is not shrunk: " + e.getMessage());
+            messages.println("seed " + capsule.seed() + " could not be shrunk: " + e.getMessage());
         }
         if (!isStopped) {
             keeper.shrunk(finding, steps);
@@ -169,7 +169,7 @@ final class HuntSession implements HuntListener {
             return new Beside(files.scenario(), files.test(), picture, recording.story(SENTENCES));
         } catch (InvalidInputException e) {
             // too little memory, or a full disk, must not cost what was found
-            messages.println("seed " + capsule.seed() + " is not drawn: " + e.getMessage());
+            messages.println("seed " + capsule.seed() + " has no diagram: " + e.getMessage());
             return new Beside(files.scenario(), files.test(), null, null);
         }
     }

@@ -1,11 +1,11 @@
 package dev.lockstep.cli.failure;
 
 import dev.lockstep.cli.CommandLines;
+import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.JsonOption;
-import dev.lockstep.cli.Lockstep;
 import dev.lockstep.cli.PictureOption;
 import dev.lockstep.cli.ProgressDisplay;
+import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
@@ -16,7 +16,6 @@ import dev.lockstep.store.Capsule;
 import dev.lockstep.store.Replay;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -27,25 +26,14 @@ import picocli.CommandLine.Parameters;
 /** {@code lockstep replay}. */
 @Command(
         name = "replay",
-        description = "Runs the failed run of a capsule again and says whether the same violation shows at the same"
-                + " event with the same fingerprint. If not, as the code has changed, it tries whether the same faults"
-                + " still break the same check: at the same times, or at the same points of the protocol.%n",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
-        footer = {
-            "",
-            "Exit codes: 1 a check failed again, the same or another; 0 no check failed this time, the failure did not",
-            "come back; 2 bad input."
-        })
-public final class ReplayCommand implements Callable<Integer> {
-
-    private final Terminal terminal;
+        description = "Replay a capsule and verify that the same violation occurs at the same event with the"
+                + " same fingerprint. If the code has changed, test whether the same faults still violate"
+                + " the check, either at the same times or at the same protocol events.%n",
+        footer = {"", "Exit codes: 0 no check failed, 1 a check failed (the same or a different one), 2 bad input."})
+public final class ReplayCommand extends Subcommand {
 
     @ArgGroup(exclusive = true, multiplicity = "1")
     private What what = new What();
-
-    @Mixin
-    private final JsonOption json = new JsonOption();
 
     @Mixin
     private final PictureOption picture = new PictureOption();
@@ -53,41 +41,39 @@ public final class ReplayCommand implements Callable<Integer> {
     /** One capsule or many. */
     static final class What {
 
-        @Parameters(paramLabel = "CAPSULE", description = "The file that a failed run has written.")
+        @Parameters(paramLabel = "CAPSULE", description = "The capsule (reproduction file) written by a failed run.")
         private @Nullable Path file;
 
         @Option(
                 names = "--all",
                 paramLabel = "DIR",
-                description = "Replays all capsules of a folder, with a line for each: a regression suite.")
+                description = "Replay every capsule in DIR as a regression suite, one line each.")
         private @Nullable Path folder;
     }
 
     public ReplayCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal, SharedOption.JSON);
     }
 
     @Override
-    public Integer call() {
+    protected int execute() {
         picture.requireRoom();
         if (what.folder != null) {
             if (picture.isWanted()) {
-                throw new InvalidInputException("--picture draws one run: name its capsule in place of --all");
+                throw new InvalidInputException(
+                        "--picture requires a single capsule and cannot be combined with --all");
             }
-            return new ReplaySuite(terminal, json.isGiven()).run(what.folder);
+            return new ReplaySuite(session).run(what.folder);
         }
         Path file = what.file == null ? Path.of("") : what.file;
         Capsule capsule = Capsule.read(file);
-        int exitCode = json.isGiven() ? ReplaySuite.print(file, terminal.out()) : replay(file, capsule);
-        if (picture.isWanted()) {
-            picture.write(
-                    capsule.resolvedScenario(), capsule.seed(), capsule.violation(), terminal, json.messages(terminal));
-        }
+        int exitCode = session.isJson() ? new ReplaySuite(session).printJson(file) : replay(file, capsule);
+        picture.write(capsule.resolvedScenario(), capsule.seed(), capsule.violation(), session);
         return exitCode;
     }
 
     private int replay(Path file, Capsule capsule) {
-        PrintStream out = terminal.out();
+        PrintStream out = session.out();
         out.println("seed " + capsule.seed() + "   scenario "
                 + capsule.resolvedScenario().name());
         Violation violation = capsule.violation();
@@ -97,14 +83,14 @@ public final class ReplayCommand implements Callable<Integer> {
                 + " of virtual time, fingerprint " + capsule.fingerprint());
         out.flush();
         LastingReplay lasting;
-        try (ProgressDisplay progress = ProgressDisplay.ofRun(terminal, true)) {
+        try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
             lasting = LastingReplay.of(capsule, progress);
         }
         Replay replay = lasting.replay();
         if (replay.reproduced()) {
             out.println(
                     capsule.showsAssertion()
-                            ? "reproduced: the same run, in whose result a test found: " + violation.detail()
+                            ? "reproduced: the same run, which failed a test assertion: " + violation.detail()
                             : "reproduced: " + violation.detail());
             if (!picture.isWanted()) {
                 out.println("explain  " + CommandLines.explain(file));
@@ -119,17 +105,19 @@ public final class ReplayCommand implements Callable<Integer> {
     private static String summary(LastingReplay lasting) {
         Capsule anchored = lasting.anchored();
         if (anchored != null) {
-            return "NOT reproduced as it was, but by the same faults at the same points of the protocol:\n  "
+            return "NOT reproduced exactly, but the check fails with the same faults at the same protocol"
+                    + " events:\n  "
                     + anchored.violation().text() + "\n  "
                     + anchored.faults().toString().replace("\n", "\n  ");
         }
         return switch (lasting.outcome()) {
-            case PLAN -> "NOT reproduced: a check failed, but another run led to it: the same faults still break it";
+            case PLAN ->
+                "NOT reproduced: a check failed, but in a different execution: the same faults still" + " violate it";
             case HELD ->
                 "NOT reproduced: "
                         + CheckText.verdict(lasting.replay().result().checks())
-                        + ", the failure did not come back";
-            default -> "NOT reproduced: a check failed, but another run led to it";
+                        + ", the failure did not recur";
+            default -> "NOT reproduced: a check failed, but in a different execution";
         };
     }
 }

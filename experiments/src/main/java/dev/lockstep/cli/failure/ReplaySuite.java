@@ -1,14 +1,12 @@
 package dev.lockstep.cli.failure;
 
+import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.shrink.LastingReplay;
 import dev.lockstep.store.Capsule;
 import java.io.IOException;
-import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,12 +17,10 @@ import org.jspecify.annotations.Nullable;
 /** Replays all capsules of a folder, so that what was mended stays mended. */
 final class ReplaySuite {
 
-    private final Terminal terminal;
-    private final boolean json;
+    private final CommandSession session;
 
-    ReplaySuite(Terminal terminal, boolean json) {
-        this.terminal = terminal;
-        this.json = json;
+    ReplaySuite(CommandSession session) {
+        this.session = session;
     }
 
     /**
@@ -71,12 +67,12 @@ final class ReplaySuite {
     }
 
     /** Prints what came of one capsule as JSON, and returns the exit code. */
-    static int print(Path file, PrintStream out) {
+    int printJson(Path file) {
         Line line = Line.of(file);
         if (line.problem() != null) {
             throw new InvalidInputException(line.problem());
         }
-        out.println(LockstepMapper.json().write(line));
+        session.printJson(line);
         return line.exitCode();
     }
 
@@ -91,17 +87,14 @@ final class ReplaySuite {
         for (Path file : capsules(folder)) {
             Line line = Line.of(file);
             lines.add(line);
-            if (!json) {
-                terminal.out().println(line.text());
-                terminal.out().flush();
-            }
+            session.status(line.text());
         }
         long failing = lines.stream().filter(Line::fails).count();
         long unreadable = lines.stream().filter(line -> line.problem() != null).count();
-        if (json) {
-            terminal.out().println(LockstepMapper.json().write(lines));
+        if (session.isJson()) {
+            session.printJson(lines);
         } else {
-            terminal.out()
+            session.out()
                     .println(failing + " of " + lines.size() + " capsules fail"
                             + (unreadable == 0 ? "" : ", " + unreadable + " cannot be read"));
         }
@@ -110,7 +103,7 @@ final class ReplaySuite {
 
     private static List<Path> capsules(Path folder) {
         if (!Files.isDirectory(folder)) {
-            throw new InvalidInputException("--all " + folder + " must be a folder");
+            throw new InvalidInputException("--all " + folder + " must be a directory");
         }
         try (Stream<Path> files = Files.list(folder)) {
             List<Path> capsules = files.filter(
@@ -118,7 +111,7 @@ final class ReplaySuite {
                     .sorted()
                     .toList();
             if (capsules.isEmpty()) {
-                throw new InvalidInputException("--all " + folder + " must have a file capsule-*.json");
+                throw new InvalidInputException("--all " + folder + " must contain a file capsule-*.json");
             }
             return capsules;
         } catch (IOException e) {

@@ -12,24 +12,22 @@ import picocli.CommandLine.Option;
 /** The options of commands that look at a part of the history. */
 final class HistorySelection {
 
-    @Option(names = "--scenario", paramLabel = "NAME", description = "Only what ran this scenario.")
+    @Option(names = "--scenario", paramLabel = "NAME", description = "Filter by scenario.")
     private @Nullable String scenario;
 
-    @Option(names = "--protocol", paramLabel = "NAME", description = "Only what ran this protocol, such as raft.")
+    @Option(names = "--protocol", paramLabel = "NAME", description = "Filter by protocol, such as raft.")
     private @Nullable String protocol;
 
-    @Option(names = "--kind", paramLabel = "COMMAND", description = "Only sessions of this command, such as sweep.")
+    @Option(names = "--kind", paramLabel = "COMMAND", description = "Filter by command, such as sweep.")
     private @Nullable String kind;
 
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Only sessions that began so long ago or later, such as 7d or 12h.")
+            description = "Only sessions started within this period, such as 7d or 12h.")
     private @Nullable String since;
 
-    @Option(
-            names = "--failed",
-            description = "Only what failed: a check, a threshold, or a session that was broken off.")
+    @Option(names = "--failed", description = "Only failed checks, crossed thresholds and aborted sessions.")
     private boolean isFailed;
 
     /**

@@ -1,8 +1,8 @@
 package dev.lockstep.cli.history;
 
+import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.HistoryOption;
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.history.CsvRows;
@@ -10,68 +10,58 @@ import dev.lockstep.history.HistoryStore;
 import dev.lockstep.history.JsonRows;
 import dev.lockstep.history.Rows;
 import dev.lockstep.report.RowsTable;
-import java.util.concurrent.Callable;
 import java.util.regex.Pattern;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code lockstep history sql}. */
 @Command(
         name = "sql",
-        description = "Asks the history in SQL, as DuckDB speaks it. What would change something is refused.%n",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
-        sortOptions = false,
+        description = "Run a read-only DuckDB SQL query on the run database.%n",
         footer = {
             "",
             "Views and their columns; times are in UTC:",
-            "  sessions   session, kind, command, subject, state, runs_planned, started_at, ended_at, exit_code,",
-            "             fingerprint, lockstep_version, commit, changed, host, system, architecture, processors, jvm,",
-            "             heap_bytes, runs, failed",
-            "  runs       run, session, number, clock, scenario, scenario_hash, protocol, nodes, clients, parameters,",
-            "             seed, fingerprint, stopped, held, violation, events, simulated_seconds, wall_seconds,",
-            "             cpu_seconds, finished_at",
-            "  figures    run, name, value: a row for each figure of each run",
-            "  results    run, result: the whole result of each run as JSON",
+            "  sessions   session, kind, command, subject, state, runs_planned, started_at, ended_at,",
+            "             exit_code, fingerprint, lockstep_version, commit, changed, host, system,",
+            "             architecture, processors, jvm, heap_bytes, runs, failed",
+            "  runs       run, session, number, clock, scenario, scenario_hash, protocol, nodes, clients,",
+            "             parameters, seed, fingerprint, stopped, held, violation, events,",
+            "             simulated_seconds, wall_seconds, cpu_seconds, finished_at",
+            "  figures    run, name, value: one row per metric and run",
+            "  results    run, result: the full result of each run as JSON",
             "  scenarios  scenario_hash, content: each scenario once, as JSON",
-            "  documents  kind, name, saved_at, lockstep_version, content: what was saved by name",
+            "  documents  kind, name, saved_at, lockstep_version, content: named items such as baselines",
             "",
             "Example:",
             "  lockstep history sql \"SELECT protocol, avg(value) FROM runs JOIN figures USING (run)",
             "                        WHERE name = 'latencyP99Millis' GROUP BY protocol\""
         })
-public final class HistorySqlCommand implements Callable<Integer> {
+public final class HistorySqlCommand extends Subcommand {
 
     /** Texts, quoted names and comments: a semicolon in them ends no statement. */
     private static final Pattern WITHOUT_MEANING = Pattern.compile("'[^']*'|\"[^\"]*\"|--[^\\n]*|(?s:/\\*.*?\\*/)");
 
-    private final Terminal terminal;
-
     @Parameters(paramLabel = "QUERY", description = "One statement.")
     private String query = "";
 
-    @Option(names = "--json", description = "Prints one JSON object with the field 'rows' and nothing else.")
+    @Option(names = "--json", description = "Print only a JSON object with the field 'rows'.")
     private boolean json;
 
-    @Option(names = "--csv", description = "Prints CSV and nothing else.")
+    @Option(names = "--csv", description = "Print only CSV.")
     private boolean csv;
 
-    @Mixin
-    private final HistoryOption history = new HistoryOption();
-
     public HistorySqlCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal, SharedOption.HISTORY);
     }
 
     @Override
-    public Integer call() {
+    protected int execute() {
         if (json && csv) {
             throw new InvalidInputException("--json and --csv must not both be given");
         }
         requireOneStatement();
-        try (HistoryStore store = history.openReadOnly(terminal)) {
+        try (HistoryStore store = session.openHistoryReadOnly()) {
             store.query(query, rows());
         }
         return ExitCode.HELD;
@@ -87,8 +77,8 @@ public final class HistorySqlCommand implements Callable<Integer> {
 
     private Rows rows() {
         if (json) {
-            return JsonRows.inOneObject(terminal.out());
+            return JsonRows.inOneObject(session.out());
         }
-        return csv ? new CsvRows(terminal.out()) : new RowsTable(terminal.out());
+        return csv ? new CsvRows(session.out()) : new RowsTable(session.out());
     }
 }

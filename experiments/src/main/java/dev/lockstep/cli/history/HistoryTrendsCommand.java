@@ -1,12 +1,10 @@
 package dev.lockstep.cli.history;
 
+import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.HistoryOption;
-import dev.lockstep.cli.JsonOption;
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.cli.OptionValues;
+import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
-import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.history.HistoryFilter;
 import dev.lockstep.history.HistoryStore;
 import dev.lockstep.history.Period;
@@ -20,43 +18,39 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code lockstep history trends}. */
 @Command(
         name = "trends",
-        description = "Shows how the runs of each scenario went over time, and what has become worse.%n",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
-        sortOptions = false,
+        description = "Show each scenario's metrics over time and flag regressions.%n",
         footer = {
             "",
-            "Runs are compared that have the same scenario, the same parameters and the same kind of clock. OUTLIERS says",
-            "that the 95th percentile of latency is more than twice the mean, ERRORS that more than 1 %% of the operations",
-            "failed, WORSE that a measure is worse than in the period before by more than 20 %%; CHANGED that one which has",
-            "no better and worse differs by as much; MISSING that 20 %% fewer runs have it, which counts as worse.",
-            "The exit code is 0 unless --fail-on asks for another."
+            "Runs are grouped by scenario, parameters and clock (virtual or real). Alerts:",
+            "  OUTLIERS  p95 latency is more than twice the mean",
+            "  ERRORS    more than 1%% of operations failed",
+            "  WORSE     a metric is more than 20%% worse than in the previous period",
+            "  CHANGED   a metric without a better direction changed by more than 20%%",
+            "  MISSING   20%% fewer runs report a metric; counts as WORSE",
+            "",
+            "Alerts affect the exit code only with --fail-on."
         })
-public final class HistoryTrendsCommand implements Callable<Integer> {
-
-    private final Terminal terminal;
+public final class HistoryTrendsCommand extends Subcommand {
 
     @Option(
             names = "--days",
             paramLabel = "N",
             defaultValue = "30",
-            description = "So many days back; ${DEFAULT-VALUE} if not given.")
+            description = "Number of past days to include. Default: ${DEFAULT-VALUE}.")
     private int days;
 
     @Option(
             names = "--by",
             paramLabel = "PERIOD",
             defaultValue = "day",
-            description = "What a row is: ${COMPLETION-CANDIDATES}; ${DEFAULT-VALUE} if not given.")
+            description = "Period per row: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
     private Period period = Period.DAY;
 
     @Option(names = "--scenario", paramLabel = "NAME", description = "Only this scenario.")
@@ -68,38 +62,28 @@ public final class HistoryTrendsCommand implements Callable<Integer> {
     @Option(
             names = "--measure",
             paramLabel = "NAME",
-            description =
-                    "A measure to look at, in place of throughput, latency, CPU time and errors. May be repeated.")
+            description = "A metric to show. Repeatable. Default: throughput, latency, CPU time and errors.")
     private List<String> measures = new ArrayList<>();
 
     @Option(
             names = "--fail-on",
             paramLabel = "RULE",
-            description =
-                    "The exit code is 1 if this is said of the last period of a scenario: ${COMPLETION-CANDIDATES};"
-                            + " alert stands for all of them. May be repeated.")
+            description = "Exit with code 1 if this alert applies to a scenario's latest period:"
+                    + " ${COMPLETION-CANDIDATES}. 'alert' matches any. Repeatable.")
     private List<FailOn> failOn = new ArrayList<>();
 
-    @Mixin
-    private final JsonOption json = new JsonOption();
-
-    @Mixin
-    private final HistoryOption history = new HistoryOption();
-
     public HistoryTrendsCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal, SharedOption.JSON, SharedOption.HISTORY);
     }
 
     @Override
-    public Integer call() {
-        if (days < 1) {
-            throw new InvalidInputException("--days " + days + " must be at least 1");
-        }
+    protected int execute() {
+        OptionValues.requirePositive("--days", days);
         LocalDateTime since = LocalDateTime.now(ZoneOffset.UTC).minusDays(days);
         HistoryFilter filter = new HistoryFilter(scenario, protocol, null, since, false);
         List<String> shown;
         List<Trend> trends;
-        try (HistoryStore store = history.open(terminal)) {
+        try (HistoryStore store = session.openHistory()) {
             MetricRegistry metrics = store.metrics();
             shown = measures.isEmpty()
                     ? Trend.USUAL_MEASURES
@@ -109,12 +93,12 @@ public final class HistoryTrendsCommand implements Callable<Integer> {
                             .toList();
             trends = store.trends(filter, period, shown);
         }
-        if (json.isGiven()) {
-            terminal.out().println(LockstepMapper.json().write(Map.of("trends", trends)));
+        if (session.isJson()) {
+            session.printJson(Map.of("trends", trends));
         } else if (trends.isEmpty()) {
-            terminal.out().println("no run of the last " + days + " days is like that");
+            session.out().println("no run of the last " + days + " days matches");
         } else {
-            trends.forEach(trend -> new TrendReport(trend, shown).print(terminal.out()));
+            trends.forEach(trend -> new TrendReport(trend, shown).print(session.out()));
         }
         return trends.stream().anyMatch(this::fails) ? ExitCode.FAILED : ExitCode.HELD;
     }

@@ -30,7 +30,7 @@ final class LiveView implements AutoCloseable {
                 0,
                 String.format(
                         Locale.ROOT,
-                        "%d of %d s   %,d ok, %,d failed or abandoned, %,d under way",
+                        "%d of %d s   %,d ok, %,d failed or abandoned, %,d in flight",
                         TimeUnit.NANOSECONDS.toSeconds(sample.atNanos()),
                         duration.toSeconds(),
                         operations.succeeded(),

@@ -19,12 +19,12 @@ final class MachineryOptions {
     @Option(
             names = "--pool",
             paramLabel = "N",
-            description = "Runs all replicas on N threads; each replica has a thread of its own if not given.")
+            description = "Run all replicas on a pool of N threads. Default: one thread per replica.")
     private @Nullable Integer pool;
 
     @Option(
             names = "--virtual-threads",
-            description = "Gives each replica a virtual thread, for hundreds of them and more. Needs Java 21.")
+            description = "Use one virtual thread per replica, for hundreds of replicas or more. Requires Java 21.")
     private boolean virtual;
 
     @Mixin
@@ -33,22 +33,21 @@ final class MachineryOptions {
     @Option(
             names = "--storage",
             paramLabel = "DIR",
-            description =
-                    "Replicas write to files in this folder, and a later run with another seed goes on from them; if not"
-                            + " given, storage is in memory and takes as long as the scenario says.")
+            description = "Store replica state in this directory. A later run with a different seed recovers from"
+                    + " it. Default: in-memory storage with the scenario's latencies.")
     private @Nullable Path storage;
 
     @Option(
             names = "--inbox",
             paramLabel = "N",
-            description =
-                    "A node that has so many messages to read loses one for each that comes; there is no limit if not given.")
+            description = "Inbox capacity per node. When it is full, each arrival drops one message (see"
+                    + " --when-full). Default: unbounded.")
     private @Nullable Integer inbox;
 
     @Option(
             names = "--when-full",
             paramLabel = "POLICY",
-            description = "Which message a full inbox loses: ${COMPLETION-CANDIDATES}; the newest if not given.")
+            description = "The message that a full inbox drops: ${COMPLETION-CANDIDATES}. Default: the newest.")
     private @Nullable FullInbox whenFull;
 
     /** Whether replicas write to files. */
@@ -64,8 +63,8 @@ final class MachineryOptions {
                 ? null
                 : FileDisks.in(storage, scenario.nodes() + " replicas of " + scenario.protocol(), seed);
         if (disks != null && !disks.areFresh()) {
-            complaints.println(
-                    "safety is not checked: " + storage + " was written by earlier runs, of which there is no record");
+            complaints.println("safety is not checked: " + storage
+                    + " contains state from earlier runs whose events were not recorded");
         }
         return new Machinery(rest.threads(), rest.transport(), disks, inbox, rest.whenFull());
     }
@@ -76,7 +75,7 @@ final class MachineryOptions {
             throw new InvalidInputException("--inbox " + inbox + " must be at least 1");
         }
         if (whenFull != null && inbox == null) {
-            throw new InvalidInputException("--when-full needs --inbox: without a limit no inbox is ever full");
+            throw new InvalidInputException("--when-full requires --inbox: an unbounded inbox is never full");
         }
         return new Machinery(
                 threads(),
@@ -91,7 +90,7 @@ final class MachineryOptions {
             throw new InvalidInputException("--pool " + pool + " must be at least 1");
         }
         if (pool != null && virtual) {
-            throw new InvalidInputException("--pool and --virtual-threads exclude each other");
+            throw new InvalidInputException("--pool and --virtual-threads are mutually exclusive");
         }
         if (virtual) {
             try {

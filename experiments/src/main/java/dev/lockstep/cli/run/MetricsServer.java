@@ -87,11 +87,11 @@ final class MetricsServer implements AutoCloseable {
     String text() {
         PrometheusText text = new PrometheusText();
         OperationCounts operations = counts.get();
-        text.add("operations_invoked_total", "counter", "operations that clients asked for", operations.invoked());
-        text.add("operations_succeeded_total", "counter", "operations that took place", operations.succeeded());
-        text.add("operations_failed_total", "counter", "operations that did not take place", operations.failed());
-        text.add("operations_abandoned_total", "counter", "operations that clients gave up", operations.abandoned());
-        text.add("operations_pending", "gauge", "operations under way", operations.pending());
+        text.add("operations_invoked_total", "counter", "operations invoked by clients", operations.invoked());
+        text.add("operations_succeeded_total", "counter", "operations that succeeded", operations.succeeded());
+        text.add("operations_failed_total", "counter", "operations that failed", operations.failed());
+        text.add("operations_abandoned_total", "counter", "operations abandoned by clients", operations.abandoned());
+        text.add("operations_pending", "gauge", "operations in flight", operations.pending());
         LatencySummary recent = latency;
         if (recent != null && recent.count() > 0) {
             text.add("latency_p50_ms", "gauge", "median latency in the last second", recent.p50Millis());

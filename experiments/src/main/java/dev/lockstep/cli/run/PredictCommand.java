@@ -3,7 +3,8 @@ package dev.lockstep.cli.run;
 import dev.lockstep.calibration.Authenticators;
 import dev.lockstep.calibration.Calibration;
 import dev.lockstep.cli.CommandLines;
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.cli.CommandSession.SharedOption;
+import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.page.Page;
@@ -19,7 +20,6 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -28,27 +28,21 @@ import picocli.CommandLine.Option;
 /** {@code lockstep predict}. */
 @Command(
         name = "predict",
-        description =
-                "Predicts in virtual time, by the costs that 'lockstep calibrate' measured, what a scenario does on real"
-                        + " threads here; then runs it there, and prints the errors.%n",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
-        sortOptions = false,
+        description = "Predict a scenario's performance on this machine with the cost model from 'lockstep"
+                + " calibrate', then run it on real threads and print the prediction errors.%n",
         footer = {
             "",
-            "Checks are made in virtual time only: the record that they need on threads would lengthen the pauses of the",
-            "collector. 'lockstep real' makes them."
+            "Checks run in virtual time only, because recording events on real threads would lengthen GC",
+            "pauses. Use 'lockstep real' to check a real-thread run."
         })
-public final class PredictCommand implements Callable<Integer>, RealSession.Telling {
-
-    private final Terminal terminal;
+public final class PredictCommand extends Subcommand implements RealSession.Renderer {
 
     @Option(
             names = "--costs",
             paramLabel = "NAME",
-            description =
-                    "The cost model: costs/NAME.yaml, or a YAML file. If not given, the one that has the name of the"
-                            + " protocol; if there is none, or the scenario has a process, the scenario's own.")
+            description = "Cost model: costs/NAME.yaml or a YAML file. Default: the model named after the"
+                    + " protocol. If that does not exist or the scenario sets 'process', the scenario's own"
+                    + " costs apply.")
     private @Nullable String costs;
 
     @Mixin
@@ -58,15 +52,15 @@ public final class PredictCommand implements Callable<Integer>, RealSession.Tell
     record Output(List<PredictionError> errors, RealResult real, Prediction virtual) {}
 
     public PredictCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
     @Override
-    public Integer call() {
-        Scenario scenario = options.scenario(terminal);
+    protected int execute() {
+        Scenario scenario = options.scenario(session);
         Scenario unchecked =
                 scenario.toBuilder().checks(scenario.checks().withoutAny()).build();
-        return RealSession.carryOut(terminal, options, unchecked, calibrated(scenario), this);
+        return RealSession.run(session, options, unchecked, calibrated(scenario), this);
     }
 
     private Scenario calibrated(Scenario scenario) {
@@ -77,8 +71,8 @@ public final class PredictCommand implements Callable<Integer>, RealSession.Tell
                     .build();
         }
         if (costs == null && !Files.exists(Path.of(MeasuredParts.file(protocol)))) {
-            terminal.err()
-                    .println("the costs are the scenario's own, not those of this machine, which are measured by: "
+            session.err()
+                    .println("using the scenario's own costs; to measure those of this machine, run: "
                             + CommandLines.of(List.of("calibrate", protocol)));
             return scenario;
         }
@@ -87,15 +81,15 @@ public final class PredictCommand implements Callable<Integer>, RealSession.Tell
         Calibration calibration = Calibration.named(name);
         if (!calibration.protocol().equals(protocol)) {
             throw new InvalidInputException(
-                    file + " has the costs of " + calibration.protocol() + ", and must have those of " + protocol);
+                    file + " is a cost model for " + calibration.protocol() + ", but must be one for " + protocol);
         }
         if (!calibration
                 .machinery()
-                .equals(options.machinery.forWarmUp(terminal.err()).toString())) {
-            terminal.err().println(file + " does not fit this run: it was measured with " + calibration.machinery());
+                .equals(options.machinery.forWarmUp(session.err()).toString())) {
+            session.err().println(file + " does not match this run: it was measured with " + calibration.machinery());
         }
         if (calibration.isDisturbed()) {
-            terminal.err().println(file + " was measured while other processes were busy");
+            session.err().println(file + " was measured while other processes were busy");
         }
         return calibration.predicting(scenario, options.machinery.hasFiles());
     }

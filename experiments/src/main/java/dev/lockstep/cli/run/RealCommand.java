@@ -1,6 +1,7 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.cli.CommandSession.SharedOption;
+import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.page.Page;
 import dev.lockstep.report.RealPage;
@@ -9,41 +10,33 @@ import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code lockstep real}. */
 @Command(
         name = "real",
-        description = "Runs a scenario on real threads: the same nodes over the same modeled network and disks, against"
-                + " the wall clock. Prints what it took, beside the same scenario in virtual time.%n",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
-        sortOptions = false,
+        description = "Run a scenario on real threads in wall-clock time, with the same nodes, network model"
+                + " and disk model, and compare the results with the simulation.%n",
         footer = {
             "",
-            "Checks are made when the run is over, on the record of all that happened. If one fails, the exit code is"
-                    + " 1.",
-            "Threads are not reproducible: the seed decides the draws, not when what happens. Ctrl-C ends the run"
-                    + " early",
-            "and prints what was measured."
+            "Checks run afterwards on the recorded events; the exit code is 1 if one fails. Real-thread runs",
+            "are not reproducible: the seed determines random values, but not scheduling. Ctrl-C stops the run",
+            "and prints the results so far."
         })
-public final class RealCommand implements Callable<Integer>, RealSession.Telling {
-
-    private final Terminal terminal;
+public final class RealCommand extends Subcommand implements RealSession.Renderer {
 
     @Mixin
     private final RealOptions options = new RealOptions();
 
     public RealCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
     @Override
-    public Integer call() {
-        Scenario scenario = options.scenario(terminal);
-        return RealSession.carryOut(terminal, options, scenario, scenario, this);
+    protected int execute() {
+        Scenario scenario = options.scenario(session);
+        return RealSession.run(session, options, scenario, scenario, this);
     }
 
     @Override

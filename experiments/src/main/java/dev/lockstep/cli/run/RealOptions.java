@@ -1,11 +1,8 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.cli.HistoryOption;
-import dev.lockstep.cli.JsonOption;
-import dev.lockstep.cli.ReportOption;
+import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.SeedOption;
 import dev.lockstep.cli.SetOption;
-import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.ThresholdOption;
 import dev.lockstep.scenario.Scenario;
 import java.nio.file.Path;
@@ -17,7 +14,7 @@ import picocli.CommandLine.Parameters;
 /** The options that {@code real} and {@code predict} have in common, for a {@link RealSession}. */
 final class RealOptions {
 
-    @Parameters(paramLabel = "SCENARIO", description = "A name out of 'lockstep list', or a YAML file.")
+    @Parameters(paramLabel = "SCENARIO", description = "A YAML file or a name from 'lockstep list experiments'.")
     private String scenario = "";
 
     @Mixin
@@ -33,31 +30,21 @@ final class RealOptions {
     final ThresholdOption thresholds = new ThresholdOption();
 
     @Mixin
-    final ReportOption report = new ReportOption();
-
-    @Mixin
     final SeedOption seed = new SeedOption();
 
     @Mixin
     final SetOption changes = new SetOption();
 
-    @Mixin
-    final JsonOption json = new JsonOption();
-
-    @Mixin
-    final HistoryOption history = new HistoryOption();
-
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description =
-                    "Keeps the result in DIR/run.json, what was used in each second in DIR/resources.csv, and the pauses"
-                            + " of the collector in DIR/pauses.yaml.")
+            description = "Save the result (run.json), resource usage per second (resources.csv) and GC pauses"
+                    + " (pauses.yaml) in DIR.")
     @Nullable
     Path out;
 
     /** The scenario with all changes. */
-    Scenario scenario(Terminal terminal) {
-        return times.shortened(changes.changed(scenario), terminal);
+    Scenario scenario(CommandSession session) {
+        return times.shortened(changes.changed(scenario), session);
     }
 }

@@ -1,12 +1,10 @@
 package dev.lockstep.cli.run;
 
 import com.google.common.base.Throwables;
+import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Interruption;
-import dev.lockstep.cli.Notes;
-import dev.lockstep.cli.OutputFolder;
+import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.ProgressDisplay;
-import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
@@ -20,6 +18,7 @@ import dev.lockstep.report.ResourceLines;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.Instruments;
 import dev.lockstep.scenario.Prediction;
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
 import dev.lockstep.scenario.RunFailedException;
@@ -44,20 +43,20 @@ final class RealSession {
 
     private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(30);
 
-    private final Terminal terminal;
+    private final CommandSession session;
     private final RealOptions options;
     private final Scenario onThreads;
     private final Scenario simulated;
     private final long seed;
-    private final boolean isForPeople;
+
     private final Thresholds bounds;
     private final Duration unmeasured;
     private final Instruments instruments;
     private final RealRun run;
     private final @Nullable WarmUp before;
 
-    /** How a command tells of the result. */
-    interface Telling {
+    /** How a command renders the result. */
+    interface Renderer {
 
         void print(Comparison comparison, PrintStream out);
 
@@ -67,34 +66,28 @@ final class RealSession {
     }
 
     /** Runs both and returns the exit code, or refuses them with an {@link InvalidInputException}. */
-    static int carryOut(
-            Terminal terminal, RealOptions options, Scenario onThreads, Scenario simulated, Telling telling) {
+    static int run(
+            CommandSession session, RealOptions options, Scenario onThreads, Scenario simulated, Renderer renderer) {
         // the port comes first: if it is in use, no folder is made
         try (MetricsServer metrics = options.watch.serve()) {
-            return new RealSession(terminal, options, onThreads, simulated).carryOut(metrics, telling);
+            return new RealSession(session, options, onThreads, simulated).run(metrics, renderer);
         }
     }
 
-    private RealSession(Terminal terminal, RealOptions options, Scenario onThreads, Scenario simulated) {
-        this.terminal = terminal;
+    private RealSession(CommandSession session, RealOptions options, Scenario onThreads, Scenario simulated) {
+        this.session = session;
         this.options = options;
         this.onThreads = onThreads;
         this.simulated = simulated;
         seed = options.seed.value();
-        isForPeople = !options.json.isGiven();
+
         bounds = Thresholds.parse(options.thresholds.texts(), MetricRegistry.of(onThreads));
         unmeasured = options.times.unmeasured(onThreads);
         instruments = options.watch.instruments();
-        if (options.out != null) {
-            OutputFolder.prepare(options.out);
-        }
+        OptionValues.createOutputDirectory(options.out);
         try {
             run = new RealRun(
-                    onThreads,
-                    seed,
-                    options.machinery.forRun(onThreads, seed, terminal.err()),
-                    unmeasured,
-                    instruments);
+                    onThreads, seed, options.machinery.forRun(onThreads, seed, session.err()), unmeasured, instruments);
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         }
@@ -102,38 +95,31 @@ final class RealSession {
                 ? new WarmUp(
                         onThreads,
                         seed,
-                        options.machinery.forWarmUp(terminal.err()),
+                        options.machinery.forWarmUp(session.err()),
                         LONGEST_WARM_UP,
                         options.watch.instruments())
                 : null;
     }
 
-    private int carryOut(@Nullable MetricsServer metrics, Telling telling) {
-        PrintStream messages = options.json.messages(terminal);
-        try (Interruption interruption = new Interruption(this::stop);
-                Recorder recorder = options.history.begin(terminal, onThreads.name(), 2)) {
-            if (isForPeople) {
-                messages.println("seed " + seed + "   scenario " + onThreads.name() + "   real threads for "
-                        + DurationText.format(onThreads.duration()));
-            }
-            if (metrics != null) {
-                metrics.follow(run);
-                messages.println("metrics at " + metrics.url());
-            }
-            Notes.print(List.of(onThreads), messages);
-            messages.flush();
-            Comparison comparison = compare(metrics, interruption);
-            int exitCode = ExitCode.INTERRUPTED;
-            if (comparison != null) {
-                Map<String, String> parameters = RunKeeper.parameters(options.changes.assignments());
-                recorder.add(simulated, parameters, comparison.virtual().result());
-                recorder.add(onThreads, parameters, comparison.real());
-                tell(comparison, telling, messages);
-                exitCode = exitCode(comparison, interruption);
-            }
-            recorder.ended(exitCode, null);
-            return exitCode;
+    private int run(@Nullable MetricsServer metrics, Renderer renderer) {
+        session.onInterrupt(this::stop);
+        Recorder recorder = session.startRecording(onThreads.name(), 2);
+        session.status("seed " + seed + "   scenario " + onThreads.name() + "   real threads for "
+                + DurationText.format(onThreads.duration()));
+        if (metrics != null) {
+            metrics.follow(run);
+            session.messages().println("metrics at " + metrics.url());
         }
+        session.notes(List.of(onThreads));
+        Comparison comparison = compare(metrics);
+        if (comparison == null) {
+            return ExitCode.INTERRUPTED;
+        }
+        Map<String, String> parameters = RunKeeper.parameters(options.changes.assignments());
+        recorder.add(simulated, parameters, comparison.virtual().result());
+        recorder.add(onThreads, parameters, comparison.real());
+        report(comparison, renderer);
+        return exitCode(comparison);
     }
 
     /** A disk that is full, or a machine that has no more threads, is no defect of ours: it is told in one line. */
@@ -156,30 +142,31 @@ final class RealSession {
     }
 
     /** Virtual time goes first, to be there to compare with if the run is ended early. Null if it was ended even before that. */
-    private @Nullable Comparison compare(@Nullable MetricsServer metrics, Interruption interruption) {
+    private @Nullable Comparison compare(@Nullable MetricsServer metrics) {
         try {
-            Prediction prediction = simulate(interruption);
+            Prediction prediction = simulate();
             if (before != null) {
                 warmUp(before);
             }
-            if (!interruption.hasHappened()) {
+            if (!session.isInterrupted()) {
                 return new Comparison(execute(metrics), prediction);
             }
-            terminal.err().println("interrupted: the run on threads had not begun");
+            session.err().println("interrupted: the real-thread run had not started");
         } catch (RunFailedException e) {
             if (!(e.getCause() instanceof CancellationException)) {
                 throw explained(e);
             }
-            terminal.err().println("interrupted: virtual time had not come to its end, and threads had not begun");
+            session.err()
+                    .println("interrupted: the simulation had not finished, and the real-thread run had not started");
         }
         return null;
     }
 
-    private Prediction simulate(Interruption interruption) {
-        try (ProgressDisplay progress = ProgressDisplay.ofRun(terminal, isForPeople)) {
+    private Prediction simulate() {
+        try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
             return Prediction.of(simulated, seed, unmeasured, (nowNanos, endNanos, events) -> {
-                if (interruption.hasHappened()) {
-                    throw new CancellationException("told to end");
+                if (session.isInterrupted()) {
+                    throw new CancellationException("interrupted");
                 }
                 progress.reached(nowNanos, endNanos, events);
             });
@@ -188,22 +175,19 @@ final class RealSession {
 
     private void warmUp(WarmUp before) {
         WarmUp.Outcome outcome;
-        try (ProgressDisplay progress = ProgressDisplay.ofWarmUp(terminal, isForPeople)) {
+        try (ProgressDisplay progress = ProgressDisplay.ofWarmUp(session)) {
             outcome = before.execute(progress);
         }
         // or the first pauses of the run are spent on what the warm-up has left
         HeapUse.collected();
-        if (isForPeople) {
-            String end = outcome.isCalm() ? "until the JVM had compiled" : "and the JVM still compiles";
-            terminal.out().printf(Locale.ROOT, "warmed up for %.1f s, %s%n", outcome.seconds(), end);
-            terminal.out().flush();
-        }
+        String end = outcome.isCalm() ? "until JIT compilation settled" : "but JIT compilation has not settled";
+        session.status(String.format(Locale.ROOT, "warmed up for %.1f s, %s", outcome.seconds(), end));
     }
 
     private RealResult execute(@Nullable MetricsServer metrics) {
-        boolean isLive = isForPeople && instruments.isSampled() && terminal.isInteractive();
-        try (LiveView view = new LiveView(terminal.err(), onThreads.duration());
-                ProgressDisplay progress = ProgressDisplay.ofRealRun(terminal, isForPeople && !isLive)) {
+        boolean isLive = instruments.isSampled() && session.isInteractive();
+        try (LiveView view = new LiveView(session.err(), onThreads.duration());
+                ProgressDisplay progress = ProgressDisplay.ofRealRun(session)) {
             if (isLive || metrics != null) {
                 Supplier<LatencySummary> recent = run.followLatency();
                 run.onSample(sample -> {
@@ -216,22 +200,19 @@ final class RealSession {
                     }
                 });
             }
-            return run.execute(progress);
+            return run.execute(isLive ? ProgressListener.NONE : progress);
         }
     }
 
-    private void tell(Comparison comparison, Telling telling, PrintStream messages) {
+    private void report(Comparison comparison, Renderer renderer) {
         bounds.add(comparison.real().asRunResult(), "seed " + seed);
-        if (isForPeople) {
-            telling.print(comparison, terminal.out());
-            bounds.print(terminal.out());
-        } else {
-            terminal.out().println(LockstepMapper.json().write(telling.json(comparison)));
-        }
-        terminal.out().flush();
+        session.print(() -> renderer.json(comparison), text -> {
+            renderer.print(comparison, text);
+            bounds.print(text);
+        });
         Path out = options.out;
         if (out != null) {
-            AtomicFiles.write(out.resolve("run.json"), LockstepMapper.json().write(telling.json(comparison)));
+            AtomicFiles.write(out.resolve("run.json"), LockstepMapper.json().write(renderer.json(comparison)));
             AtomicFiles.write(
                     out.resolve("resources.csv"),
                     String.join("\n", ResourceLines.of(comparison.real().samples())) + "\n");
@@ -241,16 +222,15 @@ final class RealSession {
                             .map(pauses -> LockstepMapper.yaml().write(Map.of("pauses", pauses)))
                             .orElse("pauses: null # none was recorded\n"));
         }
-        options.report.write(command -> telling.page(simulated, comparison, bounds, command), messages);
-        options.watch.write(onThreads.name(), instruments, messages);
-        messages.flush();
+        session.writeReport(command -> renderer.page(simulated, comparison, bounds, command));
+        options.watch.write(onThreads.name(), instruments, session.messages());
     }
 
-    private int exitCode(Comparison comparison, Interruption interruption) {
+    private int exitCode(Comparison comparison) {
         boolean held = comparison.real().held() && comparison.virtual().result().held();
         if (!held || !bounds.areKept()) {
             return ExitCode.FAILED;
         }
-        return interruption.hasHappened() ? ExitCode.INTERRUPTED : ExitCode.HELD;
+        return session.isInterrupted() ? ExitCode.INTERRUPTED : ExitCode.HELD;
     }
 }

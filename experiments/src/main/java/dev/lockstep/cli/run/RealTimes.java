@@ -1,6 +1,7 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.cli.Terminal;
+import dev.lockstep.cli.CommandSession;
+import dev.lockstep.cli.OptionValues;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.scenario.Scenario;
@@ -20,18 +21,15 @@ final class RealTimes {
     @Option(
             names = "--duration",
             paramLabel = "TIME",
-            description =
-                    "Time that the run takes, such as 20s, in place of the scenario's own. Faults that would begin"
-                            + " later are left out.")
+            description = "Override the scenario's duration, such as 20s. Faults scheduled after the end are omitted.")
     private @Nullable String duration;
 
     @Option(
             names = "--warm-up",
             paramLabel = "TIME",
-            description =
-                    "Time at the beginning that is not measured, while the JVM compiles. If not given, the scenario runs"
-                            + " for nothing before, until the JVM has compiled what it takes, for at most 30s; then all"
-                            + " before the workload is left out, a quarter of what follows, and at most 1s of it.")
+            description = "Initial period excluded from measurement. Default: a separate warm-up runs until JIT"
+                    + " compilation settles (at most 30s), and measurement starts after the first quarter of"
+                    + " the workload (at most 1s into it).")
     private @Nullable String warmUp;
 
     /** Whether a run for nothing comes first. */
@@ -39,11 +37,11 @@ final class RealTimes {
         return warmUp == null;
     }
 
-    Scenario shortened(Scenario given, Terminal terminal) {
+    Scenario shortened(Scenario given, CommandSession session) {
         if (duration == null) {
             return given;
         }
-        Duration length = time("--duration", duration);
+        Duration length = OptionValues.duration("--duration", duration);
         Shortened shortened;
         try {
             shortened = Shortened.to(length, given);
@@ -52,14 +50,15 @@ final class RealTimes {
         }
         shortened
                 .leftOut()
-                .forEach(fault -> terminal.err().println("left out, as it would begin after the end: " + fault.text()));
+                .forEach(fault ->
+                        session.err().println("omitted a fault scheduled after the end of the run: " + fault.text()));
         return shortened.scenario();
     }
 
     /** Some of the workload is part of the warm-up: code that nothing runs is not compiled. */
     Duration unmeasured(Scenario changed) {
         if (warmUp != null) {
-            return requireShorter(time("--warm-up", warmUp), changed.duration());
+            return requireShorter(OptionValues.duration("--warm-up", warmUp), changed.duration());
         }
         Duration start = changed.workload().start();
         Duration stop = changed.workload().stop();
@@ -74,13 +73,5 @@ final class RealTimes {
                     + DurationText.format(length));
         }
         return unmeasured;
-    }
-
-    static Duration time(String option, String text) {
-        try {
-            return DurationText.parse(text);
-        } catch (IllegalArgumentException e) {
-            throw new InvalidInputException(option + " " + text + ": " + e.getMessage(), e);
-        }
     }
 }

@@ -26,15 +26,20 @@ final class SessionPage {
         return out;
     }
 
+    /** What the experiment has printed so far. */
+    String text() {
+        out.flush();
+        return printed.toString(StandardCharsets.UTF_8);
+    }
+
     /** The page with what was printed as one more section before the last, which says how to run it again. */
     Page with(Page page) {
-        out.flush();
-        String text = printed.toString(StandardCharsets.UTF_8);
+        String text = text();
         if (text.isBlank()) {
             return page;
         }
         List<Section> sections = new ArrayList<>(page.sections());
-        sections.add(sections.size() - 1, Section.of("Printed", new Preformatted("", text.strip())));
+        sections.add(sections.size() - 1, Section.of("Experiment output", new Preformatted("", text.strip())));
         return new Page(page.title(), page.subtitle(), sections);
     }
 

@@ -1,10 +1,10 @@
 package dev.lockstep.cli.run;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Failures;
 import dev.lockstep.cli.ProgressDisplay;
-import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.page.Page;
@@ -27,7 +27,9 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Trial;
 import dev.lockstep.threshold.Thresholds;
+import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,7 +42,12 @@ import org.jspecify.annotations.Nullable;
 /** Runs what an experiment asks for, keeps what is to be kept, and remembers what failed. */
 final class TerminalSession implements ExperimentSession {
 
-    private final Terminal terminal;
+    private static final int SUMMARY_LINES = 35;
+    private static final int SUMMARY_COLUMNS = 100;
+    private static final int SUMMARY_NOTES = 2;
+    private static final int LINES_PER_NOTE = 3;
+
+    private final CommandSession session;
     private final Scenario scenario;
     private final @Nullable Record parameters;
     private final long seed;
@@ -53,25 +60,75 @@ final class TerminalSession implements ExperimentSession {
     private CheckSummary checks = CheckSummary.EMPTY;
     private @Nullable RunResult shown;
     private @Nullable TrialsReport shownTrials;
+    private boolean isSummary;
+
+    /** Screen lines taken by the heading and by what the command prints after the experiment. */
+    private int reservedLines;
 
     TerminalSession(
-            Terminal terminal,
+            CommandSession session,
             Scenario scenario,
             @Nullable Record parameters,
             long seed,
             int trials,
-            boolean json,
             RunKeeper keeper,
             Thresholds thresholds) {
-        this.terminal = terminal;
+        this.session = session;
         this.scenario = scenario;
         this.parameters = parameters;
         this.seed = seed;
         this.trials = trials;
-        this.json = json;
+        this.json = session.isJson();
         this.keeper = keeper;
         this.thresholds = thresholds;
-        this.followed = new SessionPage(terminal.out());
+        this.followed = new SessionPage(session.out());
+    }
+
+    /** Prints results as a summary that fits one screen, leaving room for {@code trailingLines}. */
+    void summarize(int trailingLines) {
+        isSummary = true;
+        reservedLines = trailingLines;
+    }
+
+    void printHeading() {
+        printLine("seed " + seed + "   scenario " + scenario.name());
+        if (isSummary) {
+            printNotes(scenario.notes().stream().map(note -> "note: " + note).toList());
+        } else if (!json) {
+            session.notes(List.of(scenario));
+        }
+        if (parameters != null) {
+            printLine("experiment " + LockstepMapper.json().write(parameters));
+        }
+    }
+
+    private void printLine(String line) {
+        session.status(line);
+        reservedLines += screenLines(line);
+    }
+
+    /** Prints the first notes of a summary and counts the rest. */
+    private void printNotes(List<String> notes) {
+        notes.stream()
+                .limit(SUMMARY_NOTES)
+                .forEach(note -> RunReport.fit(note, LINES_PER_NOTE).forEach(this::printLine));
+        if (notes.size() > SUMMARY_NOTES) {
+            printLine("note: " + (notes.size() - SUMMARY_NOTES) + " more, shown by --verbose");
+        }
+    }
+
+    /** The lines left for the summary. Thresholds, replay commands and an experiment's own output are never cut. */
+    private int availableLines() {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        PrintStream trailer = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+        printTrailer(trailer);
+        return SUMMARY_LINES - reservedLines - screenLines(followed.text() + bytes.toString(StandardCharsets.UTF_8));
+    }
+
+    private static int screenLines(String text) {
+        return text.lines()
+                .mapToInt(line -> 1 + (line.length() - 1) / SUMMARY_COLUMNS)
+                .sum();
     }
 
     @Override
@@ -116,7 +173,7 @@ final class TerminalSession implements ExperimentSession {
     public RunResult run(Scenario scenario, long seed) {
         Run run = Runner.prepare(scenario, seed, keeper.observers());
         RunResult result;
-        try (ProgressDisplay progress = ProgressDisplay.ofRun(terminal, !json)) {
+        try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
             result = run.execute(progress);
         }
         keeper.keepMain(run, result);
@@ -132,7 +189,7 @@ final class TerminalSession implements ExperimentSession {
         long events = 0;
         int begun = 0;
         int workers = Runtime.getRuntime().availableProcessors();
-        try (ProgressDisplay progress = ProgressDisplay.ofTrials(terminal, !json);
+        try (ProgressDisplay progress = ProgressDisplay.ofTrials(session);
                 OrderedExecutor<FinishedTrial> pool = new OrderedExecutor<>("trial-worker", workers)) {
             while (!keeper.isPropertyBroken() && (begun < count || pool.pending() > 0)) {
                 if (begun < count && pool.pending() < workers * OrderedExecutor.WINDOW_PER_WORKER) {
@@ -174,8 +231,10 @@ final class TerminalSession implements ExperimentSession {
         if (json) {
             ObjectNode object = (ObjectNode) LockstepMapper.json().toTree(result);
             printJson(object.set("notes", LockstepMapper.json().toTree(scenario.notes())));
+        } else if (isSummary) {
+            RunReport.printSummary(result, session.out(), availableLines());
         } else {
-            RunReport.print(result, terminal.out());
+            RunReport.print(result, session.out());
         }
     }
 
@@ -192,15 +251,18 @@ final class TerminalSession implements ExperimentSession {
         shownTrials = report;
         if (json) {
             printJson(report);
+        } else if (isSummary) {
+            printNotes(FaultNotes.of(ineffectiveFaults));
+            report.printSummary(session.out(), availableLines());
         } else {
-            FaultNotes.of(ineffectiveFaults).forEach(terminal.out()::println);
-            report.print(terminal.out());
+            FaultNotes.of(ineffectiveFaults).forEach(session.out()::println);
+            report.print(session.out());
         }
     }
 
     @Override
     public void printJson(Object value) {
-        terminal.out().println(LockstepMapper.json().write(FaultNotes.inJson(value, ineffectiveFaults)));
+        session.printJson(FaultNotes.inJson(value, ineffectiveFaults));
     }
 
     /**
@@ -229,8 +291,8 @@ final class TerminalSession implements ExperimentSession {
     /** Tells of failures, last of all, and returns the exit code. */
     int finish() {
         followed.out().flush();
-        terminal.out().flush();
-        PrintStream stream = json ? terminal.err() : terminal.out();
+        session.out().flush();
+        PrintStream stream = session.messages();
         long reported = shownTrials != null ? shownTrials.trials() : shown != null ? 1 : 0;
         if (checks.runs().total() > reported && shownTrials == null && !json) {
             FaultNotes.of(ineffectiveFaults).forEach(followed.out()::println);
@@ -242,11 +304,13 @@ final class TerminalSession implements ExperimentSession {
             checksOut.println(CheckText.verdict(checks, "runs"));
             checksOut.flush();
         }
-        thresholds.print(stream);
-        for (Path capsule : keeper.capsules()) {
-            Failures.printReplay(stream, capsule);
-        }
-        stream.flush();
+        printTrailer(stream);
         return keeper.capsules().isEmpty() && thresholds.areKept() ? ExitCode.HELD : ExitCode.FAILED;
+    }
+
+    private void printTrailer(PrintStream out) {
+        thresholds.print(out);
+        keeper.capsules().forEach(capsule -> Failures.replayLines(capsule).forEach(out::println));
+        out.flush();
     }
 }

@@ -11,9 +11,8 @@ final class TransportOption {
     @Option(
             names = "--transport",
             paramLabel = "KIND",
-            description =
-                    "What carries messages: ${COMPLETION-CANDIDATES}; ${DEFAULT-VALUE} if not given. In memory they are"
-                            + " handed over as they are; by TCP they go through sockets of this machine as bytes.")
+            description = "Message transport: ${COMPLETION-CANDIDATES}. MEMORY passes references; TCP serializes"
+                    + " messages over local sockets. Default: ${DEFAULT-VALUE}.")
     private TransportKind transport = TransportKind.MEMORY;
 
     enum TransportKind {

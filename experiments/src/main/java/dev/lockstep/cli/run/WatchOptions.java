@@ -1,6 +1,6 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.cli.ReportOption;
+import dev.lockstep.cli.OptionValues;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.realtime.StackSamples;
 import dev.lockstep.report.FlameGraphs;
@@ -18,42 +18,39 @@ final class WatchOptions {
     @Option(
             names = "--metrics-port",
             paramLabel = "PORT",
-            description =
-                    "While it runs, answers at http://127.0.0.1:PORT/metrics in the text format of Prometheus; 0 takes any"
-                            + " port that is free.")
+            description = "Serve Prometheus metrics at http://127.0.0.1:PORT/metrics during the run. 0 selects a"
+                    + " free port.")
     private @Nullable Integer metricsPort;
 
     @Option(
             names = "--metrics-address",
             paramLabel = "ADDRESS",
-            description =
-                    "Answers at this address of the machine, in place of the loopback interface: to anybody who can reach it.")
+            description = "Bind the metrics endpoint to this address. It has no authentication. Default: loopback.")
     private @Nullable InetAddress metricsAddress;
 
     @Option(
             names = "--flame-graph",
             paramLabel = "FILE",
-            description =
-                    "Writes flame graphs of CPU and of allocation, by the flight recorder, as one self-contained HTML page.")
+            description = "Write CPU and allocation flame graphs from Java Flight Recorder as a self-contained"
+                    + " HTML page.")
     private @Nullable Path flameGraph;
 
     @Option(
             names = "--no-sampling",
-            description =
-                    "Runs without the flight recorder and without a look at resources each second: only totals are told.")
+            description = "Disable Java Flight Recorder and per-second resource sampling, and report totals only.")
     private boolean isUnsampled;
 
     /** New instruments for a run, if the options fit together. */
     Instruments instruments() {
         if (isUnsampled && (flameGraph != null || metricsPort != null)) {
             throw new InvalidInputException(
-                    "--no-sampling excludes --flame-graph and --metrics-port, which show samples");
+                    "--no-sampling cannot be combined with --flame-graph or --metrics-port, which require samples");
         }
         if (metricsAddress != null && metricsPort == null) {
-            throw new InvalidInputException("--metrics-address needs --metrics-port");
+            throw new InvalidInputException("--metrics-address requires --metrics-port");
         }
         if (flameGraph != null) {
-            ReportOption.requireWritable(flameGraph);
+            OptionValues.requireWritable(flameGraph);
         }
         return new Instruments(!isUnsampled, flameGraph == null ? null : new StackSamples());
     }

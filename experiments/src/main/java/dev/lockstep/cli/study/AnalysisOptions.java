@@ -18,39 +18,39 @@ final class AnalysisOptions {
 
     @Option(
             names = "--bootstrap",
-            description = "Tells bootstrap intervals (BCa) beside Student's, for measures whose runs lean to one side.")
+            description = "Show bootstrap (BCa) confidence intervals in addition to Student's t intervals. Useful"
+                    + " for skewed metrics.")
     private boolean isBootstrap;
 
     @Option(
             names = "--quantile",
-            paramLabel = "SHARE",
+            paramLabel = "FRACTION",
             split = ",",
-            description = "Tells quantiles over the seeds with their intervals, such as 0.5,0.9.")
+            description = "Show these quantiles across seeds with confidence intervals, such as 0.5,0.9.")
     private List<Double> quantiles = new ArrayList<>();
 
     @Option(
             names = "--until",
-            paramLabel = "'MEASURE +-N%%'",
-            description =
-                    "Gives each cell only as many of the seeds as it takes until the 95 %% interval of a mean is as"
-                            + " narrow, such as 'latency.p99 +-2%%'; 30 at least.")
+            paramLabel = "'METRIC +-N%%'",
+            description = "Stop each cell once the 95%% confidence interval of the mean is this narrow, such as"
+                    + " 'latency.p99 +-2%%'. Uses at least 30 seeds.")
     private @Nullable String until;
 
     @Option(
             names = "--control",
             paramLabel = "PATH=VALUE",
-            description = "The cell that all others are compared with, seed by seed, such as nodes=3. Repeated for more"
-                    + " parameters.")
+            description = "Compare every cell with this control cell, paired by seed, such as nodes=3. Repeat for"
+                    + " each parameter.")
     private List<String> control = new ArrayList<>();
 
     @Option(
             names = "--sensitivity",
-            description = "Tells which part of the variance of each measure comes from which parameter.")
+            description = "Show the fraction of each metric's variance that each parameter explains.")
     private boolean isSensitivity;
 
     @Option(
             names = "--pareto",
-            paramLabel = "MEASURE",
+            paramLabel = "METRIC",
             split = ",",
             description =
                     "Show the Pareto front of two metrics, such as throughput,latency.p99. Prefix a metric with + to"
@@ -59,7 +59,7 @@ final class AnalysisOptions {
 
     @Option(
             names = "--parquet",
-            description = "Writes DIR/runs.parquet, too, which DuckDB, pandas and Spark read with its types.")
+            description = "Also write DIR/runs.parquet, with typed columns for DuckDB, pandas and Spark.")
     private boolean isParquet;
 
     /**
@@ -72,7 +72,7 @@ final class AnalysisOptions {
                 .filter(name -> SweepMeasures.unknown(List.of(name), execution).isEmpty())
                 .toList();
         if (isParquet && out == null) {
-            problems.add("--parquet must have a folder to write to: --out DIR");
+            problems.add("--parquet requires --out DIR");
         }
         // each question by itself, so that nobody has to try again for each mistake
         Stream.<Supplier<Questions>>of(

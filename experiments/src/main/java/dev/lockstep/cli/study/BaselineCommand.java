@@ -1,17 +1,14 @@
 package dev.lockstep.cli.study;
 
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.cli.Subcommand;
+import dev.lockstep.cli.Terminal;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.Spec;
 
 /** {@code lockstep baseline}. */
 @Command(
         name = "baseline",
-        description = "Keeps what a suite gives, and tells later what has changed, and whether for the worse.%n",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
+        description = "Save the results of a benchmark suite and detect regressions against them.%n",
         synopsisSubcommandLabel = "(save | compare | list)",
         footer = {
             "",
@@ -19,14 +16,15 @@ import picocli.CommandLine.Spec;
             "  lockstep baseline save before --protocol raft --repeat 5",
             "  lockstep baseline compare before --threshold 5%%"
         })
-public final class BaselineCommand implements Runnable {
+public final class BaselineCommand extends Subcommand {
 
-    @Spec
-    @SuppressWarnings("NullAway.Init") // picocli sets it
-    private CommandSpec spec;
+    public BaselineCommand(Terminal terminal) {
+        super(terminal);
+    }
 
     @Override
-    public void run() {
-        throw new ParameterException(spec.commandLine(), "baseline must be followed by save, compare or list");
+    protected int execute() {
+        throw new ParameterException(
+                session.command().commandLine(), "baseline must be followed by save, compare or list");
     }
 }

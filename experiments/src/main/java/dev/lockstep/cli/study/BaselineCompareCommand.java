@@ -2,20 +2,32 @@ package dev.lockstep.cli.study;
 
 import dev.lockstep.bench.Baseline;
 import dev.lockstep.bench.BaselineComparison;
-import dev.lockstep.cli.Failures;
-import dev.lockstep.cli.HistoryOption;
-import dev.lockstep.cli.JsonOption;
-import dev.lockstep.cli.Lockstep;
-import dev.lockstep.cli.ReportOption;
+import dev.lockstep.bench.CaseComparison;
+import dev.lockstep.cli.CommandSession;
+import dev.lockstep.cli.CommandSession.SharedOption;
+import dev.lockstep.cli.OptionValues;
+import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.Workers;
+import dev.lockstep.cost.CostComparison;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.page.Page;
+import dev.lockstep.report.BaselinePage;
+import dev.lockstep.report.BaselineReport;
+import dev.lockstep.report.SweepLines;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
-import dev.lockstep.sweep.SweepFailedException;
+import dev.lockstep.sweep.SweepPlan;
+import dev.lockstep.sweep.SweepResult;
+import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.threshold.Thresholds;
-import java.util.concurrent.Callable;
+import java.io.PrintStream;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -26,34 +38,31 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "compare",
         description =
-                "Runs the scenarios of a baseline again with its seeds, and tells which runs differ and which figures"
-                        + " have become worse.%n",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
-        sortOptions = false,
+                "Rerun the scenarios and seeds of a baseline, and report changed runs and regressed" + " metrics.%n",
         footer = {
             "",
-            "Virtual time is exact: a run that is not the same, event by event, has changed its behaviour. A figure is",
-            "worse if it is so by more than the threshold, and the 95 %% interval over the seeds is on the worse side.",
-            "A metric that disappears is worse too, as is a change in one without a registered direction.",
-            "What an event costs the machine is noisy: it is worse if the middle over the JVMs is so by more than the",
-            "threshold, and both the ranks of Mann and Whitney and the bootstrap say that this is no chance.",
-            "The exit code is 1 if a figure or a cost is worse, or a check fails that held."
+            "Simulation is deterministic, so any difference in events is a change in behaviour. A metric",
+            "regresses if it worsens by more than the threshold and its 95%% confidence interval across seeds",
+            "is on the worse side. A missing metric, or a change in one without a registered direction, also",
+            "counts.",
+            "",
+            "CPU time per event is noisy. It regresses if the median across JVMs worsens by more than the",
+            "threshold, and both the Mann-Whitney test and the bootstrap find the change significant.",
+            "",
+            "The exit code is 1 on a regression or a newly failing check."
         })
-public final class BaselineCompareCommand implements Callable<Integer> {
-
-    private final Terminal terminal;
+public final class BaselineCompareCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "NAME",
-            description = "A baseline that 'lockstep baseline save' has kept: its name, or a file that ends in .json.")
+            description = "The name or .json file of a baseline from 'lockstep baseline save'.")
     private String name = "";
 
     @Option(
             names = "--threshold",
-            paramLabel = "SHARE",
+            paramLabel = "FRACTION",
             defaultValue = "5%",
-            description = "By how much a figure may become worse, or an event more expensive; 5%% if not given.")
+            description = "Tolerated regression of a metric or of the CPU time per event. Default: 5%%.")
     private String threshold = "";
 
     @Mixin
@@ -62,42 +71,129 @@ public final class BaselineCompareCommand implements Callable<Integer> {
     @Mixin
     private final Repetition repetition = new Repetition();
 
-    @Mixin
-    private final JsonOption json = new JsonOption();
-
-    @Mixin
-    private final HistoryOption history = new HistoryOption();
-
-    @Mixin
-    private final ReportOption report = new ReportOption();
-
     public BaselineCompareCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
     @Override
-    public Integer call() {
-        double allowed = Shares.parse("--threshold", threshold);
-        Baseline baseline = BaselinePlace.of(name, history, terminal).read();
+    protected int execute() {
+        double allowed = OptionValues.fraction("--threshold", threshold);
+        Baseline baseline = BaselinePlace.of(name, session).read();
         BaselineComparison comparison = new BaselineComparison(baseline, allowed);
-        CostCheck costs = new CostCheck(terminal, baseline.costs(), repeat(baseline.costs()), allowed, !json.isGiven());
+        CostCheck costs = new CostCheck(session, baseline.costs(), repeat(baseline.costs()), allowed);
         SweepExecution execution = baseline.arms().prepare(Seeds.parse(baseline.seeds()), workers.count());
-        try {
-            BaselineOutput output = new BaselineOutput(baseline, comparison, execution, costs);
-            return new SweepSession(terminal, execution, output, Thresholds.none(), json.isGiven(), null)
-                    .reportingTo(report)
-                    .run(history.begin(terminal, name, execution.plan().runs()));
-        } catch (SweepFailedException e) {
-            return Failures.defect(e, terminal);
-        }
+
+        BaselineOutput output = new BaselineOutput(baseline, comparison, execution, costs);
+        return new SweepSession(session, execution, output, Thresholds.none(), null).run(name);
     }
 
     private int repeat(@Nullable Costs before) {
         int count = repetition.count(before == null ? 0 : before.processes().size());
         if (before == null && count > 0) {
             throw new InvalidInputException("--repeat " + count + " must be 0, as " + name
-                    + " has no costs to compare with: save it with --repeat, too");
+                    + " has no CPU measurements to compare with: save it with --repeat first");
         }
         return count;
+    }
+
+    /** Runs beside those of a baseline. */
+    private record BaselineOutput(
+            Baseline baseline, BaselineComparison comparison, SweepExecution execution, CostCheck costs)
+            implements SweepOutput {
+
+        @Override
+        public void completed(SweepRun run) {
+            comparison.completed(run);
+        }
+
+        @Override
+        public void printHeading(PrintStream out) {
+            out.println("baseline   " + baseline.cases().size() + " cases x "
+                    + execution.plan().seeds().count() + " seeds = "
+                    + execution.plan().runs() + " runs");
+        }
+
+        @Override
+        public void print(PrintStream out, SweepResult result, double wallSeconds) {
+            costs.measure(execution.plan(), result);
+            SweepLines.printFindings(result, out);
+            report().print(out);
+        }
+
+        @Override
+        public Page page(SweepResult result, Thresholds thresholds, double wallSeconds, String command) {
+            List<String> cost = SweepLines.cost("baseline", result, execution.workers(), wallSeconds);
+            return BaselinePage.of(report(), command, cost);
+        }
+
+        private BaselineReport report() {
+            return new BaselineReport(comparison.cases(), baseline.lockstepVersion(), costs.comparison());
+        }
+
+        @Override
+        public Object toJson(SweepResult result, double wallSeconds) {
+            costs.measure(execution.plan(), result);
+            Map<String, @Nullable Object> json = new LinkedHashMap<>();
+            json.put("baselineVersion", baseline.lockstepVersion());
+            json.put("seeds", baseline.seeds());
+            json.put("complete", result.isComplete());
+            json.put("regression", !isGood());
+            json.put("cases", comparison.cases());
+            SweepLines.putChecks(json, result);
+            json.put("costs", costs.comparison());
+            return json;
+        }
+
+        @Override
+        public boolean isGood() {
+            return comparison.cases().stream().noneMatch(CaseComparison::isRegression) && !costs.isRegression();
+        }
+    }
+
+    /** Measures costs once all runs have ended, and holds them against those of a baseline. */
+    private static final class CostCheck {
+
+        private final CommandSession session;
+        private final @Nullable Costs before;
+        private final int repeat;
+        private final double threshold;
+
+        private @Nullable CostComparison comparison;
+
+        /**
+         * A check that has not begun.
+         *
+         * @param before the costs of the baseline; null if there are none
+         * @param repeat number of JVMs that measure; 0 for no check
+         * @param threshold part by which events may become more expensive
+         *
+         */
+        CostCheck(CommandSession session, @Nullable Costs before, int repeat, double threshold) {
+            this.session = session;
+            this.before = before;
+            this.repeat = repeat;
+            this.threshold = threshold;
+        }
+
+        /** Measures the scenarios of a plan with its first seed, if that was asked for and the runs are complete. */
+        void measure(SweepPlan plan, SweepResult result) {
+            if (before != null && repeat > 0 && result.isComplete()) {
+                List<Scenario> scenarios =
+                        plan.cells().stream().map(Cell::scenario).toList();
+                Costs now = Repetition.measure(scenarios, plan.seeds().at(0), repeat, session);
+                comparison = CostComparison.of(before, now, threshold);
+            }
+        }
+
+        /** How costs compare; null if they were not measured. */
+        @Nullable
+        CostComparison comparison() {
+            return comparison;
+        }
+
+        /** Whether events have become more expensive by more than the threshold. */
+        boolean isRegression() {
+            return comparison != null && comparison.isRegression();
+        }
     }
 }

@@ -2,13 +2,11 @@ package dev.lockstep.cli.study;
 
 import dev.lockstep.bench.Baseline;
 import dev.lockstep.cli.CommandLines;
+import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.HistoryOption;
-import dev.lockstep.cli.JsonOption;
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.history.Document;
 import dev.lockstep.history.HistoryStore;
 import dev.lockstep.report.TextTable;
@@ -16,38 +14,23 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Mixin;
 
 /** {@code lockstep baseline list}. */
-@Command(
-        name = "list",
-        description = "Lists the baselines that are kept in the history.%n",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
-        sortOptions = false)
-public final class BaselineListCommand implements Callable<Integer> {
-
-    private final Terminal terminal;
-
-    @Mixin
-    private final JsonOption json = new JsonOption();
-
-    @Mixin
-    private final HistoryOption history = new HistoryOption();
+@Command(name = "list", description = "List the baselines in the run database.%n")
+public final class BaselineListCommand extends Subcommand {
 
     public BaselineListCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal, SharedOption.JSON, SharedOption.HISTORY);
     }
 
     @Override
-    public Integer call() {
+    protected int execute() {
         List<Document> documents;
-        try (HistoryStore store = history.open(terminal)) {
-            documents = store.documents(NamedBaseline.KIND);
+        try (HistoryStore store = session.openHistory()) {
+            documents = store.documents(BaselinePlace.NamedBaseline.KIND);
         }
-        if (json.isGiven()) {
+        if (session.isJson()) {
             List<Object> baselines = new ArrayList<>();
             for (Document document : documents) {
                 Map<String, Object> baseline = new LinkedHashMap<>();
@@ -56,15 +39,14 @@ public final class BaselineListCommand implements Callable<Integer> {
                 baseline.put("lockstepVersion", document.lockstepVersion());
                 baselines.add(baseline);
             }
-            terminal.out().println(LockstepMapper.json().write(Map.of("baselines", baselines)));
+            session.printJson(Map.of("baselines", baselines));
         } else if (documents.isEmpty()) {
-            terminal.out()
-                    .println("no baseline is kept so far: '" + CommandLines.mention("baseline save NAME")
-                            + "' keeps one");
+            session.out()
+                    .println("no saved baselines: '" + CommandLines.mention("baseline save NAME") + "' creates one");
         } else {
-            terminal.out().println(table(documents));
+            session.out().println(table(documents));
         }
-        terminal.out().flush();
+
         return ExitCode.HELD;
     }
 

@@ -1,15 +1,25 @@
 package dev.lockstep.cli.study;
 
+import dev.lockstep.bench.BaselineRecorder;
 import dev.lockstep.bench.BenchSuite;
 import dev.lockstep.bench.Spawning;
-import dev.lockstep.cli.Failures;
-import dev.lockstep.cli.HistoryOption;
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.cli.CommandSession;
+import dev.lockstep.cli.CommandSession.SharedOption;
+import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
+import dev.lockstep.cost.Costs;
+import dev.lockstep.page.Page;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.CellColumns;
 import dev.lockstep.sweep.SweepExecution;
-import dev.lockstep.sweep.SweepFailedException;
+import dev.lockstep.sweep.SweepResult;
+import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.threshold.Thresholds;
-import java.util.concurrent.Callable;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
@@ -17,21 +27,13 @@ import picocli.CommandLine.Parameters;
 /** {@code lockstep baseline save}. */
 @Command(
         name = "save",
-        description =
-                "Runs a suite as 'lockstep bench' does, without the cases that take minutes, and keeps fingerprint and figures"
-                        + " of each run.%n",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
-        sortOptions = false)
-public final class BaselineSaveCommand implements Callable<Integer> {
-
-    private final Terminal terminal;
+        description = "Run a benchmark suite without its long-running cases, and save the fingerprint and"
+                + " metrics of each run.%n")
+public final class BaselineSaveCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "NAME",
-            description =
-                    "What the baseline is called in the history, or a file that ends in .json; one that is there is"
-                            + " replaced.")
+            description = "A name in the run database, or a .json file. Replaces an existing baseline.")
     private String name = "";
 
     @Mixin
@@ -40,28 +42,109 @@ public final class BaselineSaveCommand implements Callable<Integer> {
     @Mixin
     private final Repetition repetition = new Repetition();
 
-    @Mixin
-    private final HistoryOption history = new HistoryOption();
-
     public BaselineSaveCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal, SharedOption.HISTORY);
     }
 
     @Override
-    public Integer call() {
-        BaselinePlace place = BaselinePlace.of(name, history, terminal);
+    protected int execute() {
+        BaselinePlace place = BaselinePlace.of(name, session);
         place.requireWritable();
         int repeat = repetition.count(0);
         BenchSuite suite = selection.suite().withoutAlone();
         SweepExecution execution = selection.execution(suite);
-        try {
-            BenchOutput bench = new BenchOutput(suite, execution, Spawning.measure(suite), selection::again, null);
-            BaselineSaveOutput output = new BaselineSaveOutput(terminal, execution, bench, place, repeat);
-            return new SweepSession(terminal, execution, output, Thresholds.none(), false, null)
-                    .run(history.begin(
-                            terminal, selection.name(), execution.plan().runs()));
-        } catch (SweepFailedException e) {
-            return Failures.defect(e, terminal);
+
+        BenchOutput bench = new BenchOutput(suite, execution, Spawning.measure(suite), selection::again, null);
+        BaselineSaveOutput output = new BaselineSaveOutput(session, execution, bench, place, repeat);
+        return new SweepSession(session, execution, output, Thresholds.none(), null).run(selection.name());
+    }
+
+    /** What {@code lockstep bench} shows, kept as a baseline once all runs have ended. */
+    private static final class BaselineSaveOutput implements SweepOutput {
+
+        private final CommandSession session;
+        private final SweepExecution execution;
+        private final BenchOutput bench;
+        private final BaselineRecorder recorder;
+        private final BaselinePlace place;
+        private final int repeat;
+
+        /**
+         * An output.
+         *
+         * @param repeat number of JVMs that measure costs; 0 for none
+         */
+        BaselineSaveOutput(
+                CommandSession session, SweepExecution execution, BenchOutput bench, BaselinePlace place, int repeat) {
+            this.session = session;
+            this.execution = execution;
+            this.bench = bench;
+            this.recorder = new BaselineRecorder(execution.plan());
+            this.place = place;
+            this.repeat = repeat;
+        }
+
+        @Override
+        public void completed(SweepRun run) {
+            bench.completed(run);
+            recorder.completed(run);
+        }
+
+        @Override
+        public void printHeading(PrintStream out) {
+            bench.printHeading(out);
+        }
+
+        @Override
+        public void print(PrintStream out, SweepResult result, double wallSeconds) {
+            bench.print(out, result, wallSeconds);
+            if (!result.isComplete()) {
+                return;
+            }
+            Costs costs = null;
+            if (repeat > 0) {
+                out.flush();
+                List<Scenario> scenarios =
+                        execution.plan().cells().stream().map(Cell::scenario).toList();
+                costs = Repetition.measure(scenarios, execution.plan().seeds().at(0), repeat, session);
+                out.println(String.format(
+                        Locale.ROOT,
+                        "costs        measured in %d JVMs; a step of the calibration load takes %.1f ns",
+                        repeat,
+                        costs.calibrationNanos()));
+            }
+            place.save(recorder.baseline(costs));
+            out.println("baseline     " + place.text());
+        }
+
+        @Override
+        public boolean isGood() {
+            return bench.isGood();
+        }
+
+        @Override
+        public Page page(SweepResult result, Thresholds thresholds, double wallSeconds, String command) {
+            return bench.page(result, thresholds, wallSeconds, command);
+        }
+
+        @Override
+        public Object toJson(SweepResult result, double wallSeconds) {
+            return bench.toJson(result, wallSeconds);
+        }
+
+        @Override
+        public CellColumns columns() {
+            return bench.columns();
+        }
+
+        @Override
+        public void kept(Path folder) {
+            bench.kept(folder);
+        }
+
+        @Override
+        public void write(SweepResult result, PrintStream stream) {
+            bench.write(result, stream);
         }
     }
 }

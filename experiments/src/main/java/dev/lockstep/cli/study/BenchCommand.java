@@ -2,23 +2,18 @@ package dev.lockstep.cli.study;
 
 import dev.lockstep.bench.BenchSuite;
 import dev.lockstep.bench.Spawning;
+import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Failures;
-import dev.lockstep.cli.HistoryOption;
-import dev.lockstep.cli.JsonOption;
-import dev.lockstep.cli.Lockstep;
-import dev.lockstep.cli.ReportOption;
+import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.SetOption;
+import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
-import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.report.SuiteTable;
 import dev.lockstep.sweep.SweepExecution;
-import dev.lockstep.sweep.SweepFailedException;
 import dev.lockstep.threshold.Thresholds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -27,11 +22,7 @@ import picocli.CommandLine.Option;
 /** {@code lockstep bench}. */
 @Command(
         name = "bench",
-        description =
-                "Runs a suite of named cases and grades each by its targets: target, acceptable, critical, or missed.%n",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
-        sortOptions = false,
+        description = "Run a benchmark suite and grade each case: target, acceptable, critical or missed.%n",
         footer = {
             "",
             "Examples:",
@@ -39,14 +30,13 @@ import picocli.CommandLine.Option;
             "  lockstep bench --quick --category latency --category faults",
             "  lockstep bench --case raft-sustained",
             "",
-            "With --quick it takes less than a minute on two cores. Without, it also runs the cases that take minutes, one",
-            "after the other: about half an hour of CPU time in all, most of it for those that simulate a day.",
-            "The exit code is 1 if a case misses even what is critical, or a check fails. A file with cases and bounds",
-            "of your own has the form of the usual suite, dev/lockstep/bench/standard-suite.yaml."
+            "--quick takes less than a minute on two cores. The full suite adds long-running cases, run",
+            "sequentially: about half an hour of CPU time, mostly for those that simulate a day. For the",
+            "format of a custom suite, see dev/lockstep/bench/standard-suite.yaml.",
+            "",
+            "The exit code is 1 if a case misses its critical threshold or a check fails."
         })
-public final class BenchCommand implements Callable<Integer> {
-
-    private final Terminal terminal;
+public final class BenchCommand extends Subcommand {
 
     @Mixin
     private final SuiteSelection selection = new SuiteSelection();
@@ -57,58 +47,36 @@ public final class BenchCommand implements Callable<Integer> {
     @Option(
             names = "--csv",
             paramLabel = "FILE",
-            description = "Writes each figure with its bounds as a row of a CSV file.")
+            description = "Write a CSV file with one row per metric and its thresholds.")
     private @Nullable Path csv;
 
-    @Mixin
-    private final JsonOption json = new JsonOption();
-
-    @Mixin
-    private final HistoryOption history = new HistoryOption();
-
-    @Mixin
-    private final ReportOption report = new ReportOption();
-
-    @Option(names = "--list", description = "Lists the cases, and runs none.")
+    @Option(names = "--list", description = "List the cases without running them.")
     private boolean list;
 
     public BenchCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
     @Override
-    public Integer call() {
+    protected int execute() {
         if (csv != null) {
-            ReportOption.requireWritable(csv);
+            OptionValues.requireWritable(csv);
         }
         BenchSuite suite = selection.suite().with(changes.assignments());
         if (list) {
-            print(new SuiteTable(suite));
+            SuiteTable cases = new SuiteTable(suite);
+            session.print(cases::toJson, cases::print);
             return ExitCode.HELD;
         }
         SweepExecution execution = selection.execution(suite);
-        try {
-            BenchOutput output = new BenchOutput(suite, execution, Spawning.measure(suite), this::again, csv);
-            return new SweepSession(terminal, execution, output, Thresholds.none(), json.isGiven(), null)
-                    .reportingTo(report)
-                    .run(history.begin(
-                            terminal, selection.name(), execution.plan().runs()));
-        } catch (SweepFailedException e) {
-            return Failures.defect(e, terminal);
-        }
+
+        BenchOutput output = new BenchOutput(suite, execution, Spawning.measure(suite), this::again, csv);
+        return new SweepSession(session, execution, output, Thresholds.none(), null).run(selection.name());
     }
 
     private List<String> again(String name, List<String> assignments) {
         List<String> all = new ArrayList<>(changes.assignments());
         all.addAll(assignments);
         return selection.again(name, all);
-    }
-
-    private void print(SuiteTable cases) {
-        if (json.isGiven()) {
-            terminal.out().println(LockstepMapper.json().write(cases.toJson()));
-        } else {
-            cases.print(terminal.out());
-        }
     }
 }

@@ -72,7 +72,7 @@ final class BenchOutput implements SweepOutput {
         int alone = execution.plan().alone();
         int others = suite.cases().size() - alone;
         int seeds = execution.plan().seeds().count();
-        String last = alone == 0 ? "" : " and " + alone + " that take minutes, once";
+        String last = alone == 0 ? "" : " and " + alone + " long-running, once each";
         out.println("bench   " + others + " cases x " + seeds + " seeds" + last + " = "
                 + execution.plan().runs() + " runs");
     }
@@ -115,7 +115,7 @@ final class BenchOutput implements SweepOutput {
     public void write(SweepResult result, PrintStream stream) {
         if (csv != null) {
             AtomicFiles.write(csv, report(result).toCsv());
-            stream.println("figures      " + csv);
+            stream.println("metrics      " + csv);
         }
     }
 

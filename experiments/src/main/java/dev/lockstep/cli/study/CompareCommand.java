@@ -1,29 +1,39 @@
 package dev.lockstep.cli.study;
 
+import dev.lockstep.cli.CommandSession;
+import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Failures;
-import dev.lockstep.cli.HistoryOption;
-import dev.lockstep.cli.JsonOption;
-import dev.lockstep.cli.Lockstep;
-import dev.lockstep.cli.OutputFolder;
-import dev.lockstep.cli.ReportOption;
+import dev.lockstep.cli.OptionValues;
+import dev.lockstep.cli.ScenarioSource;
+import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.Workers;
 import dev.lockstep.comparison.StoredComparison;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.ShareText;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.page.Page;
+import dev.lockstep.report.ComparisonPage;
+import dev.lockstep.report.ComparisonReport;
+import dev.lockstep.report.FaultNotes;
+import dev.lockstep.scenario.CatalogEntry;
+import dev.lockstep.scenario.IneffectiveFaults;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.ArmGrid;
+import dev.lockstep.sweep.Arms;
+import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.StoredFaults;
 import dev.lockstep.sweep.SweepExecution;
-import dev.lockstep.sweep.SweepFailedException;
 import dev.lockstep.sweep.SweepFolder;
+import dev.lockstep.sweep.Variant;
 import dev.lockstep.threshold.Thresholds;
+import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -33,101 +43,92 @@ import picocli.CommandLine.Parameters;
 /** {@code lockstep compare}. */
 @Command(
         name = "compare",
-        description =
-                "Runs scenarios beside each other with the same seeds and random numbers, alone or in each cell of a"
-                        + " grid, and tells what differs from the first one, with 95 %% intervals over the pairs.%n",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
-        sortOptions = false,
+        description = "Compare scenarios in paired runs with common random numbers, optionally in each cell of"
+                + " a parameter grid. Reports differences from the first scenario with 95%% confidence"
+                + " intervals.%n",
         footer = {
             "",
             "Examples:",
-            "  lockstep compare raft-across-regions --arm network.loss=0.01 --arm nodes=7,clients=7 --set faults=[]",
+            "  lockstep compare raft-across-regions --arm network.loss=0.01 --arm nodes=7,clients=7 \\",
+            "      --set faults=[]",
             "  lockstep compare my-raft.yaml my-pbft.yaml --seeds 1..20 --measure latencyP99Millis",
             "  lockstep compare raft-quorums pbft-quorums --set nodes=4,16,64 --seeds 1..5",
             "  lockstep compare --stored before after",
             "",
-            "Values that are sampled for the same purpose are the same in all arms as far as they mean the same there:",
-            "arrivals, operations, delays. The exit code is 0 whatever differs, and 1 if a check fails in a run."
+            "Arms share their random arrivals, operations and delays wherever these are comparable. The exit",
+            "code is 1 if a check fails; differences do not affect it."
         })
-public final class CompareCommand implements Callable<Integer> {
-
-    private final Terminal terminal;
+public final class CompareCommand extends Subcommand {
 
     @Parameters(
             paramLabel = "SCENARIO",
             arity = "0..*",
-            description = "Names out of 'lockstep list', or YAML files. The others are compared with the first one.")
+            description = "YAML files or names from 'lockstep list experiments'. The first is the reference.")
     private List<String> scenarios = new ArrayList<>();
 
     @Option(
             names = "--arm",
             paramLabel = "PATH=V,PATH=V",
-            description = "One more to compare: the first scenario with these changes. May be repeated.")
+            description = "Add an arm: the first scenario with these overrides. Repeatable.")
     private List<String> changes = new ArrayList<>();
 
     @Option(
             names = "--set",
             paramLabel = "PATH=V1,V2",
-            description = "Sets a field in all of them. With several values they are compared at each, as in a sweep."
-                    + " May be repeated.")
+            description = "Override a field in all arms. With several values, compare the arms at each value."
+                    + " Repeatable.")
     private List<String> assignments = new ArrayList<>();
 
     @Option(
             names = "--variant",
             paramLabel = "NAME:PATH=V,PATH=V",
-            description = "They are compared with these changes, too, under this name, such as WAN:network.loss=0.01;"
-                    + " NAME: alone changes nothing. May be repeated.")
+            description = "Compare the arms under a named set of overrides, such as WAN:network.loss=0.01. NAME:"
+                    + " alone overrides nothing. Repeatable.")
     private List<String> variants = new ArrayList<>();
 
     @Option(
             names = "--stored",
             paramLabel = "DIR",
             arity = "2",
-            description = "Compares two sweeps that --out has kept, in place of running anything.")
+            description = "Compare two sweeps saved with --out instead of running scenarios.")
     private List<Path> stored = new ArrayList<>();
 
     @Option(
             names = "--seeds",
             paramLabel = "SEEDS",
             defaultValue = "1..10",
-            description = "The seeds of each, at least two; ${DEFAULT-VALUE} if not given.")
+            description = "Seeds per arm, at least two. Default: ${DEFAULT-VALUE}.")
     private String seeds = "";
 
     @Option(
             names = "--measure",
             paramLabel = "NAME",
-            description = "A figure to compare, in place of throughput, latency, messages and CPU. May be repeated.")
+            description = "A metric to compare. Repeatable. Default: throughput, latency, messages and CPU.")
     private List<String> measures = new ArrayList<>();
 
     @Option(
             names = "--smallest",
-            paramLabel = "SHARE",
+            paramLabel = "FRACTION",
             defaultValue = "1%",
-            description = "A smaller difference is no finding, however sure it is; ${DEFAULT-VALUE} if not given.")
+            description = "Minimum effect size. Smaller differences are not findings, even if statistically"
+                    + " significant. Default: ${DEFAULT-VALUE}.")
     private String smallest = "";
 
     @Mixin
     private Workers workers = new Workers();
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Keeps every run in DIR, as 'lockstep sweep' does.")
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            description = "Save every run in DIR, in the format of 'lockstep sweep'.")
     private @Nullable Path out;
 
-    @Mixin
-    private final JsonOption json = new JsonOption();
-
-    @Mixin
-    private final HistoryOption history = new HistoryOption();
-
-    @Mixin
-    private final ReportOption report = new ReportOption();
-
     public CompareCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
     @Override
-    public Integer call() {
+    protected int execute() {
         if (!stored.isEmpty()) {
             return compareStored();
         }
@@ -137,17 +138,12 @@ public final class CompareCommand implements Callable<Integer> {
         SweepMeasures.requireShared(measures, execution.plan().cells());
         if (out != null) {
             SweepFolder.requireFree(out);
-            OutputFolder.prepare(out);
+            OptionValues.createOutputDirectory(out);
         }
-        try {
-            ComparisonOutput output = new ComparisonOutput(execution, measures, size);
-            return new SweepSession(terminal, execution, output, Thresholds.none(), json.isGiven(), out)
-                    .reportingTo(report)
-                    .run(history.begin(
-                            terminal, execution.plan().name(), execution.plan().runs()));
-        } catch (SweepFailedException e) {
-            return Failures.defect(e, terminal);
-        }
+
+        ComparisonOutput output = new ComparisonOutput(execution, measures, size);
+        return new SweepSession(session, execution, output, Thresholds.none(), out)
+                .run(execution.plan().name());
     }
 
     private static double share(String text) {
@@ -165,11 +161,12 @@ public final class CompareCommand implements Callable<Integer> {
     private SweepExecution prepare() {
         if (scenarios.isEmpty()) {
             throw new InvalidInputException(
-                    "SCENARIO must be named, and something to compare it with; or --stored DIR DIR");
+                    "SCENARIO is required, with a second scenario or --arm; or use --stored DIR DIR");
         }
         Seeds wanted = Seeds.parse(seeds);
         if (wanted.count() < 2) {
-            throw new InvalidInputException("--seeds " + seeds + " must be at least two: an interval takes two pairs");
+            throw new InvalidInputException(
+                    "--seeds " + seeds + " must be at least two: a confidence interval requires two pairs");
         }
         ArmGrid grid = new ComparedArms(scenarios, changes, assignments, variants).grid();
         return grid.prepare(wanted, workers.count());
@@ -182,7 +179,7 @@ public final class CompareCommand implements Callable<Integer> {
                 || !variants.isEmpty()
                 || out != null) {
             throw new InvalidInputException("--stored " + stored.get(0) + " " + stored.get(1)
-                    + " must stand without SCENARIO, --arm, --set, --variant and --out: nothing is run");
+                    + " must not be combined with SCENARIO, --arm, --set, --variant or --out");
         }
         StoredComparison comparison = new StoredComparison(stored.get(0), stored.get(1));
         requireKnown(comparison.metrics());
@@ -191,8 +188,8 @@ public final class CompareCommand implements Callable<Integer> {
                 SweepMeasures.compared(measures, comparison.measures()),
                 share(smallest),
                 StoredFaults.read(stored));
-        output.print(terminal.out(), json.isGiven());
-        report.write(output::page, json.messages(terminal));
+        output.print(session);
+        session.writeReport(output::page);
         return ExitCode.HELD;
     }
 
@@ -200,6 +197,114 @@ public final class CompareCommand implements Callable<Integer> {
         List<String> unknown = SweepMeasures.unknown(measures, metrics);
         if (!unknown.isEmpty()) {
             throw new InvalidInputException(unknown.get(0));
+        }
+    }
+
+    /**
+     * How a stored sweep differs from another one.
+     *
+     * @param measures the figures that are looked at
+     * @param smallest the smallest relative difference that is a finding
+     * @param faults those that had no effect, by directory
+     */
+    private record StoredOutput(
+            StoredComparison comparison, List<String> measures, double smallest, IneffectiveFaults faults) {
+
+        void print(CommandSession session) {
+            ComparisonReport report = report();
+            PrintStream out = session.out();
+            if (session.isJson()) {
+                Map<String, Object> object = new LinkedHashMap<>(report.toJson());
+                object.put("pairs", comparison.pairs());
+                object.put("notes", comparison.notes());
+                object.put("undecided", comparison.undecided());
+                session.printJson(FaultNotes.inJson(object, faults));
+            } else {
+                out.println(
+                        "compare   " + String.join(" | ", report.comparison().arms()) + "   " + comparison.pairs()
+                                + " pairs of stored runs");
+                FaultNotes.of(faults).forEach(out::println);
+                report.print(out);
+                comparison.notes().forEach(out::println);
+            }
+        }
+
+        /**
+         * The same as a page.
+         *
+         * @param command what a reader types to have it again
+         */
+        Page page(String command) {
+            return FaultNotes.on(ComparisonPage.ofStored(report(), command, comparison.notes()), faults);
+        }
+
+        private ComparisonReport report() {
+            return new ComparisonReport(comparison.compare(measures), smallest);
+        }
+    }
+
+    /**
+     * What {@code lockstep compare} runs beside each other.
+     *
+     * @param scenarios names out of the catalogue, or files; at least one
+     * @param changes each makes one more arm out of the first scenario
+     * @param assignments set in all arms; those with several values are the axes of a grid
+     * @param variants named variations of all arms
+     */
+    private record ComparedArms(
+            List<String> scenarios, List<String> changes, List<String> assignments, List<String> variants) {
+
+        /**
+         * The arms on their grid.
+         *
+         * @throws InvalidInputException if there is only one, or something cannot be read
+         */
+        ArmGrid grid() {
+            ArmGrid grid = new ArmGrid();
+            List<String> fixed = new ArrayList<>();
+            List<Axis> axes = new ArrayList<>();
+            for (String assignment : assignments) {
+                Axis axis = Axis.parse(assignment);
+                if (axis.values().size() > 1) {
+                    axes.add(axis);
+                    grid.axis(axis);
+                } else {
+                    fixed.add(assignment);
+                }
+            }
+            variants.forEach(variant -> grid.variant(Variant.parse(variant)));
+            for (String name : scenarios) {
+                CatalogEntry entry = ScenarioSource.find(name);
+                ScenarioTree tree = ScenarioSource.tree(entry).with(fixed);
+                grid.arm(tree.toJson().path("name").asText(entry.name()), tree);
+            }
+            ScenarioTree first = ScenarioSource.tree(ScenarioSource.find(scenarios.get(0)));
+            for (String change : changes) {
+                List<String> own = Arms.assignments(change);
+                requireAssignments(change, own);
+                axes.forEach(axis -> requireFree(axis, change, own));
+                grid.arm(change, first.with(fixed).with(own));
+            }
+            if (grid.arms() < 2) {
+                throw new InvalidInputException(
+                        "SCENARIO " + scenarios.get(0)
+                                + " must be compared with something: name a second scenario, or a change such as --arm nodes=7");
+            }
+            return grid;
+        }
+
+        private static void requireAssignments(String change, List<String> own) {
+            if (own.stream().anyMatch(assignment -> assignment.indexOf('=') < 1)) {
+                throw new InvalidInputException("--arm " + change
+                        + " must have the form path=value,path=value, such as network.loss=0.01,nodes=7");
+            }
+        }
+
+        private static void requireFree(Axis axis, String change, List<String> own) {
+            if (own.stream().anyMatch(assignment -> assignment.startsWith(axis.path() + "="))) {
+                throw new InvalidInputException("--arm " + change + " must not set " + axis.path()
+                        + ", which has several values in --set " + axis.path() + "=" + String.join(",", axis.values()));
+            }
         }
     }
 }

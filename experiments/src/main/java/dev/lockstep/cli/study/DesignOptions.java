@@ -21,25 +21,27 @@ final class DesignOptions {
             names = "--design",
             paramLabel = "NAME",
             converter = KindName.class,
-            description =
-                    "Which combinations of values are run: grid, for all of them, or as many as --cells says, drawn by"
-                            + " random, latin-hypercube or sobol; a range such as 0..0.2 needs no step then.")
+            description = "Experimental design: grid runs every combination; random, latin-hypercube and sobol"
+                    + " sample --cells combinations and accept ranges without a step, such as 0..0.2.")
     private Design.@Nullable Kind kind;
 
-    @Option(names = "--cells", paramLabel = "N", description = "How many combinations a design other than grid has.")
+    @Option(
+            names = "--cells",
+            paramLabel = "N",
+            description = "Number of combinations to sample, for designs other than grid.")
     private @Nullable Integer cells;
 
     @Option(
             names = "--design-seed",
             paramLabel = "SEED",
-            description = "Decides what a design draws; 1 if not given. The seeds of the runs are another matter.")
+            description = "Seed for sampling the design, independent of the run seeds. Default: 1.")
     private @Nullable Long seed;
 
     @Option(
             names = "--constraint",
             paramLabel = "CONDITION",
-            description = "Leaves out the combinations that do not meet it, such as 'options.heartbeatInterval * 2 <"
-                    + " options.electionTimeoutMin'. May be repeated.")
+            description = "Run only combinations that satisfy this condition, such as 'options.heartbeatInterval *"
+                    + " 2 < options.electionTimeoutMin'. Repeatable.")
     private List<String> constraints = new ArrayList<>();
 
     /** Tells a sweep what was given here or else in its file. Returns it. */

@@ -1,21 +1,25 @@
 package dev.lockstep.cli.study;
 
 import dev.lockstep.bottleneck.BottleneckAnalysis;
-import dev.lockstep.cli.Failures;
-import dev.lockstep.cli.HistoryOption;
-import dev.lockstep.cli.JsonOption;
-import dev.lockstep.cli.Lockstep;
+import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ProgressDisplay;
-import dev.lockstep.cli.ReportOption;
 import dev.lockstep.cli.SetOption;
+import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.Workers;
+import dev.lockstep.page.Page;
+import dev.lockstep.report.DiagnosisPage;
+import dev.lockstep.report.DiagnosisReport;
+import dev.lockstep.report.SweepLines;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;
-import dev.lockstep.sweep.SweepFailedException;
+import dev.lockstep.sweep.SweepResult;
+import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.threshold.Thresholds;
-import java.util.concurrent.Callable;
+import java.io.PrintStream;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -26,29 +30,21 @@ import picocli.CommandLine.Parameters;
 /** {@code lockstep diagnose}. */
 @Command(
         name = "diagnose",
-        description =
-                "Finds what holds a scenario back: looks for the signs of limits, runs what would lift each of them,"
-                        + " and tells what that gains.%n",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
-        sortOptions = false,
+        description = "Find the bottleneck of a scenario: identify candidates, simulate a remedy for each, and"
+                + " report the improvement.%n",
         footer = {
             "",
             "Example:",
             "  lockstep diagnose my-raft.yaml --maximize throughput",
             "",
-            "Changes of the setting are run, and what-ifs: a CPU, network card or disk twice as fast tells how much"
-                    + " each",
-            "of them limits. All run with the same seeds and random numbers as the scenario as it is. If no goal is"
-                    + " given,",
-            "it is more throughput where clients wait or do not get what they ask for, and else less latency.p99. The",
-            "exit code is 0 whatever limits, and 1 if a check fails in a run."
+            "Tries configuration changes and what-if scenarios (a CPU, NIC or disk twice as fast) with the",
+            "same seeds and random numbers as the original. The default goal is higher throughput for",
+            "closed-loop or overloaded workloads, and lower latency.p99 otherwise. The exit code is 1 if a",
+            "check fails; bottlenecks do not affect it."
         })
-public final class DiagnoseCommand implements Callable<Integer> {
+public final class DiagnoseCommand extends Subcommand {
 
-    private final Terminal terminal;
-
-    @Parameters(paramLabel = "SCENARIO", description = "A name out of 'lockstep list', or a YAML file.")
+    @Parameters(paramLabel = "SCENARIO", description = "A YAML file or a name from 'lockstep list experiments'.")
     private String scenario = "";
 
     @ArgGroup(exclusive = true)
@@ -58,7 +54,7 @@ public final class DiagnoseCommand implements Callable<Integer> {
             names = "--seeds",
             paramLabel = "SEEDS",
             defaultValue = "1..5",
-            description = "The seeds of each change, at least two; ${DEFAULT-VALUE} if not given.")
+            description = "Seeds per change, at least two. Default: ${DEFAULT-VALUE}.")
     private String seeds = "";
 
     @Mixin
@@ -67,40 +63,75 @@ public final class DiagnoseCommand implements Callable<Integer> {
     @Mixin
     private Workers workers = new Workers();
 
-    @Mixin
-    private final ReportOption report = new ReportOption();
-
-    @Mixin
-    private final HistoryOption history = new HistoryOption();
-
-    @Mixin
-    private final JsonOption json = new JsonOption();
-
     public DiagnoseCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
     @Override
-    public Integer call() {
+    protected int execute() {
         Scenario changed = changes.changed(scenario);
         int runsAtOnce = workers.count();
-        try {
-            BottleneckAnalysis analysis = observe(changed, runsAtOnce);
-            SweepExecution execution = analysis.prepare(runsAtOnce);
-            DiagnosisOutput output = new DiagnosisOutput(analysis, execution);
-            return new SweepSession(terminal, execution, output, Thresholds.none(), json.isGiven(), null)
-                    .reportingTo(report)
-                    .run(history.begin(
-                            terminal, changed.name(), execution.plan().runs()));
-        } catch (SweepFailedException e) {
-            return Failures.defect(e, terminal);
-        }
+
+        BottleneckAnalysis analysis = observe(changed, runsAtOnce);
+        SweepExecution execution = analysis.prepare(runsAtOnce);
+        DiagnosisOutput output = new DiagnosisOutput(analysis, execution);
+        return new SweepSession(session, execution, output, Thresholds.none(), null).run(changed.name());
     }
 
     private BottleneckAnalysis observe(Scenario changed, int runsAtOnce) {
-        try (ProgressDisplay progress = ProgressDisplay.ofSweep(terminal, !json.isGiven())) {
+        try (ProgressDisplay progress = ProgressDisplay.ofSweep(session)) {
             return BottleneckAnalysis.observe(
                     changed, Seeds.parse(seeds), goal == null ? null : goal.of(changed), runsAtOnce, progress);
+        }
+    }
+
+    /** What holds a scenario back. */
+    private static final class DiagnosisOutput implements SweepOutput {
+
+        private final BottleneckAnalysis analysis;
+        private final SweepExecution execution;
+
+        DiagnosisOutput(BottleneckAnalysis analysis, SweepExecution execution) {
+            this.analysis = analysis;
+            this.execution = execution;
+        }
+
+        @Override
+        public void completed(SweepRun run) {
+            analysis.completed(run);
+        }
+
+        @Override
+        public void printHeading(PrintStream out) {
+            int proposals = execution.plan().cells().size() - 1;
+            out.println("diagnose   scenario " + execution.plan().name() + " and " + proposals + " proposals   "
+                    + execution.plan().seeds().count() + " seeds = "
+                    + execution.plan().runs() + " runs");
+        }
+
+        @Override
+        public void print(PrintStream out, SweepResult result, double wallSeconds) {
+            new DiagnosisReport(analysis.diagnosis()).print(out);
+            SweepLines.cost("diagnose", result, execution.workers(), wallSeconds)
+                    .forEach(out::println);
+            SweepLines.printChecks(result, out);
+        }
+
+        @Override
+        public Page page(SweepResult result, Thresholds thresholds, double wallSeconds, String command) {
+            return DiagnosisPage.of(analysis.diagnosis(), result.held(), command);
+        }
+
+        @Override
+        public Object toJson(SweepResult result, double wallSeconds) {
+            Map<String, Object> json = new LinkedHashMap<>(new DiagnosisReport(analysis.diagnosis()).toJson());
+            json.put("runs", result.runs());
+            json.put("complete", result.isComplete());
+            json.put("failed", result.failed());
+            SweepLines.putChecks(json, result);
+            json.put("wallSeconds", wallSeconds);
+            json.put("cpuSeconds", result.cpuSeconds());
+            return json;
         }
     }
 }

@@ -11,12 +11,12 @@ final class GoalOption {
 
     @Option(
             names = "--maximize",
-            paramLabel = "MEASURE",
-            description = "What should become more: throughput, or any other measure that thresholds know, or"
-                    + " saturation, the highest rate of an open loop at which the bounds are kept.")
+            paramLabel = "METRIC",
+            description = "The metric to maximize, such as throughput, or 'saturation': the highest open-loop rate"
+                    + " that meets the thresholds.")
     private @Nullable String maximized;
 
-    @Option(names = "--minimize", paramLabel = "MEASURE", description = "What should become less, such as latency.p99.")
+    @Option(names = "--minimize", paramLabel = "METRIC", description = "The metric to minimize, such as latency.p99.")
     private @Nullable String minimized;
 
     /** The goal, which is about runs of a scenario. */

@@ -71,6 +71,6 @@ record KnownSetting(Setting setting, long runs, double mean) {
     String text(TuningPlan plan) {
         return "known        " + String.join(" ", setting.assignments()) + ": "
                 + plan.goal().text(mean) + " in " + runs + (runs == 1 ? " run" : " runs")
-                + " of the history; it is tried first";
+                + " from the run database; trying it first";
     }
 }

@@ -1,13 +1,11 @@
 package dev.lockstep.cli.study;
 
-import dev.lockstep.cli.JsonOption;
-import dev.lockstep.cli.Lockstep;
-import dev.lockstep.cli.OutputFolder;
-import dev.lockstep.cli.ReportOption;
+import dev.lockstep.cli.CommandSession.SharedOption;
+import dev.lockstep.cli.OptionValues;
+import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.ThresholdOption;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.recording.Recorder;
 import dev.lockstep.sweep.ShardedSweep;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFolder;
@@ -15,7 +13,6 @@ import dev.lockstep.threshold.Thresholds;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,49 +21,41 @@ import picocli.CommandLine.Parameters;
 /** {@code lockstep merge}. */
 @Command(
         name = "merge",
-        description =
-                "Puts the shards of a sweep together, and tells what 'lockstep sweep' would have told of all runs. The"
-                        + " files are the same as if there had been no shards.%n",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
-        sortOptions = false,
+        description = "Combine the shards of a sweep. The report and files are the same as those of an"
+                + " unsharded sweep.%n",
         footer = {
             "",
             "Example:",
             "  lockstep sweep study.yaml --shard 1/2 --out part-1      # and 2/2 on another machine",
             "  lockstep merge part-1 part-2 --out study"
         })
-public final class MergeCommand implements Callable<Integer> {
+public final class MergeCommand extends Subcommand {
 
-    private final Terminal terminal;
-
-    @Parameters(paramLabel = "DIR", arity = "1..*", description = "The folder of each shard, in any order.")
+    @Parameters(paramLabel = "DIR", arity = "1..*", description = "The shard directories, in any order.")
     private List<Path> folders = new ArrayList<>();
 
-    @Option(names = "--out", paramLabel = "DIR", required = true, description = "Where the whole sweep is kept.")
+    @Option(
+            names = "--out",
+            paramLabel = "DIR",
+            required = true,
+            description = "Output directory for the merged sweep. Required.")
     private Path out = Path.of("");
 
     @Option(
             names = "--measure",
             paramLabel = "NAME",
-            description = "A column of the table, in place of throughput and latency. May be repeated.")
+            description = "A metric to show as a column. Repeatable. Default: throughput and latency.")
     private List<String> measures = new ArrayList<>();
 
     @Mixin
     private final ThresholdOption thresholds = new ThresholdOption();
 
-    @Mixin
-    private final JsonOption json = new JsonOption();
-
-    @Mixin
-    private final ReportOption report = new ReportOption();
-
     public MergeCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal, SharedOption.JSON, SharedOption.REPORT);
     }
 
     @Override
-    public Integer call() {
+    protected int execute() {
         SweepFolder.requireFree(out);
         try (ShardedSweep shards = ShardedSweep.open(folders)) {
             SweepExecution execution = shards.execution();
@@ -77,11 +66,9 @@ public final class MergeCommand implements Callable<Integer> {
             }
             Thresholds bounds =
                     Thresholds.parse(thresholds.texts(), execution.plan().metrics());
-            OutputFolder.prepare(out);
-            return new SweepSession(
-                            terminal, execution, new GridOutput(execution, measures), bounds, json.isGiven(), out)
-                    .reportingTo(report)
-                    .run(Recorder.none());
+            OptionValues.createOutputDirectory(out);
+            return new SweepSession(session, execution, new GridOutput(execution, measures), bounds, out)
+                    .run(execution.plan().name());
         }
     }
 }

@@ -1,7 +1,7 @@
 package dev.lockstep.cli.study;
 
+import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ProgressDisplay;
-import dev.lockstep.cli.Terminal;
 import dev.lockstep.cost.CostProcesses;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.data.InvalidInputException;
@@ -21,10 +21,9 @@ final class Repetition {
     @Option(
             names = "--repeat",
             paramLabel = "N",
-            description =
-                    "Measures what an event costs in CPU time, too, in N fresh JVMs one after the other: at least 5,"
-                            + " some 30 s of CPU each and more for large suites; 0 for not at all. If not given:"
-                            + " save does not, compare does as the baseline did.")
+            description = "Also measure CPU time per event in N fresh JVMs, run sequentially: at least 5, or 0 to"
+                    + " disable. Each takes about 30 s of CPU, more for large suites. Default: 0 for save, the"
+                    + " baseline's count for compare.")
     private @Nullable Integer count;
 
     /**
@@ -42,8 +41,8 @@ final class Repetition {
     }
 
     /** Measures scenarios in so many JVMs, and shows how far it has come. */
-    static Costs measure(List<Scenario> scenarios, long seed, int count, Terminal terminal, boolean isShown) {
-        try (ProgressDisplay progress = ProgressDisplay.ofProcesses(terminal, isShown)) {
+    static Costs measure(List<Scenario> scenarios, long seed, int count, CommandSession session) {
+        try (ProgressDisplay progress = ProgressDisplay.ofProcesses(session)) {
             return CostProcesses.measure(scenarios, seed, count, done -> progress.reached(done, count, done));
         }
     }

@@ -1,17 +1,13 @@
 package dev.lockstep.cli.study;
 
+import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Failures;
-import dev.lockstep.cli.HistoryOption;
-import dev.lockstep.cli.JsonOption;
-import dev.lockstep.cli.Lockstep;
-import dev.lockstep.cli.Notes;
+import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.ProgressDisplay;
-import dev.lockstep.cli.ReportOption;
 import dev.lockstep.cli.SetOption;
+import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.Workers;
-import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.report.SaturationPage;
 import dev.lockstep.report.SaturationReport;
@@ -29,7 +25,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -39,27 +34,21 @@ import picocli.CommandLine.Parameters;
 /** {@code lockstep saturate}. */
 @Command(
         name = "saturate",
-        description =
-                "Finds the highest rate of an open loop at which a scenario keeps its bounds, by search, and tells"
-                        + " what it gives at loads around that rate.%n",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
-        sortOptions = false,
+        description = "Find the highest open-loop offered load at which a scenario meets its thresholds, and"
+                + " report performance around that load.%n",
         footer = {
             "",
-            "Exit code 1 if a check fails, or if no rate meets the bounds with some seed.",
-            "",
             "Example:",
-            "  lockstep saturate raft-across-regions --set faults=[] --set duration=20s --threshold 'steady.p99<1s'",
+            "  lockstep saturate raft-across-regions --set faults=[] --set duration=20s \\",
+            "      --threshold 'steady.p99<1s'",
             "",
-            "Each seed gives a rate of its own, and all of them the mean and its 95 %% interval. The search begins at",
-            "the rate of the scenario. The exit code is 1 if a check fails in a run; then a capsule is written."
+            "The search starts at the scenario's rate and finds one rate per seed, reported as a mean with a",
+            "95%% confidence interval. The exit code is 1 if a check fails (a capsule is written), or if no",
+            "rate meets the thresholds for some seed."
         })
-public final class SaturateCommand implements Callable<Integer> {
+public final class SaturateCommand extends Subcommand {
 
-    private final Terminal terminal;
-
-    @Parameters(paramLabel = "SCENARIO", description = "A name out of 'lockstep list', or a YAML file.")
+    @Parameters(paramLabel = "SCENARIO", description = "A YAML file or a name from 'lockstep list experiments'.")
     private String scenario = "";
 
     @Mixin
@@ -68,66 +57,46 @@ public final class SaturateCommand implements Callable<Integer> {
     @Option(
             names = "--threshold",
             paramLabel = "BOUND",
-            description = "What a rate must keep, such as 'steady.p99<100ms', which leaves the warm-up out."
-                    + " 'succeeded>=95%%' is one of them unless another bound of succeeded or failed is given. May be"
-                    + " repeated.")
+            description = "A threshold to meet, such as 'steady.p99<100ms' (steady excludes the warm-up)."
+                    + " 'succeeded>=95%%' applies unless you set a threshold on succeeded or failed. Repeatable.")
     private List<String> thresholds = new ArrayList<>();
 
     @Option(
             names = "--seeds",
             paramLabel = "SEEDS",
             defaultValue = "1..5",
-            description = "Such as 1..10; ${DEFAULT-VALUE} if not given.")
+            description = "Seeds, such as 1..10. Default: ${DEFAULT-VALUE}.")
     private String seeds = "";
 
     @Option(
             names = "--precision",
-            paramLabel = "SHARE",
+            paramLabel = "FRACTION",
             defaultValue = "2%",
-            description = "How far the first rate that breaks a bound may be above the last one that keeps all, from"
-                    + " 0.1%% to 50%%; 2%% if not given.")
+            description = "Maximum relative gap between the highest passing and lowest failing rate, from 0.1%% to"
+                    + " 50%%. Default: 2%%.")
     private String precision = "";
 
     @Option(
             names = "--most",
             paramLabel = "RATE",
             defaultValue = "1000000",
-            description = "The search goes no higher, in operations per second; ${DEFAULT-VALUE} if not given.")
+            description = "Upper limit of the search, in operations per second. Default: ${DEFAULT-VALUE}.")
     private double most;
 
     @Mixin
     private Workers workers = new Workers();
 
-    @Mixin
-    private final JsonOption json = new JsonOption();
-
-    @Mixin
-    private final ReportOption report = new ReportOption();
-
-    @Mixin
-    private final HistoryOption history = new HistoryOption();
-
     public SaturateCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
     @Override
-    public Integer call() {
+    protected int execute() {
         SaturationPlan plan = plan();
         int runsAtOnce = workers.count();
-        if (!json.isGiven()) {
-            terminal.out().println("saturate   scenario " + plan.scenario().name());
-            terminal.out().flush();
-        }
-        Notes.print(List.of(plan.scenario()), json.messages(terminal));
-        try (Recorder recorder = history.begin(terminal, plan.scenario().name(), null)) {
-            int exitCode = carryOut(plan, runsAtOnce, recorder);
-            recorder.ended(exitCode, null);
-            return exitCode;
-        }
-    }
-
-    private int carryOut(SaturationPlan plan, int runsAtOnce, Recorder recorder) {
+        session.status("saturate   scenario " + plan.scenario().name());
+        session.notes(List.of(plan.scenario()));
+        Recorder recorder = session.startRecording(plan.scenario().name(), null);
         try {
             UndecidedRuns undecided = new UndecidedRuns(recorder);
             Saturation result = search(plan, runsAtOnce, undecided);
@@ -141,38 +110,39 @@ public final class SaturateCommand implements Callable<Integer> {
     private SaturationPlan plan() {
         Scenario changed = changes.changed(scenario);
         List<String> bounds = SaturationPlan.withSuccess(thresholds);
-        return new SaturationPlan(changed, Seeds.parse(seeds), bounds, Shares.parse("--precision", precision), most);
+        return new SaturationPlan(
+                changed, Seeds.parse(seeds), bounds, OptionValues.fraction("--precision", precision), most);
     }
 
     private Saturation search(SaturationPlan plan, int runsAtOnce, SweepSink sink) {
-        try (ProgressDisplay progress = ProgressDisplay.ofSweep(terminal, !json.isGiven())) {
+        try (ProgressDisplay progress = ProgressDisplay.ofSweep(session)) {
             return new SaturationSearch(plan, runsAtOnce, progress, sink).run();
         }
     }
 
     private void print(Saturation result, UndecidedRuns undecided) {
         SaturationReport shown = new SaturationReport(result);
-        if (json.isGiven()) {
+        if (session.isJson()) {
             Map<String, @Nullable Object> object = new LinkedHashMap<>(shown.toJson());
             undecided.putInto(object);
-            terminal.out().println(LockstepMapper.json().write(object));
+            session.printJson(object);
         } else {
-            shown.print(terminal.out());
-            undecided.print(terminal.out());
+            shown.print(session.out());
+            undecided.print(session.out());
         }
-        terminal.out().flush();
-        report.write(command -> undecided.on(SaturationPage.of(result, command)), json.messages(terminal));
+
+        session.writeReport(command -> undecided.on(SaturationPage.of(result, command)));
     }
 
     private int fail(SaturationFailedException failure) {
-        terminal.out().flush();
-        PrintStream stream = json.messages(terminal);
+
+        PrintStream stream = session.messages();
         Path file = failure.capsule().write(Path.of(""));
         stream.println(failure.getMessage());
         stream.println(failure.capsule().violation().text());
         stream.println("A CHECK FAILED");
-        Failures.printReplay(stream, file);
-        stream.flush();
+        session.printReplay(file);
+
         return ExitCode.FAILED;
     }
 }

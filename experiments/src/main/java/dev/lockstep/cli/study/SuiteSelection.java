@@ -16,43 +16,43 @@ final class SuiteSelection {
     private static final String USUAL_SEEDS = "1..3";
     private static final String QUICK_SEEDS = "1..2";
 
-    @Option(names = "--suite", paramLabel = "FILE", description = "A YAML file of cases, in place of the usual ones.")
+    @Option(
+            names = "--suite",
+            paramLabel = "FILE",
+            description = "A YAML file of benchmark cases. Default: the standard suite.")
     private @Nullable String file;
 
     @Option(
             names = "--category",
             paramLabel = "NAME",
-            description = "Only cases of this category, such as latency. May be repeated.")
+            description = "Only cases of this category, such as latency. Repeatable.")
     private List<String> categories = new ArrayList<>();
 
     @Option(
             names = "--protocol",
             paramLabel = "NAME",
-            description = "Only cases of this protocol, such as raft. May be repeated.")
+            description = "Only cases of this protocol, such as raft. Repeatable.")
     private List<String> protocols = new ArrayList<>();
 
-    @Option(names = "--case", paramLabel = "NAME", description = "Only this case. May be repeated.")
+    @Option(names = "--case", paramLabel = "NAME", description = "Only this case. Repeatable.")
     private List<String> names = new ArrayList<>();
 
     @Option(
             names = "--quick",
-            description =
-                    "Two seeds in place of three, and none of the cases that take minutes, unless --case names them.")
+            description = "Use two seeds instead of three, and skip long-running cases unless --case selects them.")
     private boolean quick;
 
     @Option(
             names = "--targets",
             paramLabel = "FILE",
-            description = "A YAML file with other bounds for some cases, such as"
-                    + " 'raft-failover: {target: [outageMaxSeconds<1s]}'.")
+            description = "A YAML file that overrides the thresholds of some cases, such as 'raft-failover:"
+                    + " {target: [outageMaxSeconds<1s]}'.")
     private @Nullable String targets;
 
     @Option(
             names = "--seeds",
             paramLabel = "SEEDS",
-            description =
-                    "The seeds of each case, such as 1..10; 1..3 if not given. Cases that take minutes have the first"
-                            + " one only.")
+            description = "Seeds per case, such as 1..10. Long-running cases use only the first. Default: 1..3.")
     private @Nullable String seeds;
 
     @Mixin

@@ -1,20 +1,23 @@
 package dev.lockstep.cli.study;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.cli.AddedProtocols;
 import dev.lockstep.cli.CommandLines;
-import dev.lockstep.cli.Failures;
-import dev.lockstep.cli.HistoryOption;
-import dev.lockstep.cli.JsonOption;
-import dev.lockstep.cli.Lockstep;
-import dev.lockstep.cli.OutputFolder;
-import dev.lockstep.cli.ReportOption;
-import dev.lockstep.cli.ShrinkOption;
+import dev.lockstep.cli.CommandSession.SharedOption;
+import dev.lockstep.cli.OptionValues;
+import dev.lockstep.cli.ScenarioSource;
+import dev.lockstep.cli.ShrinkSession;
+import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.ThresholdOption;
 import dev.lockstep.cli.Workers;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.scenario.CatalogEntry;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.InvalidSweepException;
 import dev.lockstep.sweep.Mistakes;
 import dev.lockstep.sweep.RunPlace;
+import dev.lockstep.sweep.RunPlaces;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.Shard;
 import dev.lockstep.sweep.Sweep;
@@ -23,12 +26,12 @@ import dev.lockstep.sweep.SweepFailedException;
 import dev.lockstep.sweep.SweepFolder;
 import dev.lockstep.sweep.SweepParameter;
 import dev.lockstep.threshold.Thresholds;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -38,34 +41,29 @@ import picocli.CommandLine.Parameters;
 /** {@code lockstep sweep}. */
 @Command(
         name = "sweep",
-        description =
-                "Runs combinations of parameters, each with the same seeds, and tells mean and 95 %% interval of each"
-                        + " cell. The results are the same for any number of workers.%n",
-        mixinStandardHelpOptions = true,
-        versionProvider = Lockstep.Version.class,
-        sortOptions = false,
+        description = "Run parameter combinations (cells) with the same seeds, and report each cell's mean and"
+                + " 95%% confidence interval. Results do not depend on the number of workers.%n",
         footer = {
             "",
             "Examples:",
             "  lockstep sweep raft-across-regions --set nodes=3,5,7 --set network.loss=0,0.01 --seeds 1..10",
-            "  lockstep sweep raft-across-regions --set nodes=3..9 --set network.loss=0..0.1 --design sobol --cells 40",
+            "  lockstep sweep raft-across-regions --set nodes=3..9 --set network.loss=0..0.1 \\",
+            "      --design sobol --cells 40",
             "  lockstep sweep study.yaml --out study",
             "",
-            "If a check fails in a run, the sweep goes on, the exit code is 1, and a capsule is written that replays",
-            "the failure: into DIR/capsules, else into the working folder. Ctrl-C ends a sweep: the runs so far are",
-            "kept, the exit code is 130."
+            "If a check fails, the sweep continues, writes a capsule (reproduction file) to DIR/capsules or",
+            "the working directory, and exits with code 1. Ctrl-C stops the sweep, saves the completed runs",
+            "and exits with code 130."
         })
-public final class SweepCommand implements Callable<Integer> {
+public final class SweepCommand extends Subcommand {
 
     /** More runs than this take hours or days, and are not always meant. */
     private static final int MOST_RUNS = 1_000_000;
 
-    private final Terminal terminal;
-
     @Parameters(
             paramLabel = "SCENARIO",
-            description = "A name out of 'lockstep list', or a YAML file: of a scenario, or of a whole sweep, whose"
-                    + " fields the options replace.")
+            description = "A scenario file, a sweep file, or a name from 'lockstep list experiments'. Options"
+                    + " override the fields of a sweep file.")
     private String scenario = "";
 
     /** The one that is swept, which the file of a sweep may name. */
@@ -74,11 +72,10 @@ public final class SweepCommand implements Callable<Integer> {
     @Option(
             names = "--set",
             paramLabel = "PATH=V1,V2",
-            description =
-                    "The values of a field of the scenario, such as nodes=3,5,7 or network.loss='0..0.2 step 0.05'; a"
-                            + " single one holds for all cells. Commas inside [], {} or quotes belong to a value. An"
-                            + " experiment's own parameters are fields of 'experiment'. May be repeated; the last one"
-                            + " varies fastest.")
+            description = "Values of a scenario field, such as nodes=3,5,7 or network.loss='0..0.2 step 0.05'. A"
+                    + " single value applies to all cells. Commas inside [], {} or quotes are part of the"
+                    + " value. Experiment parameters are under 'experiment'. Repeatable; the last field varies"
+                    + " fastest.")
     private List<String> axes = new ArrayList<>();
 
     @Mixin
@@ -87,22 +84,25 @@ public final class SweepCommand implements Callable<Integer> {
     @Option(
             names = "--seeds",
             paramLabel = "SEEDS",
-            description = "The seeds of each cell, such as 1..50, 7, or 1,5,9..12; 1..10 if not given.")
+            description = "Seeds per cell, such as 1..50, 7 or 1,5,9..12. Default: 1..10.")
     private @Nullable String seeds;
 
     @Mixin
     private Workers workers = new Workers();
 
-    @Mixin
-    private final PlaceOption place = new PlaceOption();
+    @Option(
+            names = "--on",
+            paramLabel = "MASTER",
+            description = "Run on Apache Spark: spark://HOST:PORT or local[*]. Requires the optional Spark module.")
+    private @Nullable String master;
 
-    @Option(names = "--yes", description = "Runs the sweep even if it has more than a million runs.")
+    @Option(names = "--yes", description = "Allow more than a million runs.")
     private boolean isManyWanted;
 
     @Option(
             names = "--measure",
             paramLabel = "NAME",
-            description = "A column of the table, in place of throughput and latency. May be repeated.")
+            description = "A metric to show as a column. Repeatable. Default: throughput and latency.")
     private List<String> measures = new ArrayList<>();
 
     @Mixin
@@ -114,69 +114,54 @@ public final class SweepCommand implements Callable<Integer> {
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Keeps every run in DIR: runs.csv, runs.jsonl, cells.csv, sweep.json and timing.csv.")
+            description = "Save every run in DIR: runs.csv, runs.jsonl, cells.csv, sweep.json and timing.csv.")
     private @Nullable Path out;
 
     @Option(
             names = "--shard",
             paramLabel = "i/N",
-            description = "Carries out one of N parts of the sweep, such as 1/4, so that others can be carried out"
-                    + " elsewhere; 'lockstep merge' puts them together.")
+            description = "Run one of N shards, such as 1/4. Combine the shards with 'lockstep merge'.")
     private @Nullable String shard;
 
     @Option(
             names = "--resume",
-            description =
-                    "Goes on with the sweep in the folder of --out, whatever has ended it, and repeats no run that has"
-                            + " ended; begins if there is none.")
+            description = "Resume the sweep in the --out directory without repeating completed runs, or start it"
+                    + " if there is none.")
     private boolean isResumed;
 
-    @Mixin
-    private final JsonOption json = new JsonOption();
-
-    @Mixin
-    private final HistoryOption history = new HistoryOption();
-
-    @Mixin
-    private final ShrinkOption shrink = new ShrinkOption();
-
-    @Mixin
-    private final ReportOption report = new ReportOption();
+    @Option(names = "--shrink", description = ShrinkSession.OPTION_HELP)
+    private boolean shrink;
 
     public SweepCommand(Terminal terminal) {
-        this.terminal = terminal;
+        super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
     @Override
-    public Integer call() {
+    protected int execute() {
         SweepExecution here = prepare();
-        if (out != null) {
-            OutputFolder.prepare(out);
-        }
-        try (RunPlace elsewhere = place.open()) {
-            return carryOut(elsewhere == null ? here : here.on(elsewhere));
+        OptionValues.createOutputDirectory(out);
+        try (RunPlace elsewhere =
+                master == null ? null : RunPlaces.of(master).open(master, AddedProtocols.filesInUse())) {
+            return run(elsewhere == null ? here : here.on(elsewhere));
         }
     }
 
-    private int carryOut(SweepExecution execution) {
+    private int run(SweepExecution execution) {
         try {
             Thresholds bounds =
                     Thresholds.parse(thresholds.texts(), execution.plan().metrics());
-            return new SweepSession(
-                            terminal, execution, analysis.output(execution, measures), bounds, json.isGiven(), out)
-                    .reportingTo(report)
+            return new SweepSession(session, execution, analysis.output(execution, measures), bounds, out)
                     .resuming(isResumed)
                     .shrinking(shrink)
-                    .run(history.begin(
-                            terminal, execution.plan().name(), execution.plan().runs()));
+                    .run(execution.plan().name());
         } catch (SweepFailedException e) {
             if (e.getCause() instanceof InvalidInputException refused) {
                 // what an experiment finds when it runs
                 throw refused;
             }
-            int exitCode = Failures.defect(e, terminal);
+            int exitCode = session.defect(e);
             String command = CommandLines.run(nameOfScenario, e.cell().assignments(), e.seed());
-            terminal.err().println("the run alone: " + command);
+            session.err().println("to reproduce this run: " + command);
             return exitCode;
         }
     }
@@ -194,10 +179,10 @@ public final class SweepCommand implements Callable<Integer> {
         Path folder = out;
         String part = shard;
         if (folder == null && part != null) {
-            problems.add("--shard " + part + " must come with --out DIR, where its runs are kept to be merged");
+            problems.add("--shard " + part + " requires --out DIR, where its runs are saved for merging");
         }
         if (folder == null && isResumed) {
-            problems.add("--resume must come with --out DIR, the folder of the sweep to go on with");
+            problems.add("--resume requires --out DIR, the directory of the interrupted sweep");
         } else if (folder != null && !isResumed) {
             problems.attempt(() -> SweepFolder.requireFree(folder));
         }
@@ -230,7 +215,7 @@ public final class SweepCommand implements Callable<Integer> {
             if (runs > MOST_RUNS && !isManyWanted) {
                 problems.add(String.format(
                         Locale.ROOT,
-                        "the sweep has %,d runs, which is more than %,d: with --yes they are run",
+                        "the sweep has %,d runs, which is more than %,d: add --yes to run it",
                         runs,
                         MOST_RUNS));
             }
@@ -254,6 +239,46 @@ public final class SweepCommand implements Callable<Integer> {
         }
         if (thresholds.texts().isEmpty()) {
             thresholds.texts().addAll(file.thresholds());
+        }
+    }
+
+    /**
+     * What the first word behind {@code lockstep sweep} stands for.
+     *
+     * @param name the scenario as the command line has it
+     * @param tree the scenario
+     * @param experiment who runs it if parameters of its own are varied; null for a scenario within the file of a sweep
+     * @param file what else the file of a sweep says; null if it is a scenario
+     */
+    private record SweepSource(
+            String name,
+            ScenarioTree tree,
+            @Nullable CatalogEntry experiment,
+            @Nullable SweepFile file) {
+
+        /**
+         * Finds the scenario of a name, or out of the file of a scenario or a sweep.
+         *
+         * @throws InvalidInputException if there is none, or it cannot be read
+         */
+        static SweepSource find(String nameOrFile) {
+            CatalogEntry entry = ScenarioSource.find(nameOrFile);
+            ScenarioTree tree = ScenarioSource.tree(entry);
+            JsonNode fields = tree.toJson();
+            if (!SweepFile.isSweep(fields)) {
+                return new SweepSource(nameOrFile, tree, entry, null);
+            }
+            Path path = Path.of(nameOrFile);
+            SweepFile file = SweepFile.read(path, fields);
+            if (!file.scenario().isTextual()) {
+                return new SweepSource(
+                        nameOrFile, ScenarioTree.of(file.scenario()).readFrom(path), null, file);
+            }
+            String scenario = file.scenario().textValue();
+            Path beside = path.resolveSibling(scenario);
+            String found = Files.isRegularFile(beside) ? beside.toString() : scenario;
+            CatalogEntry named = ScenarioSource.find(found);
+            return new SweepSource(found, ScenarioSource.tree(named), named, file);
         }
     }
 }

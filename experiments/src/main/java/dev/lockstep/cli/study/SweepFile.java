@@ -74,7 +74,7 @@ record SweepFile(
             List<String> values = texts(field.getValue());
             if (values.isEmpty()) {
                 throw new InvalidInputException("parameters." + field.getKey()
-                        + "=[] must have a value; a field that is an empty list in all cells stands below set");
+                        + "=[] must have a value; to use an empty list in all cells, put the field under 'set'");
             }
             all.add(SweepParameter.of(field.getKey(), values));
         });

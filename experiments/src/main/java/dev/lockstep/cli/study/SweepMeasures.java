@@ -61,8 +61,8 @@ final class SweepMeasures {
                     .map(Map.Entry::getKey)
                     .toList();
             if (!having.contains(first) || having.size() < 2) {
-                throw new InvalidInputException("--measure " + name + " must be a figure of " + first
-                        + " and of what is compared with it, but only " + String.join(" and ", having)
+                throw new InvalidInputException("--measure " + name + " must be a metric of " + first
+                        + " and of at least one other arm, but only " + String.join(" and ", having)
                         + (having.size() == 1 ? " has it" : " have it") + "; every protocol has "
                         + String.join(", ", RunFigures.COMMON));
             }

@@ -1,17 +1,14 @@
 package dev.lockstep.cli.study;
 
+import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.Failures;
-import dev.lockstep.cli.Interruption;
-import dev.lockstep.cli.Notes;
-import dev.lockstep.cli.ReportOption;
-import dev.lockstep.cli.ShrinkOption;
-import dev.lockstep.cli.Terminal;
-import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.cli.ProgressDisplay;
+import dev.lockstep.cli.ShrinkSession;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.report.FaultNotes;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.scenario.IneffectiveFaults;
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.SweepExecution;
@@ -29,38 +26,30 @@ final class SweepSession {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
-    private final Terminal terminal;
+    private final CommandSession session;
     private final SweepExecution execution;
     private final SweepOutput output;
     private final Thresholds thresholds;
-    private final boolean json;
+
     private final @Nullable Path folder;
     private final IneffectiveFaults ineffectiveFaults = new IneffectiveFaults();
-    private ReportOption report = new ReportOption();
-    private ShrinkOption shrink = new ShrinkOption();
+    private boolean shrink;
     private boolean isResumed;
     private @Nullable Path firstCapsule;
     private long events;
 
     SweepSession(
-            Terminal terminal,
+            CommandSession session,
             SweepExecution execution,
             SweepOutput output,
             Thresholds thresholds,
-            boolean json,
             @Nullable Path folder) {
-        this.terminal = terminal;
+        this.session = session;
         this.execution = execution;
         this.output = output;
         this.thresholds = thresholds;
-        this.json = json;
-        this.folder = folder;
-    }
 
-    /** Writes a report, too, if one is asked for. */
-    SweepSession reportingTo(ReportOption option) {
-        report = option;
-        return this;
+        this.folder = folder;
     }
 
     /** Goes on with the sweep in the folder, if that is asked for and it has one. */
@@ -70,42 +59,38 @@ final class SweepSession {
     }
 
     /** Shrinks the first failure, too, if that is asked for. */
-    SweepSession shrinking(ShrinkOption option) {
-        shrink = option;
+    SweepSession shrinking(boolean isWanted) {
+        shrink = isWanted;
         return this;
     }
 
-    /** Runs the sweep up to its end, or to Ctrl-C, records each run, and returns the exit code. */
-    int run(Recorder recorder) {
-        if (!json) {
-            output.printHeading(terminal.out());
-            terminal.out().flush();
+    /** Runs the sweep until it ends or is interrupted, records it under {@code subject}, and returns the exit code. */
+    int run(String subject) {
+        session.onInterrupt(execution::stop);
+        Recorder recorder = session.startRecording(subject, execution.plan().runs());
+        if (!session.isJson()) {
+            output.printHeading(session.out());
         }
-        Notes.print(
-                execution.plan().cells().stream().map(Cell::scenario).toList(), json ? terminal.err() : terminal.out());
-        try (Interruption interruption = new Interruption(execution::stop);
-                recorder) {
-            long startNanos = System.nanoTime();
-            SweepResult result = execute(recorder);
-            report(result, (System.nanoTime() - startNanos) / NANOS_PER_SECOND);
-            int exitCode = exitCode(result, interruption);
-            if (firstCapsule != null && !interruption.hasHappened()) {
-                shrink.shrink(firstCapsule, terminal, json ? terminal.err() : terminal.out());
-            }
-            recorder.ended(exitCode, result.fingerprint());
-            return exitCode;
+        session.notes(execution.plan().cells().stream().map(Cell::scenario).toList());
+        long startNanos = System.nanoTime();
+        SweepResult result = execute(recorder);
+        session.fingerprint(result.fingerprint());
+        report(result, (System.nanoTime() - startNanos) / NANOS_PER_SECOND);
+        if (shrink && firstCapsule != null && !session.isInterrupted()) {
+            ShrinkSession.afterFailure(session, firstCapsule);
         }
+        return exitCode(result);
     }
 
-    private int exitCode(SweepResult result, Interruption interruption) {
-        if (interruption.hasHappened() && !result.isComplete()) {
+    private int exitCode(SweepResult result) {
+        if (session.isInterrupted() && !result.isComplete()) {
             return ExitCode.INTERRUPTED;
         }
         return result.held() && thresholds.areKept() && output.isGood() ? ExitCode.HELD : ExitCode.FAILED;
     }
 
     private SweepResult execute(Recorder recorder) {
-        try (SweepProgress progress = new SweepProgress(terminal, !json)) {
+        try (SweepProgress progress = new SweepProgress(session)) {
             if (folder == null) {
                 return run(run -> follow(run, recorder, progress), progress);
             }
@@ -114,7 +99,7 @@ final class SweepSession {
                     : SweepFolder.create(folder, execution.plan())) {
                 if (isResumed) {
                     execution.goingOnFrom(files.kept());
-                    tell("resumed      behind " + files.kept().count() + " runs that are in " + folder);
+                    session.status("resumed      after " + files.kept().count() + " runs saved in " + folder);
                 }
                 files.useVersionsOf(execution);
                 SweepResult result = run(
@@ -133,7 +118,7 @@ final class SweepSession {
                         },
                         progress);
                 files.finish(result, output.columns());
-                execution.versionNotes().forEach(terminal.err()::println);
+                execution.versionNotes().forEach(session.err()::println);
                 output.kept(folder);
                 return result;
             }
@@ -141,17 +126,11 @@ final class SweepSession {
     }
 
     private SweepResult run(SweepSink sink, SweepProgress progress) {
-        execution.forecasting(forecast -> tell("expected     another " + forecast.text() + " at most with "
-                + execution.workers() + (execution.workers() == 1 ? " worker" : " workers") + ", as " + forecast.runs()
-                + " of the runs tell"));
+        execution.forecasting(forecast -> session.status("expected     another " + forecast.text() + " at most with "
+                + execution.workers() + (execution.workers() == 1 ? " worker" : " workers") + ", estimated from "
+                + forecast.runs()
+                + " runs"));
         return execution.run(sink, progress::begin);
-    }
-
-    private void tell(String line) {
-        if (!json) {
-            terminal.out().println(line);
-            terminal.out().flush();
-        }
     }
 
     private void follow(SweepRun run, Recorder recorder, SweepProgress progress) {
@@ -177,31 +156,57 @@ final class SweepSession {
     }
 
     private void report(SweepResult result, double wallSeconds) {
-        if (json) {
-            Object object = FaultNotes.inJson(output.toJson(result, wallSeconds), ineffectiveFaults);
-            terminal.out().println(LockstepMapper.json().write(object));
-        } else {
-            FaultNotes.of(ineffectiveFaults).forEach(terminal.out()::println);
-            output.print(terminal.out(), result, wallSeconds);
-            if (!result.isComplete()) {
-                terminal.out()
-                        .println("interrupted: " + result.runs() + " of "
-                                + execution.plan().runs() + " runs");
-            }
+        session.print(() -> FaultNotes.inJson(output.toJson(result, wallSeconds), ineffectiveFaults), out -> {
+            FaultNotes.of(ineffectiveFaults).forEach(out::println);
+            output.print(out, result, wallSeconds);
+        });
+        if (!result.isComplete()) {
+            session.status(
+                    "interrupted: " + result.runs() + " of " + execution.plan().runs() + " runs");
         }
-        terminal.out().flush();
-        PrintStream stream = json ? terminal.err() : terminal.out();
+        PrintStream stream = session.messages();
         thresholds.print(stream);
-        stream.flush();
+
         if (firstCapsule != null) {
-            Failures.printReplay(stream, firstCapsule);
-            stream.flush();
+            session.printReplay(firstCapsule);
         }
         output.write(result, stream);
-        report.write(
-                command -> SweepLines.withChecks(
-                        FaultNotes.on(output.page(result, thresholds, wallSeconds, command), ineffectiveFaults),
-                        result),
-                stream);
+        session.writeReport(command -> SweepLines.withChecks(
+                FaultNotes.on(output.page(result, thresholds, wallSeconds, command), ineffectiveFaults), result));
+    }
+
+    /** Shows how many runs of a sweep have ended, and of runs that take place alone how far each has come, one after the other. */
+    private static final class SweepProgress implements AutoCloseable {
+
+        private final CommandSession session;
+
+        private ProgressDisplay shown;
+        private boolean isOfOneRun;
+
+        SweepProgress(CommandSession session) {
+            this.session = session;
+
+            this.shown = ProgressDisplay.ofSweep(session);
+        }
+
+        /** So many runs of all have ended, with so many events together. */
+        synchronized void ended(long runs, long all, long events) {
+            if (!isOfOneRun) {
+                shown.reached(runs, all, events);
+            }
+        }
+
+        /** A run begins that takes place alone; it takes the line of what was shown before. */
+        synchronized ProgressListener begin(Cell cell) {
+            shown.close();
+            isOfOneRun = true;
+            shown = ProgressDisplay.ofRun(session, cell.scenario().name());
+            return shown;
+        }
+
+        @Override
+        public synchronized void close() {
+            shown.close();
+        }
     }
 }

@@ -71,7 +71,7 @@ class CheckCommandTest {
         lines.insert(0, "{:process 99, :type :invoke, :f :write, :value 0}\n");
         String file = Files.writeString(folder.resolve("hard.edn"), lines).toString();
         Output check = execute("check", file, "--limit", "10");
-        assertThat(check.text).contains("UNDECIDED: nothing was found against the history, and nothing proven");
+        assertThat(check.text).contains("UNDECIDED: no violation was found, but linearizability was not established");
         assertThat(check.exitCode).isZero();
         assertThat(execute("check", file, "--limit", "10", "--strict").exitCode).isEqualTo(ExitCode.FAILED);
     }

@@ -120,11 +120,11 @@ class DoctorCommandTest {
 
     @Test
     void badInputIsToldBeforeAnyJvmStarts() {
-        assertThat(execute("doctor", "nowhere.yaml")).startsWith("2lockstep: scenario=nowhere.yaml");
+        assertThat(execute("doctor", "nowhere.yaml")).startsWith("2lockstep: file not found: scenario=nowhere.yaml");
         assertThat(execute("doctor", "raft-across-regions", "--set", "nodes=none"))
                 .startsWith("2lockstep: nodes=");
         assertThat(execute("doctor", "raft-quorums", "--jdk", folder.toString()))
-                .isEqualTo("2lockstep: --jdk " + folder + " must be the folder of a JDK, but has no folder bin\n");
+                .isEqualTo("2lockstep: --jdk " + folder + " must be a JDK home directory, but has no bin directory\n");
     }
 
     private static List<Probes.Made> callsMade(String option) {

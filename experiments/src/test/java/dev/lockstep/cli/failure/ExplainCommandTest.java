@@ -2,6 +2,7 @@ package dev.lockstep.cli.failure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.cli.Terminal;
@@ -81,7 +82,8 @@ class ExplainCommandTest {
     @Test
     void theDebuggerObeysLinesAndSurvivesMistakes() {
         Capsule read = Capsule.read(capsule);
-        DebugConsole console = new DebugConsole(Debugger.of(read), read.violation(), new Terminal(stream, stream));
+        DebugConsole console =
+                new DebugConsole(Debugger.of(read), read.violation(), new CommandSession(new Terminal(stream, stream)));
         for (String line : new String[] {"step", "", "stpe", "event x", "node 77", "end", "back", "state", "faults"}) {
             assertThat(console.obey(line)).as(line).isTrue();
         }
@@ -90,13 +92,13 @@ class ExplainCommandTest {
                         "#1 at 0s",
                         "#2 at 0s",
                         "did you mean step?",
-                        "event x must have a whole number",
+                        "event x must be a non-negative integer",
                         "node=77 must be from 0 to 5",
                         "✗ agreement",
-                        "messages on their way: ",
+                        "messages in flight: ",
                         "byzantine node 1");
         assertThat(console.obey("without fault 0")).isTrue();
-        assertThat(printed()).contains("without fault 0:", "in the end: no check fails");
+        assertThat(printed()).contains("without fault 0:", "outcome: no check fails");
         assertThat(console.obey("quit")).isFalse();
     }
 

@@ -49,7 +49,7 @@ class ExploreCommandTest {
         out.reset();
         assertThat(stale("1..2")).isEqualTo(ExitCode.FAILED);
         assertThat(text(out))
-                .contains("goes on after 1 runs, 1 found")
+                .contains("resuming after 1 runs, 1 found")
                 .contains("2 runs")
                 .contains("CHECKS FAILED in 1 way")
                 .doesNotContain("is broken");
@@ -105,7 +105,7 @@ class ExploreCommandTest {
         "raft,--crashes,1,--crashes 1 must not be set without --strategy exhaustive",
         "raft,--jobs,0,--jobs 0 must be between 1 and 1024",
         "raft,--seeds,5..1,--seeds 5..1 must not run backwards",
-        "paxos,--seeds,1,scenario=paxos must be a protocol",
+        "paxos,--seeds,1,scenario=paxos must be a YAML file",
     })
     void whatCannotBeUsedIsToldInALine(String scenario, String option, String value, String message) {
         assertThat(run("explore", scenario, option, value)).isEqualTo(ExitCode.BAD_INPUT);

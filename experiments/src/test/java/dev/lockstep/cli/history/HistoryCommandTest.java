@@ -106,10 +106,10 @@ class HistoryCommandTest {
     void oldSessionsAreShownBeforeTheyGo() {
         assertThat(execute("history", "prune", "--older-than", "90d").out).contains("no session is older than 90d");
         assertThat(execute("history", "prune", "--older-than", "0s").out)
-                .contains("2 sessions with 5 runs would go; add --yes to take them out");
+                .contains("2 sessions with 5 runs would be deleted; add --yes to confirm");
         assertThat(execute("history").out).contains("echo-test");
         assertThat(execute("history", "prune", "--older-than", "0s", "--yes").out)
-                .contains("5 runs taken out");
+                .contains("5 runs deleted");
         assertThat(execute("history", "--json").out).contains("\"sessions\":[]");
         assertThat(execute("history", "sql", "SELECT count(*) AS left FROM scenarios").out)
                 .containsPattern("\\n +0 *\\n");

@@ -33,7 +33,7 @@ class EndedRealRunTest {
         process = start("--set", "duration=1d", "--set", "eventLimit=1000000000000");
         assertThat(ended()).isEqualTo("""
                 seed 1   scenario echo-test   real threads for 1d
-                interrupted: virtual time had not come to its end, and threads had not begun
+                interrupted: the simulation had not finished, and the real-thread run had not started
                 """);
     }
 

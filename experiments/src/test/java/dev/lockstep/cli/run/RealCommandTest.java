@@ -158,7 +158,7 @@ class RealCommandTest {
                 "--set",
                 "faults=[{pause: {node: 0, at: 100ms, lasts: 50ms}}, {pause: {node: 1, at: 1s, lasts: 50ms}}]");
         assertThat(output.exitCode).isZero();
-        assertThat(output.err.lines()).singleElement().asString().contains("left out", "node 1");
+        assertThat(output.err.lines()).singleElement().asString().contains("omitted", "node 1");
         assertThat(output.out).contains("pause node 0").doesNotContain("pause node 1");
     }
 
@@ -173,10 +173,10 @@ class RealCommandTest {
                 "--warm-up later       | --warm-up later: ",
                 "--metrics-port 99999  | lockstep: --metrics-port 99999 cannot be used: ",
                 "--transport pigeon    | MEMORY, TCP",
-                "--when-full drop_oldest | --when-full needs --inbox",
+                "--when-full drop_oldest | --when-full requires --inbox",
                 "--inbox 0 | --inbox 0 must be at least 1",
-                "--no-sampling --metrics-port 0 | --no-sampling excludes",
-                "--flame-graph . | must be a file, but is a folder",
+                "--no-sampling --metrics-port 0 | --no-sampling cannot be combined with",
+                "--flame-graph . | must be a file, but is a directory",
                 "--pool 0              | lockstep: --pool 0 must be at least 1",
                 "--set faults.0.slow.node=0 --set faults.0.slow.at=0s --set faults.0.slow.lasts=1s --set"
                         + " faults.0.slow.cpuFactor=0.5 | faults[0].slow.cpuFactor=0.5 must be at least 1",

@@ -65,9 +65,9 @@ class BaselineCommandTest {
 
     @Test
     void aBaselineHasANameInTheHistory() {
-        assertThat(execute("baseline", "list").out).contains("no baseline is kept so far");
+        assertThat(execute("baseline", "list").out).contains("no saved baselines");
         assertMistake(
-                "baseline=before is unknown: none is kept so far, 'lockstep baseline save before' keeps one",
+                "baseline=before is unknown: there are no saved baselines; 'lockstep baseline save before' creates one",
                 "baseline",
                 "compare",
                 "before");
@@ -93,7 +93,8 @@ class BaselineCommandTest {
         Files.writeString(
                 file, text.replace("\"costs\":null,", "").replace("\"formatVersion\":3", "\"formatVersion\":1"));
         assertThat(execute("baseline", "compare", file.toString()).exitCode).isZero();
-        assertMistake("has no costs to compare with", "baseline", "compare", file.toString(), "--repeat", "5");
+        assertMistake(
+                "has no CPU measurements to compare with", "baseline", "compare", file.toString(), "--repeat", "5");
     }
 
     @Test
@@ -102,11 +103,11 @@ class BaselineCommandTest {
         String none = folder.resolve("none.json").toString();
         assertMistake("none.json cannot be read: there is no such file", "baseline", "compare", none);
         assertMistake(
-                "must be a file in a folder",
+                "must be a file in a writable directory",
                 "baseline",
                 "save",
                 folder.resolve("none").resolve("x.json").toString());
-        assertMistake("must have letters, digits, dots, dashes", "baseline", "save", folder.toString());
+        assertMistake("must contain only letters, digits, dots, dashes", "baseline", "save", folder.toString());
         assertMistake("--repeat 3 must be 0, or from 5 to 1000", "baseline", "save", "x", "--repeat", "3");
         assertMistake("--threshold much must be a percentage", "baseline", "compare", "x", "--threshold", "much");
     }

@@ -108,7 +108,7 @@ class BenchCommandTest {
         Output output = execute("bench", "--suite", suite, "--quick", "--case", "quick-echo");
         assertThat(output.exitCode).isZero();
         assertThat(output.out)
-                .startsWith("bench   0 cases x 2 seeds and 1 that take minutes, once = 1 runs\n")
+                .startsWith("bench   0 cases x 2 seeds and 1 long-running, once each = 1 runs\n")
                 .containsPattern("long run .*growth")
                 .contains("1 of 1 runs");
         JsonNode run = LockstepMapper.json()
@@ -154,7 +154,7 @@ class BenchCommandTest {
                         row -> assertThat(row)
                                 .matches(
                                         "quick-echo,latency,echo,acceptable,latency.p99,0\\.5\\d+,at most,0\\.001,1000\\.0,2000\\.0"));
-        assertMistake("must be in a folder", "bench", "--suite", suite, "--csv", suite + "/figures.csv");
+        assertMistake("must be in a writable directory", "bench", "--suite", suite, "--csv", suite + "/figures.csv");
     }
 
     @Test

@@ -51,8 +51,8 @@ class CompareCommandTest {
 
         assertThat(output.exitCode).isEqualTo(2);
         assertThat(output.err)
-                .startsWith("lockstep: --measure elections must be a figure of echo-test and of what is compared"
-                        + " with it, but only raft has it; every protocol has operationsPerSecond, ");
+                .startsWith("lockstep: --measure elections must be a metric of echo-test and of at least one"
+                        + " other arm, but only raft has it; every protocol has operationsPerSecond, ");
     }
 
     @Test
@@ -114,7 +114,7 @@ class CompareCommandTest {
         assertThat(LockstepMapper.json().readTree(json.out).get("pairs").intValue())
                 .isEqualTo(3);
         assertThat(run("compare", "--stored", first, other, "--set", "nodes=3").err)
-                .contains("must stand without SCENARIO, --arm, --set, --variant and --out");
+                .contains("must not be combined with SCENARIO, --arm, --set, --variant or --out");
         assertThat(run("compare", "--stored", first).err).contains("--stored");
     }
 
@@ -123,7 +123,7 @@ class CompareCommandTest {
         Output output = compare("--arm", "options.breakAfter=-1", "--set", "nodes=3,none", "--seeds", "1..2");
         assertThat(output.exitCode).isEqualTo(2);
         assertThat(output.err)
-                .startsWith("lockstep: nothing was run, as there are ")
+                .startsWith("lockstep: nothing was run because of ")
                 .contains("  arm echo-test: ")
                 .contains("nodes=none")
                 .contains("  arm options.breakAfter=-1: ");

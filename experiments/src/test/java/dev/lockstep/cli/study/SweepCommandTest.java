@@ -72,7 +72,7 @@ class SweepCommandTest {
         Output mistaken = sweep("--set", "nodes=none", "--threshold", "latency.p95<soon", "--seeds", "x");
         assertThat(mistaken.exitCode).isEqualTo(2);
         assertThat(sweep("--threshold", "latency.p95<soon", "--measure", "nothing").err)
-                .contains("there are 2 mistakes")
+                .contains("because of 2 errors")
                 .contains("the bound soon must be a duration");
     }
 
@@ -143,8 +143,9 @@ class SweepCommandTest {
                 .contains("cell 1 (options.throwAfter=-1 description=a 'b), seed 4: ")
                 .contains("planted defect");
         assertThat(output.err.lines().reduce("", (before, last) -> last))
-                .isEqualTo("the run alone: mvn -q -pl experiments -am compile exec:java -Dexec.args=\"run echo-test"
-                        + " --set options.throwAfter=-1 --set \\\"description=a 'b\\\" --seed 4\"");
+                .isEqualTo(
+                        "to reproduce this run: mvn -q -pl experiments -am compile exec:java -Dexec.args=\"run echo-test"
+                                + " --set options.throwAfter=-1 --set \\\"description=a 'b\\\" --seed 4\"");
         assertThat(Files.readAllLines(folder.resolve("runs.jsonl"))).hasSize(2);
     }
 
@@ -181,7 +182,7 @@ class SweepCommandTest {
         assertThat(output.out).isEmpty();
         assertThat(output.err.lines())
                 .satisfiesExactly(
-                        line -> assertThat(line).isEqualTo("lockstep: nothing was run, as there are 7 mistakes:"),
+                        line -> assertThat(line).isEqualTo("lockstep: nothing was run because of 7 errors:"),
                         line -> assertThat(line).startsWith("  --set clients=1,,2 must not have an empty value"),
                         line -> assertThat(line).startsWith("  --seeds 5..1 must not run backwards: write 1..5"),
                         line -> assertThat(line).startsWith("  --parallel -2 must be between 1 and 1024"),
@@ -204,7 +205,7 @@ class SweepCommandTest {
                 "--set nodes=0 | nodes=0 must be between 1 and 1000000",
                 "--seeds x | --seeds x must be a seed, a range such as 1..50",
                 "--parallel 0 | --parallel 0 must be between 1 and 1024",
-                "--parallel x | x must be a whole number",
+                "--parallel x | x must be an integer",
                 "--measure elections | --measure elections is unknown",
                 "--seed 4 | did you mean --set or --seeds",
                 "--design sobol | design.cells=0 must be between 1 and 100000: how many combinations a Sobol design has",
@@ -213,10 +214,10 @@ class SweepCommandTest {
                 "--set nodes=3..9 | --set nodes=3..9 must have a step in a grid",
                 "--constraint nodes>99 | must be met by a combination, but is not by 1 of 1",
                 "--set experiment.logs=1 | --set experiment.logs=1 must name a field of the scenario",
-                "--resume | --resume must come with --out DIR",
-                "--shard 1/2 | --shard 1/2 must come with --out DIR",
+                "--resume | --resume requires --out DIR",
+                "--shard 1/2 | --shard 1/2 requires --out DIR",
                 "--shard 3/2 --out nowhere | --shard 3/2 must be between 1/2 and 2/2",
-                "--seeds 1..1000001 | the sweep has 1,000,001 runs, which is more than 1,000,000: with --yes they are run",
+                "--seeds 1..1000001 | the sweep has 1,000,001 runs, which is more than 1,000,000: add --yes to run it",
                 "--seeds 1..5000000 --set nodes=1,2,3 | 3 (nodes) x 5000000 (seeds) = 15,000,000 runs"
             })
     void oneMistakeIsToldInOneLine(String arguments, String message) {
@@ -274,7 +275,7 @@ class SweepCommandTest {
         assertThat(output.out)
                 .startsWith(
                         "sweep   scenario echo-test   12 cells of a Latin hypercube over nodes x 2 seeds = 24 runs\n")
-                .containsPattern("expected     another \\d+ s at most with \\d+ workers?, as 4 of the runs tell\n")
+                .containsPattern("expected     another \\d+ s at most with \\d+ workers?, estimated from 4 runs\n")
                 .contains("24 of 24 runs");
     }
 
@@ -282,11 +283,11 @@ class SweepCommandTest {
     void aSweepGoesOnInItsFolderAndAChangedOneIsRefused() throws IOException {
         String out = folder.resolve("kept").toString();
         Output first = sweep("--set", "options.breakAfter=0,100", "--seeds", "1..3", "--out", out, "--resume");
-        assertThat(first.out).contains("resumed      behind 0 runs that are in " + out);
+        assertThat(first.out).contains("resumed      after 0 runs saved in " + out);
         Output again = sweep("--set", "options.breakAfter=0,100", "--seeds", "1..3", "--out", out, "--resume");
         assertThat(again.exitCode).isEqualTo(1);
         assertThat(again.out)
-                .contains("resumed      behind 6 runs that are in " + out, "A CHECK FAILED in 3 of 6 runs")
+                .contains("resumed      after 6 runs saved in " + out, "A CHECK FAILED in 3 of 6 runs")
                 .contains("capsule  " + out);
         Output changed = sweep("--set", "options.breakAfter=0,99", "--seeds", "1..3", "--out", out, "--resume");
         assertThat(changed.exitCode).isEqualTo(2);
@@ -329,8 +330,8 @@ class SweepCommandTest {
         assertThat(output.exitCode).isEqualTo(2);
         assertThat(output.err.lines())
                 .satisfiesExactly(
-                        line -> assertThat(line).contains("as there are 3 mistakes"),
-                        line -> assertThat(line).startsWith("  scenario=nonsense must be one of: echo-test"),
+                        line -> assertThat(line).contains("because of 3 errors"),
+                        line -> assertThat(line).startsWith("  file not found: scenario=nonsense must be a YAML file"),
                         line -> assertThat(line).startsWith("  --set nodes= must not have an empty value"),
                         line -> assertThat(line).startsWith("  --seeds x must be a seed"));
     }

@@ -60,7 +60,7 @@ class SweepQuestionsTest {
         byte[] runs = Files.readAllBytes(folder.resolve("runs.jsonl"));
         Output output = sweep(Stream.concat(Stream.of(words), Stream.of("--resume", "--bootstrap"))
                 .toArray(String[]::new));
-        assertThat(output.out).contains("resumed      behind 16 runs", "bootstrap (BCa)");
+        assertThat(output.out).contains("resumed      after 16 runs", "bootstrap (BCa)");
         assertThat(folder.resolve("runs.jsonl")).hasBinaryContent(runs);
         assertThat(Files.readAllLines(folder.resolve("cells.csv")).get(0)).endsWith(",bcaLow95,bcaHigh95");
     }
@@ -129,7 +129,7 @@ class SweepQuestionsTest {
         Files.write(rows, Files.readAllLines(rows).subList(0, 75));
         Output output = sweep(words);
         assertThat(output.err).isEmpty();
-        assertThat(output.out).contains("resumed      behind 75 runs");
+        assertThat(output.out).contains("resumed      after 75 runs");
         for (String file : files) {
             assertThat(folder.resolve(file)).hasContent(whole.get(files.indexOf(file)));
         }
@@ -257,7 +257,7 @@ class SweepQuestionsTest {
                 "--pareto throughput | --pareto throughput must be two measures, such as throughput,latency.p99",
                 "--pareto throughput,throughput | must be two measures, such as throughput,latency.p99",
                 "--pareto throughput,latncy | --pareto throughput,latncy: the measure latncy is unknown",
-                "--parquet | --parquet must have a folder to write to: --out DIR",
+                "--parquet | --parquet requires --out DIR",
                 "--measure nothing --bootstrap | --measure nothing is unknown"
             })
     void aQuestionThatHasNoAnswerIsToldInOneLine(String arguments, String message) {
@@ -275,7 +275,7 @@ class SweepQuestionsTest {
     void allQuestionsThatHaveNoAnswerAreToldAtOnce() {
         Output output =
                 sweep("--quantile", "2", "--control", "nodes=3", "--until", "it", "--sensitivity", "--pareto", "it");
-        assertThat(output.err.lines()).hasSize(6).first().asString().contains("as there are 5 mistakes");
+        assertThat(output.err.lines()).hasSize(6).first().asString().contains("because of 5 errors");
     }
 
     @Test

@@ -60,7 +60,7 @@ class TuneCommandTest {
         };
         assertThat(execute(words).out).doesNotContain("known ");
         assertThat(execute(words).out)
-                .containsPattern("known +options.replication.maxBatchEntries=64: \\S+ in 4 runs of the history")
+                .containsPattern("known +options.replication.maxBatchEntries=64: \\S+ in 4 runs from the run database")
                 .containsPattern(" 1  known as it is -> options.replication.maxBatchEntries=64 .* kept");
         String[] others = words.clone();
         others[4] = "--over=options.replication.pipelineEntries=1,64";

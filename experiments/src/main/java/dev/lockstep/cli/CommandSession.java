@@ -1,0 +1,351 @@
+package dev.lockstep.cli;
+
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.history.HistoryStore;
+import dev.lockstep.node.Internal;
+import dev.lockstep.page.Page;
+import dev.lockstep.page.PageFile;
+import dev.lockstep.recording.HistoryFiles;
+import dev.lockstep.recording.Recorder;
+import dev.lockstep.recording.SessionPlan;
+import dev.lockstep.scenario.Scenario;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+
+/** One execution of a command: its output (text, JSON and reports), its entry in the run database, and Ctrl-C. */
+@Internal
+public final class CommandSession {
+
+    /** The options that the session implements. Each command declares those it supports. */
+    public enum SharedOption {
+        JSON,
+        HISTORY,
+        REPORT
+    }
+
+    private static final String REPORT_OPTION = "--report";
+    private static final long SHUTDOWN_TIMEOUT_SECONDS = 30;
+
+    /** Each cell of a sweep can have notes of its own. */
+    private static final int MAX_NOTES = 10;
+
+    private final Terminal terminal;
+    private final JsonOption json = new JsonOption();
+    private final HistoryOption history = new HistoryOption();
+    private final ReportOption report = new ReportOption();
+    private CommandSpec command = CommandSpec.create();
+
+    private Recorder recorder = Recorder.none();
+    private @Nullable String fingerprint;
+
+    private final List<Runnable> stopActions = new CopyOnWriteArrayList<>();
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private @Nullable Thread shutdownHook;
+    private volatile boolean isInterrupted;
+
+    public CommandSession(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    void attach(CommandLine parser, List<SharedOption> options) {
+        command = parser.getCommandSpec();
+        for (SharedOption option : options) {
+            Object mixin = switch (option) {
+                case JSON -> json;
+                case HISTORY -> history;
+                case REPORT -> report;
+            };
+            parser.addMixin(option.name(), mixin);
+        }
+    }
+
+    /** The command that is being executed. */
+    public CommandSpec command() {
+        return command;
+    }
+
+    private List<String> arguments() {
+        return command.root().commandLine().getParseResult().originalArgs();
+    }
+
+    private boolean supports(SharedOption option) {
+        return command.mixins().containsKey(option.name());
+    }
+
+    // Output
+
+    public PrintStream out() {
+        return terminal.out();
+    }
+
+    public PrintStream err() {
+        return terminal.err();
+    }
+
+    /** The stream for everything but the result: standard error if standard output is reserved for JSON. */
+    public PrintStream messages() {
+        return isJson() ? err() : out();
+    }
+
+    /** Whether {@code --json} was given, before or after the name of a subcommand that supports it. */
+    public boolean isJson() {
+        CommandSpec parent = command.parent();
+        return json.enabled
+                || (supports(SharedOption.JSON)
+                        && parent != null
+                        && parent.userObject() instanceof Subcommand outer
+                        && outer.session.isJson());
+    }
+
+    /** Whether text is going to a terminal, so that progress bars, prompts and summaries apply. */
+    public boolean isInteractive() {
+        return terminal.isInteractive() && !isJson();
+    }
+
+    /** Prints a heading or status line immediately, except with {@code --json}. */
+    public void status(String line) {
+        if (!isJson()) {
+            out().println(line);
+            out().flush();
+        }
+    }
+
+    /** Reports a problem that does not stop the command. */
+    public void warn(String message) {
+        err().println("lockstep: " + message);
+    }
+
+    /** Prints the distinct notes of the scenarios. */
+    public void notes(List<Scenario> scenarios) {
+        Set<String> notes = new LinkedHashSet<>();
+        scenarios.forEach(scenario -> notes.addAll(scenario.notes()));
+        notes.stream().limit(MAX_NOTES).forEach(note -> messages().println("note: " + note));
+        if (notes.size() > MAX_NOTES) {
+            messages().println("note: " + (notes.size() - MAX_NOTES) + " more notes omitted");
+        }
+        messages().flush();
+    }
+
+    /** Prints the result in the requested format. */
+    public void print(Supplier<?> asJson, Consumer<PrintStream> asText) {
+        if (isJson()) {
+            printJson(asJson.get());
+        } else {
+            asText.accept(out());
+            out().flush();
+        }
+    }
+
+    public void printJson(Object value) {
+        out().println(LockstepMapper.json().write(value));
+        out().flush();
+    }
+
+    /** Prints the path of a capsule and the commands that explain and replay it. */
+    public void printReplay(Path capsule) {
+        Failures.replayLines(capsule).forEach(messages()::println);
+        messages().flush();
+    }
+
+    /** Reports an internal error and returns its exit code. */
+    public int defect(Throwable failure) {
+        return Failures.defect(failure, terminal);
+    }
+
+    public Set<Path> reportFiles() {
+        return new LinkedHashSet<>(report.files);
+    }
+
+    /**
+     * Writes each {@code --report} file.
+     *
+     * @param pageOf builds the page from the command line that reproduces it; called only if a report was requested
+     */
+    public void writeReport(Function<String, Page> pageOf) {
+        if (report.files.isEmpty()) {
+            return;
+        }
+        Page page = Origin.on(pageOf.apply(CommandLines.of(argumentsWithoutReports())));
+        for (Path file : reportFiles()) {
+            PageFile.write(page, file);
+            messages().println("report       " + file);
+        }
+        messages().flush();
+    }
+
+    private List<String> argumentsWithoutReports() {
+        List<String> words = new ArrayList<>();
+        for (Iterator<String> typed = arguments().iterator(); typed.hasNext(); ) {
+            String word = typed.next();
+            if (word.equals(REPORT_OPTION)) {
+                typed.next();
+            } else if (!word.startsWith(REPORT_OPTION + "=")) {
+                words.add(word);
+            }
+        }
+        return words;
+    }
+
+    // The run database
+
+    /**
+     * Starts recording, unless the command has no {@code --history} option. The session closes the recorder.
+     *
+     * @param subject the name of the scenario or suite
+     * @param runs the planned number of runs, or null if unknown
+     */
+    public Recorder startRecording(String subject, @Nullable Integer runs) {
+        installShutdownHook();
+        SessionPlan plan =
+                new SessionPlan(command.qualifiedName().replaceFirst("^lockstep ", ""), arguments(), subject, runs);
+        recorder = historyFiles()
+                .map(files -> Recorder.begin(files, plan, this::warn))
+                .orElseGet(Recorder::none);
+        return recorder;
+    }
+
+    /** Sets the combined fingerprint of all runs, which is recorded with the exit code. */
+    public void fingerprint(String combined) {
+        fingerprint = combined;
+    }
+
+    /** The files of the run database; empty if it is disabled. */
+    public Optional<HistoryFiles> historyFiles() {
+        return supports(SharedOption.HISTORY) ? HistoryFiles.named(history.file) : Optional.empty();
+    }
+
+    public boolean hasHistory() {
+        return historyFiles()
+                .filter(files -> Files.exists(files.store()) || Files.exists(files.spool()))
+                .isPresent();
+    }
+
+    public HistoryStore openHistory() {
+        return HistoryStore.open(requireHistory(), this::warn);
+    }
+
+    public HistoryStore openHistoryReadOnly() {
+        return HistoryStore.openReadOnly(requireHistory(), this::warn);
+    }
+
+    private HistoryFiles requireHistory() {
+        return historyFiles()
+                .orElseThrow(() -> new InvalidInputException(
+                        "history=" + HistoryFiles.NONE + " must be a file: this command requires a run database"));
+    }
+
+    // Ctrl-C and the end of the command
+
+    /**
+     * Makes Ctrl-C call {@code stop} on another thread and wait for the command to return, so that it can report partial
+     * results. Without a stop action the process exits immediately; completed runs are already recorded.
+     */
+    public void onInterrupt(Runnable stop) {
+        stopActions.add(stop);
+        installShutdownHook();
+        if (isInterrupted) {
+            stop.run();
+        }
+    }
+
+    public boolean isInterrupted() {
+        return isInterrupted;
+    }
+
+    private void installShutdownHook() {
+        if (shutdownHook == null) {
+            shutdownHook = new Thread(this::interrupt, "interruption");
+            Runtime.getRuntime().addShutdownHook(shutdownHook);
+        }
+    }
+
+    private void interrupt() {
+        isInterrupted = true;
+        if (stopActions.isEmpty()) {
+            // on a terminal, start below the progress bar
+            err().println((isInteractive() ? "\n" : "") + "interrupted: the command did not finish");
+            return;
+        }
+        stopActions.forEach(Runnable::run);
+        try {
+            if (!closed.await(SHUTDOWN_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+                warn("the command did not stop within " + SHUTDOWN_TIMEOUT_SECONDS + " s and was terminated");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    /** Records the exit code and returns it. After an internal error the session stays incomplete in the database. */
+    int finish(int exitCode) {
+        if (exitCode != ExitCode.DEFECT) {
+            recorder.ended(exitCode, fingerprint);
+        }
+        return exitCode;
+    }
+
+    /** Flushes all output, then lets an interrupted process exit. */
+    void close() {
+        recorder.close();
+        out().flush();
+        err().flush();
+        closed.countDown();
+        if (shutdownHook != null) {
+            try {
+                Runtime.getRuntime().removeShutdownHook(shutdownHook);
+            } catch (IllegalStateException shuttingDown) {
+                isInterrupted = true;
+            }
+        }
+    }
+
+    private static final class JsonOption {
+        @Option(names = "--json", description = "Print only JSON on standard output.")
+        boolean enabled;
+    }
+
+    private static final class HistoryOption {
+        @Option(
+                names = "--history",
+                paramLabel = "FILE",
+                description = "The run database, or 'none' to disable it. Default: the environment variable"
+                        + " LOCKSTEP_HISTORY, or .lockstep/history.duckdb.")
+        @Nullable
+        String file;
+    }
+
+    private static final class ReportOption {
+        @Option(
+                names = REPORT_OPTION,
+                paramLabel = "FILE",
+                converter = ReportPath.class,
+                description = "Write a report as .html (self-contained, with charts) or .md.%nRepeatable.")
+        List<Path> files = new ArrayList<>();
+    }
+
+    static final class ReportPath implements ITypeConverter<Path> {
+        @Override
+        public Path convert(String text) {
+            return OptionValues.outputFile(text, PageFile::requireKnownFormat);
+        }
+    }
+}
