@@ -39,6 +39,8 @@ public final class RealReport {
     /** More replicas than these are added up. */
     private static final int MOST_ROWS = 16;
 
+    private RealReport() {}
+
     /** Prints both sides and what differs. */
     public static void print(Comparison comparison, PrintStream out) {
         content(comparison).print(out);

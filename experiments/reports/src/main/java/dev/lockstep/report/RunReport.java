@@ -30,7 +30,9 @@ public final class RunReport {
 
     private static final int SLOWEST = 3;
 
-    /** Prints a result. */
+    private RunReport() {}
+
+    /** Prints all tables, and the verdict last. */
     public static void print(RunResult result, PrintStream out) {
         content(result).print(out);
     }

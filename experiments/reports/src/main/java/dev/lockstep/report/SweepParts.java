@@ -167,8 +167,8 @@ final class SweepParts {
     private static Part sensitivity(List<Sensitivity> all) {
         TextTable table = new TextTable().text("metric", "parameter").figures("first-order, %", "total, %");
         List<String> lines = new ArrayList<>();
-        lines.add(
-                "Sobol indices: the fraction of the variance over all cells and seeds that a parameter explains\nalone (first-order) and including its interactions (total); seeds: random noise");
+        lines.add("Sobol indices: the fraction of the variance over all cells and seeds that a parameter explains\n"
+                + "alone (first-order) and including its interactions (total); seeds: random noise");
         lines.add("");
         for (Sensitivity one : all) {
             for (Sensitivity.Effect effect : one.parameters()) {
