@@ -94,7 +94,7 @@ public final class ObjectCoder {
             kryo.writeClassAndObject(output, object);
         } catch (KryoException | IllegalArgumentException e) {
             throw new IllegalArgumentException(
-                    object.getClass().getSimpleName() + " cannot be written as bytes: " + e.getMessage(), e);
+                    object.getClass().getSimpleName() + " cannot be serialized: " + e.getMessage(), e);
         }
         return output.toBytes();
     }

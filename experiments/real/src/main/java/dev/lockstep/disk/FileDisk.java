@@ -82,7 +82,8 @@ final class FileDisk implements Disk {
                 isWriting = true;
             } catch (OutOfMemoryError refused) {
                 breakDown(new MachineLimitException(
-                        "the machine allows no more threads, and " + file + " needs one", refused));
+                        "cannot start a writer thread for " + file + ": the system's thread limit was reached",
+                        refused));
             }
         }
     }

@@ -52,7 +52,7 @@ public final class FileDisks implements Disks {
             try {
                 if (!take(lock)) {
                     throw new IllegalArgumentException(
-                            folder + " is in use by another run: wait for its end, or take another folder");
+                            folder + " is in use by another run: wait for it to finish or use another directory");
                 }
                 return new FileDisks(folder, new FolderOwner(folder, owner, seed), lock);
             } catch (IOException | RuntimeException e) {

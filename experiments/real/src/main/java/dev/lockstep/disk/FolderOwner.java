@@ -34,18 +34,19 @@ final class FolderOwner {
                 new ArrayList<>(Files.exists(file) ? Files.readAllLines(file, StandardCharsets.UTF_8) : List.of(owner));
         if (lines.isEmpty()) {
             throw new IllegalArgumentException(
-                    file + " is damaged: it is empty, and should begin with the line '" + owner + "'");
+                    file + " is corrupted: it is empty, but must begin with the line '" + owner + "'");
         }
         if (!lines.get(0).equals(owner)) {
-            throw new IllegalArgumentException(folder + " holds the disks of " + lines.get(0) + ", not of " + owner);
+            throw new IllegalArgumentException(
+                    folder + " contains the storage of " + lines.get(0) + ", not of " + owner);
         }
         if (runs() >= MAX_RUNS) {
             throw new IllegalArgumentException(
                     folder + " has reached the limit of " + MAX_RUNS + " runs: use another directory");
         }
         if (lines.contains(this.seed)) {
-            throw new IllegalArgumentException(folder + " was written by a run of seed " + seed
-                    + ": give another one, or clients would be taken for those of that run");
+            throw new IllegalArgumentException(folder + " was already used with seed " + seed
+                    + ": use a different seed, or replicas would mistake new clients for those of the earlier run");
         }
     }
 

@@ -48,8 +48,8 @@ final class Recovery {
             }
         }
         if (position < size && isMarkBehind(position)) {
-            throw new IllegalArgumentException(file + " is damaged at byte " + position
-                    + ": what stands there was durable, and is not what was written");
+            throw new IllegalArgumentException(
+                    file + " is corrupted at byte " + position + ": data that was already synced fails its checksum");
         }
     }
 
@@ -84,7 +84,7 @@ final class Recovery {
         } else if (Arrays.equals(header, WriteFile.HEADER_1)) {
             return ObjectCoder.Format.STORAGE_1;
         }
-        throw new IllegalArgumentException(file + " is no disk that this version can read");
+        throw new IllegalArgumentException(file + " is not a storage file that this version can read");
     }
 
     private DiskWrite decode(ObjectCoder coder, byte[] entry) {

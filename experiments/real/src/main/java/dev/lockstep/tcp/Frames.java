@@ -35,6 +35,6 @@ final class Frames extends SimpleChannelInboundHandler<ByteBuf> {
     @SuppressWarnings("FutureReturnValueIgnored") // nobody waits for the end of the connection
     public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
         context.close();
-        complain.accept("closed a connection of this run, as it failed: " + failure);
+        complain.accept("closed a connection after an error: " + failure);
     }
 }

@@ -49,7 +49,7 @@ final class Greeting {
                         in.skipBytes(in.readableBytes());
                         context.close();
                         complain.accept("closed a connection from "
-                                + context.channel().remoteAddress() + ": it is none of this run");
+                                + context.channel().remoteAddress() + ": the peer does not belong to this run");
                         return;
                     }
                 }

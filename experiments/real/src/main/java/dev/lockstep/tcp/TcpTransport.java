@@ -169,7 +169,7 @@ public final class TcpTransport implements Transport {
 
     private static MachineLimitException noSocket(Throwable cause) {
         return new MachineLimitException(
-                "no socket on the loopback interface: "
+                "cannot open a socket on the loopback interface: "
                         + Throwables.getRootCause(cause).getMessage(),
                 cause);
     }

@@ -61,6 +61,6 @@ class ObjectCoderTest {
     void whatIsMoreThanItsFieldsIsRefusedByName() {
         assertThatThrownBy(() -> writer.write(new Asking(() -> "what?")))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageStartingWith("Asking cannot be written as bytes: it contains a function");
+                .hasMessageStartingWith("Asking cannot be serialized: it contains a function");
     }
 }

@@ -99,7 +99,7 @@ class FileDisksTest {
         Files.write(file, whole);
         assertThatThrownBy(() -> kept(2))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessageMatching(".*node-0.log is damaged at byte \\d+: .*")
+                .hasMessageMatching(".*node-0.log is corrupted at byte \\d+: .*")
                 .satisfies(e -> assertThat(Integer.parseInt(e.getMessage().replaceAll(".* at byte (\\d+):.*", "$1")))
                         .isBetween(indexOf(whole, "one"), damaged));
     }
@@ -119,7 +119,7 @@ class FileDisksTest {
         byte[] whole = Files.readAllBytes(file);
         whole[indexOf(whole, "two")]++;
         Files.write(file, whole);
-        assertThatThrownBy(() -> kept(3)).hasMessageContaining("is damaged at byte");
+        assertThatThrownBy(() -> kept(3)).hasMessageContaining("is corrupted at byte");
     }
 
     @Test
@@ -143,7 +143,8 @@ class FileDisksTest {
     @Test
     void anotherFileIsNotTakenForADisk() throws IOException {
         Files.writeString(file, "dear diary");
-        assertThatThrownBy(() -> kept(2)).hasMessageEndingWith("node-0.log is no disk that this version can read");
+        assertThatThrownBy(() -> kept(2))
+                .hasMessageEndingWith("node-0.log is not a storage file that this version can read");
     }
 
     @Test
@@ -159,8 +160,8 @@ class FileDisksTest {
     @Test
     void aFolderServesOneOwnerAndEachSeedOnce() {
         assertThatThrownBy(() -> FileDisks.in(folder, "3 replicas of raft", 2))
-                .hasMessageEndingWith("holds the disks of 1 replica of a test, not of 3 replicas of raft");
-        assertThatThrownBy(() -> FileDisks.in(folder, OWNER, 1)).hasMessageContaining("written by a run of seed 1");
+                .hasMessageEndingWith("contains the storage of 1 replica of a test, not of 3 replicas of raft");
+        assertThatThrownBy(() -> FileDisks.in(folder, OWNER, 1)).hasMessageContaining("already used with seed 1");
     }
 
     /** Strings are written with their last character marked, so that one is left out. */

@@ -34,7 +34,7 @@ final class PackedClasses {
             }
             return jar;
         } catch (IOException e) {
-            throw new UncheckedIOException("place=" + place + " cannot be packed", e);
+            throw new UncheckedIOException("class path entry " + place + " cannot be packed into a jar", e);
         }
     }
 }

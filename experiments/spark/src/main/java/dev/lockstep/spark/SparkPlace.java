@@ -48,7 +48,7 @@ final class SparkPlace implements RunPlace {
             if (System.nanoTime() - begin > PATIENCE_NANOS) {
                 close();
                 throw new InvalidInputException(
-                        "--on " + master + " must have a worker that is free, but has given none in "
+                        "--on " + master + " must have a free worker, but none became available within "
                                 + TimeUnit.NANOSECONDS.toSeconds(PATIENCE_NANOS) + " s");
             }
             try {
@@ -87,7 +87,7 @@ final class SparkPlace implements RunPlace {
                     .first();
         } catch (Exception e) {
             // Scala throws checked exceptions that it does not declare
-            throw new IllegalStateException("Spark has given the run up: " + e.getMessage(), e);
+            throw new IllegalStateException("Spark aborted the run: " + e.getMessage(), e);
         }
     }
 

@@ -51,6 +51,6 @@ public final class SparkPlaces implements RunPlaces {
                 reason = String.valueOf(e.getMessage());
             }
         }
-        throw new InvalidInputException("--on " + address + " must be a master that answers, but does not: " + reason);
+        throw new InvalidInputException("--on " + address + " must be a reachable Spark master: " + reason);
     }
 }

@@ -46,7 +46,7 @@ class SparkPlacesTest {
         String address = "spark://127.0.0.1:" + port;
         assertThatThrownBy(() -> RunPlaces.of(address).open(address, List.of()))
                 .isInstanceOf(InvalidInputException.class)
-                .hasMessageStartingWith("--on " + address + " must be a master that answers, but does not: ");
+                .hasMessageStartingWith("--on " + address + " must be a reachable Spark master: ");
     }
 
     private static Sweep sweep() {

@@ -54,7 +54,7 @@ class ExploreCommandTest {
                 .contains("CHECKS FAILED in 1 way")
                 .doesNotContain("is broken");
         assertThat(stale("2..2")).isEqualTo(ExitCode.BAD_INPUT);
-        assertThat(text(err)).contains("must be another folder").hasLineCount(1);
+        assertThat(text(err)).contains("must be a different directory").hasLineCount(1);
     }
 
     @Test
@@ -104,7 +104,7 @@ class ExploreCommandTest {
         "raft,--depth,5,--depth 5 must not be set without --strategy exhaustive",
         "raft,--crashes,1,--crashes 1 must not be set without --strategy exhaustive",
         "raft,--jobs,0,--jobs 0 must be between 1 and 1024",
-        "raft,--seeds,5..1,--seeds 5..1 must not run backwards",
+        "raft,--seeds,5..1,--seeds 5..1 must be in ascending order",
         "paxos,--seeds,1,scenario=paxos must be a YAML file",
     })
     void whatCannotBeUsedIsToldInALine(String scenario, String option, String value, String message) {

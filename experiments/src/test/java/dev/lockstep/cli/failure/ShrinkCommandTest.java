@@ -87,7 +87,8 @@ class ShrinkCommandTest {
         try (URLClassLoader loader = new URLClassLoader(
                 new URL[] {folder.toUri().toURL()}, getClass().getClassLoader())) {
             TestExecutionSummary.Failure failure = failureOf(loader.loadClass("EchoTestSeed1Test"));
-            assertThat(failure.getTestIdentifier().getDisplayName()).isEqualTo("aQuietRunDoesNotBreakAnswerLimit()");
+            assertThat(failure.getTestIdentifier().getDisplayName())
+                    .isEqualTo("aFaultFreeRunDoesNotBreakAnswerLimit()");
             assertThat(failure.getException()).hasMessageContaining("answer-limit");
         }
     }
@@ -124,7 +125,7 @@ class ShrinkCommandTest {
         Output output = execute("shrink", changed("\"breakAfter\":100", "\"breakAfter\":0"));
 
         assertThat(output.exitCode).isZero();
-        assertThat(output.out).contains("nothing to shrink: no check fails any more");
+        assertThat(output.out).contains("nothing to shrink: the failure no longer reproduces");
     }
 
     @Test

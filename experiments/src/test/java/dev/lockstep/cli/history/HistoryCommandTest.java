@@ -187,7 +187,7 @@ class HistoryCommandTest {
         Output output = executeAsIs("run", "echo-test", "--history", folder.toString());
         assertThat(output.exitCode).isEqualTo(2);
         assertThat(output.err)
-                .contains("history=" + folder + " must be a file, but is a folder")
+                .contains("history=" + folder + " must be a file, but is a directory")
                 .hasLineCount(1);
     }
 
@@ -206,7 +206,7 @@ class HistoryCommandTest {
         assertThat(output.exitCode).isZero();
         assertThat(output.out).contains("all checks held");
         assertThat(output.err)
-                .startsWith("lockstep: 1 of 1 runs are not kept in the history")
+                .startsWith("lockstep: 1 of 1 runs are not saved in the run database")
                 .hasLineCount(1);
     }
 

@@ -120,7 +120,7 @@ class RealCommandTest {
         assertThat(output.exitCode).as(output.err).isZero();
         assertThat(output.out).contains("messages over TCP, storage in " + folder);
         assertThat(folder.resolve("node-2.log")).exists();
-        assertThat(execute("--storage", folder.toString()).err).contains("written by a run of seed 1");
+        assertThat(execute("--storage", folder.toString()).err).contains("already used with seed 1");
         assertThat(execute("--storage", folder.toString(), "--seed", "2").err).contains("safety is not checked: ");
     }
 

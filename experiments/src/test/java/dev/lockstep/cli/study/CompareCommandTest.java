@@ -32,7 +32,7 @@ class CompareCommandTest {
                 .startsWith("compare   echo-test | " + SLOWER + "   4 seeds = 8 runs\n")
                 .containsPattern("latencyP50Millis  " + SLOWER + " +[\\d.]+ +80\\.\\d+ +\\+[\\d.]+ ± [\\d.]+ .*●")
                 .contains("paired by seed, seeds 1..4;")
-                .containsPattern("latencyP50Millis of " + SLOWER + " is [\\d,.]+ % higher than of echo-test: 80\\.")
+                .containsPattern("latencyP50Millis of " + SLOWER + " is [\\d,.]+ % higher than that of echo-test: 80\\.")
                 .endsWith("all checks held in all runs\n");
     }
 
@@ -109,7 +109,7 @@ class CompareCommandTest {
         assertThat(output.out)
                 .startsWith("compare   " + first + " | " + other + "   3 pairs of stored runs\n")
                 .contains("latencyP50Millis of " + other + " is ")
-                .endsWith("they differ in network.topology.mesh.delay: not set and 40ms\n");
+                .endsWith("the sweeps differ in network.topology.mesh.delay: not set and 40ms\n");
         Output json = run("compare", "--stored", first, other, "--json");
         assertThat(LockstepMapper.json().readTree(json.out).get("pairs").intValue())
                 .isEqualTo(3);
@@ -149,14 +149,14 @@ class CompareCommandTest {
     void mistakesAreToldInOneLine() {
         assertMistake("must be compared with something");
         assertMistake("--seeds 7 must be at least two", "--arm", "nodes=5", "--seeds", "7");
-        assertMistake("arm=nodes=5 must be there once", "--arm", "nodes=5", "--arm", "nodes=5");
+        assertMistake("arm=nodes=5 must appear only once", "--arm", "nodes=5", "--arm", "nodes=5");
         assertMistake("--measure speed is unknown", "--arm", "nodes=5", "--measure", "speed");
         assertMistake("nodes=none", "--arm", "nodes=none");
         assertMistake("--arm faults=[", "--arm", "faults=[");
         assertMistake("--arm nodes must have the form path=value,path=value", "--arm", "nodes");
         assertMistake("--arm nodes=5 must not set nodes", "--arm", "nodes=5", "--set", "nodes=3,7");
         assertMistake(
-                "--set nodes must be there once", "--arm", "clients=5", "--set", "nodes=3,7", "--set", "nodes=5,9");
+                "--set nodes must appear only once", "--arm", "clients=5", "--set", "nodes=3,7", "--set", "nodes=5,9");
         assertMistake("--variant nodes=5 must have the form NAME:path=value", "--variant", "nodes=5");
     }
 

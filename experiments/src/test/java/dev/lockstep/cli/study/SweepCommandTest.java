@@ -184,9 +184,9 @@ class SweepCommandTest {
                 .satisfiesExactly(
                         line -> assertThat(line).isEqualTo("lockstep: nothing was run because of 7 errors:"),
                         line -> assertThat(line).startsWith("  --set clients=1,,2 must not have an empty value"),
-                        line -> assertThat(line).startsWith("  --seeds 5..1 must not run backwards: write 1..5"),
+                        line -> assertThat(line).startsWith("  --seeds 5..1 must be in ascending order: write 1..5"),
                         line -> assertThat(line).startsWith("  --parallel -2 must be between 1 and 1024"),
-                        line -> assertThat(line).startsWith("  --set nodes must be there once"),
+                        line -> assertThat(line).startsWith("  --set nodes must appear only once"),
                         line -> assertThat(line).startsWith("  network.loss=2.0 must be a probability"),
                         line -> assertThat(line).startsWith("  nodes=abc must be an integer"),
                         line -> assertThat(line).startsWith("  --measure nonsense is unknown"));
@@ -199,7 +199,7 @@ class SweepCommandTest {
             value = {
                 "--set nodes | --set nodes must have the form path=value1,value2",
                 "--set =3 | --set =3 must have the form path=value1,value2",
-                "--set nodes=3,3 | --set nodes=3,3 must have each value once, but has 3 twice or more",
+                "--set nodes=3,3 | --set nodes=3,3 must have each value once, but has 3 more than once",
                 "--set nodes= | --set nodes= must not have an empty value",
                 "--set faults=[1,2 | --set faults=[1,2 has a [ that is not closed",
                 "--set nodes=0 | nodes=0 must be between 1 and 1000000",
@@ -208,11 +208,11 @@ class SweepCommandTest {
                 "--parallel x | x must be an integer",
                 "--measure elections | --measure elections is unknown",
                 "--seed 4 | did you mean --set or --seeds",
-                "--design sobol | design.cells=0 must be between 1 and 100000: how many combinations a Sobol design has",
+                "--design sobol | design.cells=0 must be between 1 and 100000: the number of combinations that the Sobol design samples",
                 "--design square | --design square must be one of GRID, RANDOM, LATIN_HYPERCUBE, SOBOL",
                 "--set nodes=9..3 | --set nodes=9..3 is an empty range: write 3..9",
                 "--set nodes=3..9 | --set nodes=3..9 must have a step in a grid",
-                "--constraint nodes>99 | must be met by a combination, but is not by 1 of 1",
+                "--constraint nodes>99 | must accept at least one combination, but rejects 1 of 1",
                 "--set experiment.logs=1 | --set experiment.logs=1 must name a field of the scenario",
                 "--resume | --resume requires --out DIR",
                 "--shard 1/2 | --shard 1/2 requires --out DIR",
@@ -250,7 +250,7 @@ class SweepCommandTest {
                 .startsWith("sweep   scenario echo-test with clients=2 faults=[]   5 cells of a grid over nodes x"
                         + " network.loss x 2 seeds = 10 runs\n")
                 .containsPattern("runs +violations +messages ")
-                .contains("messages>=1  kept");
+                .contains("messages>=1  met");
         assertThat(execute("sweep", file.toString(), "--set", "nodes=3", "--seeds", "5", "--design", "grid").out)
                 .startsWith("sweep   scenario echo-test with clients=2 faults=[] nodes=3   ")
                 .contains("1 seed = 2 runs");
@@ -292,9 +292,8 @@ class SweepCommandTest {
         Output changed = sweep("--set", "options.breakAfter=0,99", "--seeds", "1..3", "--out", out, "--resume");
         assertThat(changed.exitCode).isEqualTo(2);
         assertThat(changed.err)
-                .isEqualTo(
-                        "lockstep: --resume must go on with the sweep in " + out + ", which has changed: the parameter"
-                                + " options.breakAfter was [\"0\",\"100\"], and is [\"0\",\"99\"] now\n");
+                .isEqualTo("lockstep: --resume requires the same sweep as in " + out
+                        + ", but the parameter options.breakAfter changed from [\"0\",\"100\"] to [\"0\",\"99\"]\n");
     }
 
     @Test
@@ -342,7 +341,7 @@ class SweepCommandTest {
         byte[] before = Files.readAllBytes(folder.resolve("runs.csv"));
         Output output = sweep("--seeds", "2", "--out", folder.toString());
         assertThat(output.exitCode).isEqualTo(2);
-        assertThat(output.err).contains("must have nothing of another sweep, but has sweep.json");
+        assertThat(output.err).contains("must not contain another sweep, but has sweep.json");
         assertThat(folder.resolve("runs.csv")).hasBinaryContent(before);
     }
 

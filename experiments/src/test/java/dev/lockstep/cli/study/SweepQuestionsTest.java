@@ -134,7 +134,7 @@ class SweepQuestionsTest {
             assertThat(folder.resolve(file)).hasContent(whole.get(files.indexOf(file)));
         }
         words[5] = "throughput ±2 %";
-        assertThat(sweep(words).err).contains("until was throughput ±1 %, and is throughput ±2 % now");
+        assertThat(sweep(words).err).contains("until changed from throughput ±1 % to throughput ±2 %");
     }
 
     @Test
@@ -240,23 +240,23 @@ class SweepQuestionsTest {
             value = {
                 "--quantile 1 | --quantile 1.0 must be above 0 and below 1, such as 0.9",
                 "--quantile high | high",
-                "--control nodes=3 | --control nodes=3 must have other cells beside it: --set nodes=3,5 gives two",
+                "--control nodes=3 | --control nodes=3 requires other cells to compare with: --set nodes=3,5 gives two",
                 "--set nodes=3,5 --control nodes=4 | --control nodes=4 must be a cell of the sweep: nodes=3 or nodes=5",
                 "--set nodes=3,5 --set clients=1,2 --control nodes=3 |"
-                        + " --control nodes=3 must be one cell, but is 2: nodes=3 clients=1, nodes=3 clients=2",
-                "--until latency.p98+-2% | --until latency.p98+-2%: the measure latency.p98 is unknown, did you mean",
-                "--until latency.p99 | must be a measure and how far its mean may be off, such as 'latency.p99 +-2%'",
-                "--until latency.p99+- | must be a measure and how far its mean may be off, such as 'latency.p99 +-2%'",
+                        + " --control nodes=3 must match one cell, but matches 2: nodes=3 clients=1, nodes=3 clients=2",
+                "--until latency.p98+-2% | --until latency.p98+-2%: the metric latency.p98 is unknown, did you mean",
+                "--until latency.p99 | must be a metric and a margin of error for its mean, such as 'latency.p99 +-2%'",
+                "--until latency.p99+- | must be a metric and a margin of error for its mean, such as 'latency.p99 +-2%'",
                 "--until latency.p99+-0% | --until latency.p99+-0%: 0% must be above 0",
                 "--until latency.p99+-x% | x% must be a percentage of the mean, such as 2%",
                 "--until latency.p99+-5 | the bound 5 must be a duration with a unit, such as 500ms",
-                "--until throughput+-2% | must have 30 seeds or more to take from, but has 10: --seeds 1..1000",
+                "--until throughput+-2% | requires at least 30 seeds, but has 10: --seeds 1..1000",
                 "--shard 1/2 --out never --seeds 1..50 --until throughput+-2% |"
-                        + " must see all seeds of a cell, of which --shard 1/2 has a part",
-                "--sensitivity | --sensitivity must have a parameter that differs from cell to cell, and two seeds",
-                "--pareto throughput | --pareto throughput must be two measures, such as throughput,latency.p99",
-                "--pareto throughput,throughput | must be two measures, such as throughput,latency.p99",
-                "--pareto throughput,latncy | --pareto throughput,latncy: the measure latncy is unknown",
+                        + " requires all seeds of a cell, but --shard 1/2 runs only some",
+                "--sensitivity | --sensitivity requires a parameter that varies and at least two seeds",
+                "--pareto throughput | --pareto throughput must name two metrics, such as throughput,latency.p99",
+                "--pareto throughput,throughput | must name two metrics, such as throughput,latency.p99",
+                "--pareto throughput,latncy | --pareto throughput,latncy: the metric latncy is unknown",
                 "--parquet | --parquet requires --out DIR",
                 "--measure nothing --bootstrap | --measure nothing is unknown"
             })
@@ -293,7 +293,7 @@ class SweepQuestionsTest {
                 .containsPattern("1300ms .* \\([1-5] of 6 runs\\)")
                 .containsPattern("1300ms .* possibly")
                 .containsPattern("3s .* yes")
-                .contains("latencyP99Millis", "batches has no registered better direction");
+                .contains("latencyP99Millis", "batches has no registered direction");
     }
 
     private static Output sweep(String... args) {

@@ -61,7 +61,7 @@ class TuneCommandTest {
         assertThat(execute(words).out).doesNotContain("known ");
         assertThat(execute(words).out)
                 .containsPattern("known +options.replication.maxBatchEntries=64: \\S+ in 4 runs from the run database")
-                .containsPattern(" 1  known as it is -> options.replication.maxBatchEntries=64 .* kept");
+                .containsPattern(" 1  known original -> options.replication.maxBatchEntries=64 .* kept");
         String[] others = words.clone();
         others[4] = "--over=options.replication.pipelineEntries=1,64";
         assertThat(execute(others).out).as("only fields that may change are").doesNotContain("known ");
@@ -78,7 +78,7 @@ class TuneCommandTest {
                 .containsPattern(
                         "1  options.replication.maxBatchEntries 1 -> 16 +[\\d,.]+ ± [\\d.]+ +\\+[\\d,.]+ % ± [\\d.]+ %"
                                 + " +kept")
-                .containsPattern("reverted +(no better|gains too little|p )")
+                .containsPattern("reverted +(no improvement|gain too small|p )")
                 .containsPattern("the search ended after \\d+ steps: no parameter change improves the result")
                 .contains("setting --set options.replication.maxBatchEntries=")
                 .contains("  options:\n    replication:\n      maxBatchEntries: ")
@@ -126,7 +126,7 @@ class TuneCommandTest {
         JsonNode json = LockstepMapper.json().readTree(output.out);
         assertThat(json.get("startCrossed")).hasSize(1);
         assertThat(json.get("crossed")).isEmpty();
-        assertThat(json.get("steps").get(0).get("reason").textValue()).isEqualTo("keeps the bounds");
+        assertThat(json.get("steps").get(0).get("reason").textValue()).isEqualTo("meets the thresholds");
     }
 
     @Test
@@ -162,13 +162,13 @@ class TuneCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--maximize througput|--maximize througput: the measure througput is unknown, did you mean throughput?",
+                "--maximize througput|--maximize througput: the metric througput is unknown, did you mean throughput?",
                 "--minimize saturation|must be maximized",
                 "--maximize saturation|workload must be an openLoop",
-                "--maximize throughput --subject-to latency.p9<1s|--subject-to latency.p9<1s: the measure latency.p9"
+                "--maximize throughput --subject-to latency.p9<1s|--subject-to latency.p9<1s: the metric latency.p9"
                         + " is",
-                "--maximize throughput --subject-to nonsense|--subject-to nonsense must be a measure, a sign",
-                "--maximize throughput --over nodes=5..3|--over nodes=5..3 must rise: write nodes=3..5",
+                "--maximize throughput --subject-to nonsense|--subject-to nonsense must be a metric, an operator",
+                "--maximize throughput --over nodes=5..3|--over nodes=5..3 must be in ascending order: write nodes=3..5",
                 "--maximize throughput --over nodes=3..5 --over nodes=7,9|--over nodes must be given once",
                 "--maximize throughput --budget 0s|--budget 0s must be above 0",
                 "--maximize throughput --budget soon|--budget soon: duration=soon must be a duration",
@@ -176,7 +176,7 @@ class TuneCommandTest {
                 "--maximize throughput --seeds 1|--seeds 1 must be at least two",
                 "--maximize throughput --minimize latency.p99|are mutually exclusive",
                 "--seeds 1..3|Missing required argument",
-                "--maximize throughput --set protocol=queue|--over is missing, and protocol=queue names no options",
+                "--maximize throughput --set protocol=queue|--over is missing, and protocol=queue declares no tunable options",
             })
     void whatCannotBeUsedIsToldInOneLine(String words, String message) {
         Output output = run("tune", words.split(" "));
@@ -200,7 +200,7 @@ class TuneCommandTest {
         assertThat(output.exitCode).isZero();
         assertThat(output.out)
                 .startsWith("diagnose   scenario ")
-                .containsPattern("! window: 9\\d\\.\\d % of the batches had to wait")
+                .containsPattern("! window: 9\\d\\.\\d % of batches were delayed")
                 .containsPattern("limit: (window|batch size); options.replication")
                 .containsPattern("best change: --set options.replication")
                 .contains("all checks held in all runs");

@@ -56,7 +56,7 @@ public record ParetoFront(Objective first, Objective second, List<Point> points,
                 .map(name -> Objective.parse(asker, name, metrics))
                 .toList();
         if (objectives.stream().map(one -> one.measure().figure()).distinct().count() != 2 || names.size() != 2) {
-            throw new InvalidInputException(asker + " must be two measures, such as throughput,latency.p99");
+            throw new InvalidInputException(asker + " must name two metrics, such as throughput,latency.p99");
         }
         return objectives;
     }
@@ -100,8 +100,8 @@ public record ParetoFront(Objective first, Objective second, List<Point> points,
         for (Objective objective : objectives) {
             String name = objective.measure().name();
             if (objective.isAssumed()) {
-                warnings.add(name + " has no registered better direction and is minimized; write +" + name + " or -"
-                        + name + " to choose");
+                warnings.add(name + " has no registered direction, so it is minimized; write +" + name + " or -" + name
+                        + " to choose");
             }
             for (Cell cell : cells) {
                 int present = samples.values(cell, objective.measure()).length;

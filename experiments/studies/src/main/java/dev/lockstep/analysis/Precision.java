@@ -49,23 +49,24 @@ public final class Precision implements CellStopping {
         Matcher form = FORM.matcher(NumberText.strip(text));
         if (!form.matches() || NumberText.strip(form.group(2)).isEmpty()) {
             throw new InvalidInputException(
-                    asker + " must be a measure and how far its mean may be off, such as 'latency.p99 +-2%'");
+                    asker + " must be a metric and a margin of error for its mean, such as 'latency.p99 +-2%'");
         }
         ThresholdMeasure measure = ThresholdMeasure.of(asker, form.group(1), metrics);
         String width = NumberText.strip(form.group(2));
         boolean isRelative = width.endsWith("%");
         double most = isRelative ? percent(asker, width) : measure.read(asker, width);
         if (!(most > 0)) {
-            throw new InvalidInputException(asker + ": " + width + " must be above 0, as no number of runs is exact");
+            throw new InvalidInputException(
+                    asker + ": " + width + " must be above 0, because a confidence interval always has some width");
         }
         if (!plan.shard().equals(Shard.WHOLE)) {
-            throw new InvalidInputException(asker + " must see all seeds of a cell, of which --shard "
-                    + plan.shard().text() + " has a part");
+            throw new InvalidInputException(asker + " requires all seeds of a cell, but --shard "
+                    + plan.shard().text() + " runs only some of them");
         }
         if (plan.seeds().count() < NarrowInterval.FEWEST) {
             throw new InvalidInputException(String.format(
                     Locale.ROOT,
-                    "%s must have %d seeds or more to take from, but has %d: --seeds 1..1000 gives a cell up to 1000",
+                    "%s requires at least %d seeds, but has %d: --seeds 1..1000 allows up to 1000 per cell",
                     asker,
                     NarrowInterval.FEWEST,
                     plan.seeds().count()));

@@ -65,13 +65,17 @@ public record Questions(
             return Optional.of(found.get(0));
         }
         if (plan.cells().size() == 1) {
-            throw new InvalidInputException(asker + " must have other cells beside it: --set nodes=3,5 gives two");
+            throw new InvalidInputException(asker + " requires other cells to compare with: --set nodes=3,5 gives two");
         }
         if (found.isEmpty()) {
             throw new InvalidInputException(asker + " must be a cell of the sweep: " + examples(plan.cells(), " or "));
         }
         throw new InvalidInputException(String.format(
-                Locale.ROOT, "%s must be one cell, but is %,d: %s", asker, found.size(), examples(found, ", ")));
+                Locale.ROOT,
+                "%s must match one cell, but matches %,d: %s",
+                asker,
+                found.size(),
+                examples(found, ", ")));
     }
 
     private static String examples(List<Cell> cells, String separator) {

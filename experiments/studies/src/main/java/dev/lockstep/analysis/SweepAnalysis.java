@@ -51,8 +51,7 @@ public final class SweepAnalysis implements SweepSink {
         if (questions.isSensitivity()
                 && (plan.varying().isEmpty() || plan.seeds().count() < 2)) {
             throw new InvalidInputException(
-                    "--sensitivity must have a parameter that differs from cell to cell, and two"
-                            + " seeds or more: --set nodes=3,5 --seeds 1..10");
+                    "--sensitivity requires a parameter that varies and at least two seeds, such as --set nodes=3,5 --seeds 1..10");
         }
         this.control = questions.controlIn(plan).map(cell -> new ControlComparison(plan, cell, measures));
         this.precision = Optional.ofNullable(questions.until()).map(until -> Precision.parse(until, plan, own));

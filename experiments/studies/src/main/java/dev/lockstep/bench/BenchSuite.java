@@ -51,7 +51,7 @@ public record BenchSuite(List<BenchCase> cases) {
         Set<String> names = new HashSet<>();
         for (BenchCase one : cases) {
             if (!names.add(one.name())) {
-                throw new InvalidInputException("case " + one.name() + " must be there once");
+                throw new InvalidInputException("case " + one.name() + " must appear only once");
             }
         }
         requireEqualButForSize(cases);
@@ -113,7 +113,7 @@ public record BenchSuite(List<BenchCase> cases) {
     public BenchSuite withoutAlone() {
         List<BenchCase> others = cases.stream().filter(one -> !one.isAlone()).toList();
         if (others.isEmpty()) {
-            throw new InvalidInputException("all cases that were chosen take minutes each and are run alone: "
+            throw new InvalidInputException("all selected cases are long-running and must run alone: "
                     + String.join(", ", cases.stream().map(BenchCase::name).toList()));
         }
         return new BenchSuite(others);
@@ -190,8 +190,8 @@ public record BenchSuite(List<BenchCase> cases) {
                 || Objects.equals(first.scenario().get(field), other.scenario().get(field)));
         if (!fields.isEmpty()) {
             throw new InvalidInputException("case " + other.name() + " must differ from case " + first.name()
-                    + ", of the same scaling=" + first.scaling() + ", in " + String.join(" and ", SIZES)
-                    + " only, but does so in " + String.join(", ", fields));
+                    + " (also scaling=" + first.scaling() + ") only in " + String.join(" and ", SIZES)
+                    + ", but differs in " + String.join(", ", fields));
         }
     }
 

@@ -42,7 +42,7 @@ final class TargetFile {
 
     private static BenchSuite over(BenchSuite suite, JsonNode tree) {
         if (!tree.isObject()) {
-            throw new InvalidInputException("the text must have a field for each case, such as raft-failover:"
+            throw new InvalidInputException("the file must map case names to thresholds, such as raft-failover:"
                     + " {target: [outageMaxSeconds<1s]}");
         }
         List<String> names = suite.cases().stream().map(BenchCase::name).toList();

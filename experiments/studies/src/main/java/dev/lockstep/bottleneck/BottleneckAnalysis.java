@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class BottleneckAnalysis implements SweepSink {
 
-    private static final String AS_IT_IS = "as it is";
+    private static final String AS_IT_IS = "original";
     /** With common random numbers a difference can be sure and too small to care for. */
     private static final double WORTH_A_WORD = 0.01;
 
@@ -84,8 +84,8 @@ public final class BottleneckAnalysis implements SweepSink {
     public static BottleneckAnalysis observe(
             Scenario scenario, Seeds seeds, @Nullable Goal goal, int workers, ProgressListener progress) {
         if (seeds.count() < 2) {
-            throw new InvalidInputException(
-                    "--seeds " + seeds.text() + " must be at least two: an interval takes two pairs");
+            throw new InvalidInputException("--seeds " + seeds.text()
+                    + " must be at least two seeds: a confidence interval requires two pairs of runs");
         }
         if (goal != null) {
             figure(goal);
@@ -188,7 +188,7 @@ public final class BottleneckAnalysis implements SweepSink {
 
     private PairedComparison compared() {
         if (comparison == null) {
-            throw new IllegalStateException("nothing was prepared");
+            throw new IllegalStateException("the analysis has not been prepared");
         }
         return comparison;
     }
@@ -205,7 +205,7 @@ public final class BottleneckAnalysis implements SweepSink {
         ThresholdMeasure measure = goal.measure();
         if (measure == null) {
             throw new InvalidInputException((goal.isMaximized() ? "--maximize " : "--minimize ") + goal.name()
-                    + " must be a figure of each run, such as throughput, latency.p99 or succeededShare");
+                    + " must be a per-run metric, such as throughput, latency.p99 or succeededShare");
         }
         return measure.figure();
     }

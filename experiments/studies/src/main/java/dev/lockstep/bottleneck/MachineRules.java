@@ -26,8 +26,8 @@ final class MachineRules {
         Use use = Use.of(observed, NodeUse::cpu);
         double inbox = observed.mean(run ->
                 run.nodes().stream().mapToDouble(NodeUse::meanInbox).max().orElse(0));
-        String evidence = use.text("CPU", "worked")
-                + String.format(Locale.ROOT, "; %,.1f messages waited for it in the mean", inbox);
+        String evidence = use.text("CPU", "was busy")
+                + String.format(Locale.ROOT, "; its inbox held %,.1f messages on average", inbox);
         JsonNode faster = DurationScaling.times(observed.part("costs"), 0.5);
         List<Proposal> proposals = new ArrayList<>(List.of(Proposal.whatIf("CPUs twice as fast", "costs=" + faster)));
         if (use.isHigh()) {
@@ -46,10 +46,10 @@ final class MachineRules {
         }
         Use use = Use.of(observed, NodeUse::networkCard);
         double dropped = observed.mean(run -> run.drops().getOrDefault(DID_NOT_FIT, 0L));
-        String evidence = use.text("network card", "sent")
+        String evidence = use.text("NIC", "was sending")
                 + (dropped == 0
                         ? ""
-                        : String.format(Locale.ROOT, "; %,.0f messages did not fit the queues of cards", dropped));
+                        : String.format(Locale.ROOT, "; %,.0f messages were dropped by full NIC queues", dropped));
         BitRate twice = new BitRate(2 * bandwidth.rate().bitsPerSecond());
         return Optional.of(new Finding(
                 "network card",

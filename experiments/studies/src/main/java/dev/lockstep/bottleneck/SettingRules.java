@@ -32,7 +32,7 @@ final class SettingRules {
         }
         String evidence = String.format(
                 Locale.ROOT,
-                "more waited than %s lets leave at once: %.2f times for each batch in the mean",
+                "the backlog exceeded %s an average of %.2f times per batch",
                 TunableChanges.value(observed, tunable),
                 cuts);
         return Optional.of(new Finding("batch size", true, evidence, TunableChanges.up(observed, Limit.BATCH)));
@@ -51,7 +51,7 @@ final class SettingRules {
         }
         String evidence = String.format(
                 Locale.ROOT,
-                "%.1f %% of the batches had to wait, as what was on the way filled %s",
+                "%.1f %% of batches were delayed by the in-flight limit %s",
                 PERCENT * share,
                 TunableChanges.value(observed, tunable));
         return Optional.of(new Finding("window", true, evidence, TunableChanges.up(observed, Limit.WINDOW)));
@@ -71,7 +71,7 @@ final class SettingRules {
         }
         String text = String.format(
                 Locale.ROOT,
-                "nothing is broken, and yet %s is %,.1f in the mean with %s",
+                "no faults were injected, but %s averages %,.1f with %s",
                 evidence,
                 times,
                 TunableChanges.value(observed, tunables.get(0)));
@@ -96,11 +96,10 @@ final class SettingRules {
         }
         String evidence = String.format(
                 Locale.ROOT,
-                "clients asked again %,.0f times, which is %.1f %% of the operations that succeeded, with %s",
+                "clients retried %,.0f times (%.1f %% of successful operations) with %s",
                 again,
                 PERCENT * again / succeeded,
                 TunableChanges.value(observed, tunables.get(0)));
-        return Optional.of(
-                new Finding("patience of clients", true, evidence, TunableChanges.up(observed, Limit.PATIENCE)));
+        return Optional.of(new Finding("client timeout", true, evidence, TunableChanges.up(observed, Limit.PATIENCE)));
     }
 }

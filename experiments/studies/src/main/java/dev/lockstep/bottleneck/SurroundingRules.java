@@ -36,14 +36,14 @@ final class SurroundingRules {
         boolean neverThinks = loop.thinkTime().nanos().mean() == 0;
         String evidence = String.format(
                 Locale.ROOT,
-                "%,d operations are under way at once, each takes %,.2f ms: %s %,.0f operations/s, and %,.0f were done",
+                "%,d operations are in flight at %,.2f ms each: %s %,.0f operations/s, and %,.0f were measured",
                 underWay,
                 latency,
-                neverThinks ? "that gives" : "that gives, without thinking,",
+                neverThinks ? "Little's law predicts" : "ignoring think time, Little's law predicts",
                 latency == 0 ? 0 : underWay * MILLIS_PER_SECOND / latency,
                 throughput);
         Proposal more = Proposal.whatIf(
-                "twice as many operations under way", "workload.closedLoop.outstanding=" + 2 * loop.outstanding());
+                "twice as many operations in flight", "workload.closedLoop.outstanding=" + 2 * loop.outstanding());
         return Optional.of(new Finding("clients", false, evidence, List.of(more)));
     }
 
@@ -61,8 +61,8 @@ final class SurroundingRules {
         return Optional.of(new Finding(
                 "distance",
                 false,
-                "messages travel " + DurationText.formatNanos((long) (micros * NANOS_PER_MICRO)) + " in the mean",
-                List.of(Proposal.whatIf("nodes half as far from each other", "network.topology=" + nearer))));
+                "the one-way delay is " + DurationText.formatNanos((long) (micros * NANOS_PER_MICRO)) + " on average",
+                List.of(Proposal.whatIf("half the network delay", "network.topology=" + nearer))));
     }
 
     /** Links that lose or damage messages, which then have to be sent again. */
@@ -73,14 +73,16 @@ final class SurroundingRules {
         }
         String evidence = String.format(
                 Locale.ROOT,
-                "links lose one message in %s%s%s",
-                network.loss() == 0 ? "bursts only" : FigureText.fixed(1 / network.loss(), 0),
+                "links drop %s%s%s",
+                network.loss() == 0
+                        ? "messages in bursts only"
+                        : "one message in " + FigureText.fixed(1 / network.loss(), 0),
                 network.burstLoss() == null || network.loss() == 0 ? "" : ", and more in bursts",
                 network.corruption() == 0
                         ? ""
-                        : String.format(Locale.ROOT, ", and damage %.2g %%", PERCENT * network.corruption()));
-        Proposal none = Proposal.whatIf(
-                "links that lose nothing", "network.loss=0", "network.burstLoss=null", "network.corruption=0");
+                        : String.format(Locale.ROOT, ", and corrupt %.2g %%", PERCENT * network.corruption()));
+        Proposal none =
+                Proposal.whatIf("lossless links", "network.loss=0", "network.burstLoss=null", "network.corruption=0");
         return Optional.of(new Finding("loss", true, evidence, List.of(none)));
     }
 
@@ -92,10 +94,7 @@ final class SurroundingRules {
         double outage = observed.measure(Availability.DOWNTIME);
         String evidence = String.format(Locale.ROOT, "clients saw %,.2f s of downtime on average", outage);
         return Optional.of(new Finding(
-                "faults",
-                true,
-                evidence,
-                List.of(Proposal.whatIf("nothing breaks", "faults=[]", "randomFaults=null"))));
+                "faults", true, evidence, List.of(Proposal.whatIf("no faults", "faults=[]", "randomFaults=null"))));
     }
 
     /** Clients that ask for more than they get, so that more and more waits. What limits is something else. */
@@ -107,7 +106,7 @@ final class SurroundingRules {
         double served = observed.mean(RunResult::operationsPerSecond);
         String evidence = String.format(
                 Locale.ROOT,
-                "clients asked for %,.0f operations/s and got %,.0f, which is %.1f %%; %,.0f still waited at the end",
+                "offered load was %,.0f operations/s and throughput %,.0f (%.1f %%); %,.0f operations were pending at the end",
                 served / Math.max(1e-9, observed.succeededShare()),
                 served,
                 PERCENT * observed.succeededShare(),
@@ -123,11 +122,7 @@ final class SurroundingRules {
             return Optional.empty();
         }
         String evidence = String.format(
-                Locale.ROOT,
-                "one operation in a hundred takes %,.2f ms or more, %.1f times the median of %,.2f ms",
-                tail,
-                tail / median,
-                median);
+                Locale.ROOT, "p99 latency is %,.2f ms, %.1f times the median of %,.2f ms", tail, tail / median, median);
         return Optional.of(new Finding("long tail", true, evidence, List.of()));
     }
 }

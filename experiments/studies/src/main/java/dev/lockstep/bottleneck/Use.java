@@ -60,7 +60,7 @@ record Use(double busiest, double others, int node, int times, int runs) {
     String text(String resource, String verb) {
         return String.format(
                 Locale.ROOT,
-                "the busiest %s %s %.1f %% of the time under load (node %d, with %d of %d seeds), those of the others %.1f %%",
+                "the busiest %s %s %.1f %% of the time under load (node %d in %d of %d runs); the other nodes averaged %.1f %%",
                 resource,
                 verb,
                 PERCENT * busiest,

@@ -57,7 +57,7 @@ public final class Authenticators {
                     sign,
                     check);
         } catch (GeneralSecurityException e) {
-            throw new IllegalStateException("each JDK from 15 on has these algorithms", e);
+            throw new IllegalStateException("these algorithms require JDK 15 or later", e);
         }
     }
 

@@ -80,17 +80,17 @@ public final class Calibrator {
         warmUp();
         List<NodeProbe> timed = new ArrayList<>();
         for (String size : VALUE_SIZES) {
-            progress.accept("each callback, with values of " + size);
+            progress.accept("callback costs, with values of " + size);
             timed.addAll(stage(BUSY_CLIENTS, size, CpuClock::nanos).replicas());
         }
         if (Stage.callbacks(timed) == 0) {
-            throw new InvalidInputException("replicas of " + base.protocol() + " handled nothing in "
-                    + DurationText.format(stageTime) + ": they need clients, or longer stages");
+            throw new InvalidInputException("replicas of " + base.protocol() + " handled no events in "
+                    + DurationText.format(stageTime) + ": add clients or increase --stage");
         }
         // the lightest load comes last, when the compilers are least in the way of threads that wake up
         List<Stage> stages = new ArrayList<>();
         for (int clients : Lists.reverse(CLIENTS)) {
-            progress.accept("whole threads, with " + clients + (clients == 1 ? " client" : " clients"));
+            progress.accept("thread CPU time, with " + clients + (clients == 1 ? " client" : " clients"));
             stages.add(0, stage(clients, "100B", null));
         }
         CallbackFit callbacks = new CallbackFit(timed);
@@ -127,7 +127,7 @@ public final class Calibrator {
                 loaded(clients, valueSize, settling.plus(stageTime)), SEED, machinery.get(), settling, instruments);
         RealResult result = run.execute(stopping(run::stop));
         if (isStopped) {
-            throw new CancellationException("told to end");
+            throw new CancellationException("interrupted");
         }
         if (!result.held()) {
             throw new InvalidInputException(base.protocol() + " cannot be calibrated: "

@@ -37,7 +37,7 @@ record DiskTrial(Disk disk, Duration fsyncCpu) {
             return new DiskTrial(
                     new Disk(Rounded.quantiles(small), Rounded.number(byteNanos)), Rounded.duration(cpuNanos));
         } catch (IOException e) {
-            throw new InvalidInputException("cannot try the disk of " + folder + ": " + e.getMessage(), e);
+            throw new InvalidInputException("cannot measure the disk of " + folder + ": " + e.getMessage(), e);
         }
     }
 

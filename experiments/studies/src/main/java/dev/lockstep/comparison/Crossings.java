@@ -84,8 +84,8 @@ final class Crossings {
             (Findings.side(difference) == side ? before : behind)
                     .add(String.valueOf(difference.cell().get(axis)));
         }
-        String words = any.measure() + " of " + any.arm() + " is " + word(side) + " than of " + first + " at " + axis
-                + "=" + String.join(", ", before);
+        String words = any.measure() + " of " + any.arm() + " is " + word(side) + " than that of " + first + " at "
+                + axis + "=" + String.join(", ", before);
         String turn = behind.isEmpty() ? "" : ", and " + word(-side) + " at " + axis + "=" + String.join(", ", behind);
         return words + turn + (slice.isEmpty() ? "." : " (" + ArmComparison.text(slice) + ").");
     }

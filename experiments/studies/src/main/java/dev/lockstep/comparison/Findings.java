@@ -61,7 +61,7 @@ final class Findings {
 
     /** The difference in a comparison without a grid. */
     private String alone(Difference difference) {
-        return subject(difference) + " is " + ranged(List.of(difference)) + " than of " + comparison.first() + ": "
+        return subject(difference) + " is " + ranged(List.of(difference)) + " than that of " + comparison.first() + ": "
                 + Numbers.of(difference.other()) + " instead of " + Numbers.of(difference.first()) + ", "
                 + Numbers.interval(difference.difference()) + " (p " + Numbers.probability(difference.probability())
                 + ").";
@@ -74,7 +74,7 @@ final class Findings {
                 .map(Difference::cell)
                 .toList();
         String where = others.isEmpty() ? "in all " + cells.size() + " cells" : where(significant, others);
-        String than = Ratios.areTimes(significant) ? " that of " : " than of ";
+        String than = Ratios.areTimes(significant) ? " that of " : " than that of ";
         return subject(cells.get(0)) + " is " + ranged(significant) + than + comparison.first() + " " + where + ".";
     }
 
@@ -88,7 +88,7 @@ final class Findings {
     }
 
     private String mixed(List<Difference> higher, List<Difference> lower, int cells) {
-        return subject(higher.get(0)) + " is higher than of " + comparison.first() + " in " + among(higher, cells)
+        return subject(higher.get(0)) + " is higher than that of " + comparison.first() + " in " + among(higher, cells)
                 + ", and lower in " + among(lower, cells) + ".";
     }
 

@@ -53,15 +53,15 @@ public final class StoredComparison {
         Map<StoredSide.Key, StoredRun> ofOther = other.runs(axes);
         ofFirst.forEach((key, run) -> pair(key, run, ofOther.get(key)));
         if (pairs == 0) {
-            throw unpaired("no run of the one has the parameters and the seed of a run of the other: seeds "
+            throw unpaired("no runs have matching parameters and seeds: seeds "
                     + first.sweep().seeds() + " and " + other.sweep().seeds());
         }
-        notes.add((same == pairs ? "all " + pairs : same + " of " + pairs) + " pairs ran the same, event by event");
+        notes.add((same == pairs ? "all " + pairs : same + " of " + pairs) + " pairs have identical fingerprints");
         notes.addAll(StoredDifferences.of(first, other, axes));
         noteLeftOut(first, ofFirst.size());
         noteLeftOut(other, ofOther.size());
         if (failed > 0) {
-            notes.add("left out: " + failed + " pairs in which a check failed");
+            notes.add("excluded: " + failed + " pairs in which a check failed");
         }
         noteUndecided(first, ofFirst.values());
         noteUndecided(other, ofOther.values());
@@ -192,14 +192,14 @@ public final class StoredComparison {
 
     private void requireFixed(String path, @Nullable Axis axis) {
         if (axis != null && axis.values().size() > 1) {
-            throw unpaired(path + " varies in the one and is not set in the other");
+            throw unpaired(path + " varies in one sweep and is not set in the other");
         }
     }
 
     private void noteLeftOut(StoredSide side, int runs) {
         if (runs > pairs) {
-            notes.add("left out: " + (runs - pairs) + " runs of " + side.folder()
-                    + " without a partner of the same parameters and seed");
+            notes.add("excluded: " + (runs - pairs) + " runs of " + side.folder()
+                    + " with no counterpart that has the same parameters and seed");
         }
         if (!side.sweep().complete()) {
             notes.add(side.folder() + " is not complete: it has " + runs + " of "

@@ -40,7 +40,7 @@ final class StoredDifferences {
 
     private void note(String what, String ofFirst, String ofOther) {
         if (!ofFirst.equals(ofOther)) {
-            notes.add("they differ in " + what + ": " + ofFirst + " and " + ofOther);
+            notes.add("the sweeps differ in " + what + ": " + ofFirst + " and " + ofOther);
         }
     }
 
@@ -69,7 +69,7 @@ final class StoredDifferences {
                 : FieldDifference.between(ofFirst, ofOther);
         differing.stream().limit(MOST_NAMED).forEach(field -> note(field.path(), field.first(), field.other()));
         if (differing.size() > MOST_NAMED) {
-            notes.add("they differ in " + (differing.size() - MOST_NAMED) + " more fields of their scenarios");
+            notes.add("the sweeps differ in " + (differing.size() - MOST_NAMED) + " more fields of their scenarios");
         }
     }
 }

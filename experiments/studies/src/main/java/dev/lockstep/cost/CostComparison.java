@@ -27,14 +27,14 @@ public record CostComparison(@Nullable String impossible, List<CostDifference> p
         double machine = now.calibrationNanos() / before.calibrationNanos();
         if (before.calibrationVersion() != now.calibrationVersion()) {
             return new CostComparison(
-                    "the baseline has calibration load " + before.calibrationVersion() + ", and this version "
+                    "the baseline used calibration load " + before.calibrationVersion() + ", but this version uses "
                             + now.calibrationVersion(),
                     List.of(),
                     machine);
         }
         if (!before.jvm().equals(now.jvm())) {
             return new CostComparison(
-                    "the baseline was measured with " + before.jvm() + ", and this is " + now.jvm(),
+                    "the baseline was measured with " + before.jvm() + ", but this run uses " + now.jvm(),
                     List.of(),
                     machine);
         }

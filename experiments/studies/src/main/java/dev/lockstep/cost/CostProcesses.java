@@ -68,17 +68,17 @@ public final class CostProcesses {
                 String answer = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
                 int exitCode = process.waitFor();
                 if (exitCode != 0) {
-                    throw new IllegalStateException("a JVM that measures costs ended with exit code " + exitCode);
+                    throw new IllegalStateException("the measurement JVM exited with code " + exitCode);
                 }
                 return LockstepMapper.json().read(answer, ProcessCosts.class);
             } finally {
                 process.destroy();
             }
         } catch (IOException e) {
-            throw new IllegalStateException("a JVM that measures costs could not be run", e);
+            throw new IllegalStateException("cannot run the measurement JVM", e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted while costs were measured", e);
+            throw new IllegalStateException("interrupted while measuring costs", e);
         }
     }
 

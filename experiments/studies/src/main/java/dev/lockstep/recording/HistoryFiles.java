@@ -54,7 +54,7 @@ public record HistoryFiles(Path store) {
 
     private static void requireNoFolder(Path path) {
         if (Files.isDirectory(path)) {
-            throw new InvalidInputException("history=" + path + " must be a file, but is a folder");
+            throw new InvalidInputException("history=" + path + " must be a file, but is a directory");
         }
     }
 

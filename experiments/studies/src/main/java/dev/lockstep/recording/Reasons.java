@@ -15,10 +15,10 @@ final class Reasons {
             return "access to " + e.getMessage() + " is denied";
         }
         if (e instanceof FileAlreadyExistsException) {
-            return e.getMessage() + " is a file, but must be a folder";
+            return e.getMessage() + " is a file, but must be a directory";
         }
         if (e instanceof NoSuchFileException) {
-            return "there is no " + e.getMessage();
+            return "no such file or directory: " + e.getMessage();
         }
         return String.valueOf(e.getMessage());
     }

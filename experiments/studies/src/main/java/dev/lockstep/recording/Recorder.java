@@ -120,7 +120,7 @@ public final class Recorder implements SweepSink, AutoCloseable {
         }
         if (files != null && reason != null) {
             complaints.accept((lost == 0 ? "the end of this session is" : lost + " of " + runs + " runs are")
-                    + " not kept in the history " + files.store() + ": " + reason);
+                    + " not saved in the run database " + files.store() + ": " + reason);
         }
     }
 

@@ -53,7 +53,7 @@ public final class SpooledSession implements AutoCloseable {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw new InvalidInputException("folder=" + history.spool() + " cannot be read: " + Reasons.of(e), e);
+            throw new InvalidInputException("directory=" + history.spool() + " cannot be read: " + Reasons.of(e), e);
         }
     }
 
@@ -171,7 +171,7 @@ public final class SpooledSession implements AutoCloseable {
             case Spool.SCENARIO -> reader.scenario(json.bind(tree.path(kind), ScenarioLine.class));
             case Spool.RUN -> reader.run(json.bind(tree.path(kind), RunLine.class));
             case Spool.END -> reader.end(json.bind(tree.path(kind), EndLine.class));
-            default -> throw new InvalidInputException("it must be a session, scenario, run or end");
+            default -> throw new InvalidInputException("the line must be a session, scenario, run or end record");
         }
     }
 

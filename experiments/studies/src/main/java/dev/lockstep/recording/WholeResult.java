@@ -38,7 +38,7 @@ final class WholeResult {
         try {
             return component.getAccessor().invoke(result);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("a record tells all its components", e);
+            throw new IllegalStateException("cannot read a record component", e);
         }
     }
 }

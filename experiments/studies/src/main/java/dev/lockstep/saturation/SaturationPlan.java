@@ -35,7 +35,8 @@ public record SaturationPlan(Scenario scenario, Seeds seeds, List<String> bounds
     public SaturationPlan {
         bounds = List.copyOf(bounds);
         if (bounds.isEmpty()) {
-            throw new InvalidInputException("bounds must not be empty: without one no rate is too high");
+            throw new InvalidInputException(
+                    "bounds must not be empty: the search needs a threshold that defines saturation");
         }
         Thresholds.parse(bounds, MetricRegistry.of(scenario));
         double rate = steadyRate(scenario);
@@ -82,8 +83,7 @@ public record SaturationPlan(Scenario scenario, Seeds seeds, List<String> bounds
     private static double steadyRate(Scenario scenario) {
         if (!(scenario.workload() instanceof OpenLoop loop)) {
             throw new InvalidInputException(
-                    "workload must be an openLoop, such as --set 'workload={openLoop: {rate: 100}}': in a closed loop"
-                            + " clients slow down with the system, and never ask for more than it gives");
+                    "workload must be an openLoop, such as --set 'workload={openLoop: {rate: 100}}': closed-loop clients slow down with the system, so the offered load never exceeds its capacity");
         }
         if (!(loop.rate() instanceof Rate.Steady steady)) {
             throw new InvalidInputException(

@@ -112,7 +112,7 @@ public final class SaturationSearch {
         Frontier frontier =
                 Frontier.find(guess, stride, lattice.stepsPerDoubling(), plan.firstStep(), plan.lastStep(), step -> {
                     if (isOver) {
-                        throw new CancellationException("the search has failed with another seed");
+                        throw new CancellationException("the search already failed with another seed");
                     }
                     Probe probe = Probe.of(plan, lattice.rate(step), seed);
                     tried.add(step);

@@ -17,7 +17,7 @@ final class RecordEdit {
         try {
             return component.getAccessor().invoke(owner);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("no value of " + component, e);
+            throw new IllegalStateException("cannot read the component " + component, e);
         }
     }
 
@@ -41,9 +41,9 @@ final class RecordEdit {
             if (e.getCause() instanceof IllegalArgumentException) {
                 return Optional.empty();
             }
-            throw new IllegalStateException("no record like " + owner, e);
+            throw new IllegalStateException("cannot construct a copy of " + owner, e);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("no record like " + owner, e);
+            throw new IllegalStateException("cannot construct a copy of " + owner, e);
         }
     }
 

@@ -58,7 +58,8 @@ public final class Shrinker {
         Run run = Runner.prepare(scenario, seed);
         Violation found = run.findViolation(ProgressListener.NONE)
                 .orElseThrow(() -> new NotReproducedException(
-                        "no check fails any more; the capsule has a violation of " + violation.invariant(), false));
+                        "the failure no longer reproduces; the capsule has a violation of " + violation.invariant(),
+                        false));
         if (!found.invariant().equals(violation.invariant())) {
             throw new NotReproducedException(
                     "the capsule has a violation of " + violation.invariant() + "; the new run has a " + found.text(),

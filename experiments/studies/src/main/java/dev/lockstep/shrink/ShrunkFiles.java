@@ -47,7 +47,7 @@ public record ShrunkFiles(Path capsule, Path scenario, Path test) {
     private static ShrunkFiles write(Path capsule, Path scenario, TestSource test, Capsule shrunk) {
         AtomicFiles.write(
                 scenario,
-                "# breaks " + shrunk.violation().invariant() + " with --seed " + shrunk.seed() + "\n"
+                "# violates " + shrunk.violation().invariant() + " with --seed " + shrunk.seed() + "\n"
                         + ScenarioText.whole(shrunk.resolvedScenario()) + "\n");
         Path source = capsule.resolveSibling(test.className() + ".java");
         AtomicFiles.write(source, test.text());

@@ -31,7 +31,7 @@ record TestSource(String className, String text) {
         import java.util.List;
         import org.junit.jupiter.api.Test;
 
-        /** Fails as long as there is a {@code %s}. */
+        /** Regression test: fails while this scenario causes a {@code %s}. */
         class %s {
 
             @Test
@@ -75,11 +75,11 @@ record TestSource(String className, String text) {
 
     /** What must not happen, as the name of a method: {@code aCrashDoesNotBreakStoredStays}. */
     private static String sentence(String check, List<String> kinds) {
-        String object = FailedCode.isNamed(check) ? "MakeCodeThrow" : "Break" + camel(check);
+        String object = FailedCode.isNamed(check) ? "CauseAnException" : "Break" + camel(check);
         if (kinds.isEmpty()) {
-            return "aQuietRunDoesNot" + object;
+            return "aFaultFreeRunDoesNot" + object;
         } else if (kinds.size() > MOST_KINDS) {
-            return "allThisTogetherDoesNot" + object;
+            return "combinedFaultsDoNot" + object;
         }
         String subject = kinds.stream().map(TestSource::withArticle).collect(Collectors.joining("And"));
         return CaseFormat.UPPER_CAMEL.to(CaseFormat.LOWER_CAMEL, subject)

@@ -97,7 +97,7 @@ final class AheadFile implements AutoCloseable {
             try {
                 Files.deleteIfExists(file);
             } catch (IOException e) {
-                throw new InvalidInputException("file=" + file + " cannot be taken away: " + e.getMessage(), e);
+                throw new InvalidInputException("file=" + file + " cannot be deleted: " + e.getMessage(), e);
             }
         }
     }

@@ -35,7 +35,7 @@ public final class ArmGrid {
         }
         if (axes.stream().anyMatch(other -> other.path().equals(axis.path()))) {
             throw new InvalidInputException(
-                    "--set " + axis.path() + " must be there once, with commas between its values");
+                    "--set " + axis.path() + " must appear only once; separate its values with commas");
         }
         axes.add(axis);
         return this;
@@ -48,7 +48,7 @@ public final class ArmGrid {
      */
     public ArmGrid variant(Variant variant) {
         if (variants.stream().anyMatch(other -> other.name().equals(variant.name()))) {
-            throw new InvalidInputException("--variant " + variant.name() + " must be there once");
+            throw new InvalidInputException("--variant " + variant.name() + " must appear only once");
         }
         variants.add(variant);
         return this;
@@ -61,7 +61,7 @@ public final class ArmGrid {
      */
     public ArmGrid arm(String name, ScenarioTree scenario) {
         if (arms.putIfAbsent(name, scenario) != null) {
-            throw new InvalidInputException("arm=" + name + " must be there once");
+            throw new InvalidInputException("arm=" + name + " must appear only once");
         }
         return this;
     }

@@ -28,7 +28,7 @@ public final class Arms {
      */
     public Arms add(String name, Scenario scenario) {
         if (alone > 0) {
-            throw new IllegalStateException("arm=" + name + " must come before those that are run alone");
+            throw new IllegalStateException("arm=" + name + " must precede the arms that run alone");
         }
         return append(name, scenario);
     }
@@ -47,7 +47,7 @@ public final class Arms {
 
     private Arms append(String name, Scenario scenario) {
         if (names.contains(name)) {
-            throw new InvalidInputException("arm=" + name + " must be there once");
+            throw new InvalidInputException("arm=" + name + " must appear only once");
         }
         names.add(name);
         scenarios.add(scenario);

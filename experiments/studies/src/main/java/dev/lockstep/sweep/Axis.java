@@ -29,7 +29,7 @@ public record Axis(String path, List<String> values) {
         for (String value : values) {
             if (value.isBlank()) {
                 throw new InvalidInputException("--set " + text(path, values)
-                        + " must not have an empty value; null sets a field that may be absent to nothing");
+                        + " must not have an empty value; use null to clear an optional field");
             }
             if (!seen.add(value)) {
                 twice.add(value);
@@ -38,7 +38,7 @@ public record Axis(String path, List<String> values) {
         if (values.isEmpty() || !twice.isEmpty()) {
             throw new InvalidInputException("--set " + text(path, values) + " must "
                     + (values.isEmpty() ? "have a value" : "have each value once, but has " + String.join(", ", twice))
-                    + (values.isEmpty() ? "" : " twice or more"));
+                    + (values.isEmpty() ? "" : " more than once"));
         }
     }
 

@@ -44,8 +44,8 @@ final class Combinations {
             }
             throw new InvalidInputException(
                     "--constraint " + constraints.get(strictest).text()
-                            + " must be met by a combination, but is not by " + unmet[strictest] + " of " + tried
-                            + (constraints.size() == 1 ? "" : ", and by none together with the others"));
+                            + " must accept at least one combination, but rejects " + unmet[strictest] + " of " + tried
+                            + (constraints.size() == 1 ? "" : "; the other constraints reject any that remain"));
         }
         return combinations;
     }

@@ -105,7 +105,7 @@ final class Constraint {
         } catch (JexlException e) {
             String values =
                     paths.stream().map(path -> path + "=" + fields.value(path)).collect(Collectors.joining(" "));
-            throw refused(text, "cannot be decided: " + reason(e) + " (with " + values + ")");
+            throw refused(text, "cannot be evaluated: " + reason(e) + " (with " + values + ")");
         }
     }
 
@@ -146,7 +146,7 @@ final class Constraint {
 
         @Override
         public void set(String name, Object value) {
-            throw new UnsupportedOperationException("a condition changes nothing");
+            throw new UnsupportedOperationException("a constraint cannot assign values");
         }
     }
 }

@@ -53,11 +53,11 @@ public record Design(
         if (kind == Kind.GRID && cells != 0) {
             throw new InvalidInputException(
                     "design.cells=" + cells
-                            + " must not be there in a grid, which has every combination: name a design that draws, such as sobol");
+                            + " must not be set for a grid, which runs every combination: choose a sampling design, such as sobol");
         }
         if (kind != Kind.GRID && (cells < 1 || cells > SweepPlan.MOST_CELLS)) {
             throw new InvalidInputException("design.cells=" + cells + " must be between 1 and " + SweepPlan.MOST_CELLS
-                    + ": how many combinations a " + kind.words + " has");
+                    + ": the number of combinations that the " + kind.words + " samples");
         }
     }
 }

@@ -64,13 +64,13 @@ final class ExperimentRun implements SingleRun {
     @Override
     public SweepRun carryOut(int index, Cell cell, long seed, int worker, ProgressListener progress) {
         Record parameters =
-                Objects.requireNonNull(parameters(experiment, cell.assignments()), "a cell sets some of them");
+                Objects.requireNonNull(parameters(experiment, cell.assignments()), "the experiment has no parameters");
         Session session = new Session(experiment.name(), cell.scenario(), parameters, seed, progress);
         experiment.run(session);
         Run run = session.run;
         RunResult result = session.result;
         if (run == null || result == null) {
-            throw new IllegalStateException("experiment " + experiment.name() + " made no run");
+            throw new IllegalStateException("experiment " + experiment.name() + " did not start a run");
         }
         RunResult whole = withMeasures(result, session.measured);
         Capsule capsule = whole.held() ? null : Capsule.of(run, whole);
@@ -184,8 +184,8 @@ final class ExperimentRun implements SingleRun {
         }
 
         private InvalidInputException severalRuns(String count) {
-            return new InvalidInputException("experiment=" + name + " makes " + count
-                    + " with each seed, and must make one in a sweep: give its lists one value in each cell, as in"
+            return new InvalidInputException("experiment=" + name + " starts " + count
+                    + " per seed, but must start exactly one in a sweep: give each list parameter one value per cell, as in"
                     + " --set experiment.loads=[0.3],[0.6]");
         }
 

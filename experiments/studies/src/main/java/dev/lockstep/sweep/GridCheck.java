@@ -131,7 +131,7 @@ final class GridCheck {
     /** The problem, and the parameters that lead to it where it does not name them. */
     private static String describe(String problem, Set<String> blamed) {
         if (blamed.isEmpty()) {
-            return "the scenario, before anything is set: " + problem;
+            return "the base scenario: " + problem;
         }
         boolean namesAll = blamed.stream()
                 .map(assignment -> assignment.substring(0, assignment.indexOf('=') + 1))
@@ -145,8 +145,8 @@ final class GridCheck {
         for (Cell cell : cells) {
             Cell twin = byHash.putIfAbsent(cell.scenarioHash(), cell);
             if (twin != null) {
-                problems.add(
-                        differing(twin, cell) + " and " + differing(cell, twin) + " must not mean the same scenario");
+                problems.add(differing(twin, cell) + " and " + differing(cell, twin)
+                        + " must not produce the same scenario");
             }
         }
     }

@@ -123,6 +123,6 @@ final class KeptRows implements KeptRuns {
     }
 
     private InvalidInputException failed(IOException e) {
-        return new InvalidInputException("folder=" + folder + " cannot be read: " + e.getMessage(), e);
+        return new InvalidInputException("directory=" + folder + " cannot be read: " + e.getMessage(), e);
     }
 }

@@ -91,7 +91,7 @@ public record NumberRange(
                         quantity);
             }
         }
-        throw new IllegalArgumentException("must have numbers with units of one kind, such as 10ms..1s step 10ms");
+        throw new IllegalArgumentException("must use compatible units, such as 10ms..1s step 10ms");
     }
 
     private static String positive(Matcher form) {
@@ -108,7 +108,7 @@ public record NumberRange(
                                 : "is an empty range: write " + text(last) + ".." + text(first));
             }
         } else if (step.signum() == 0) {
-            throw new IllegalArgumentException("must have a step that is not 0");
+            throw new IllegalArgumentException("must have a nonzero step");
         } else if (direction != 0 && step.signum() != direction) {
             throw new IllegalArgumentException("has a step of the wrong sign, which leads away from " + text(last)
                     + ": write step " + text(step.negate()));

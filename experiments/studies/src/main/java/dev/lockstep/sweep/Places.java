@@ -23,7 +23,7 @@ final class Places {
     /** The points of a design by their number from 0; they are asked for in order. */
     static IntFunction<double[]> of(Design design, int dimensions) {
         return switch (design.kind()) {
-            case GRID -> throw new IllegalArgumentException("a grid draws nothing");
+            case GRID -> throw new IllegalArgumentException("a grid is not sampled");
             case RANDOM -> point -> random(design.seed(), point, dimensions);
             case LATIN_HYPERCUBE -> latinHypercube(design, dimensions);
             case SOBOL -> sobol(design.seed(), dimensions);

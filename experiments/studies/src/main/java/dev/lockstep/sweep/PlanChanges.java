@@ -44,7 +44,7 @@ final class PlanChanges {
             String start = path.isEmpty() || path.endsWith(" ") ? path : path + ".";
             names.forEach(name -> compare(start + name, before.path(name), now.path(name)));
         } else {
-            changes.add(path + " was " + text(before) + ", and is " + text(now) + " now");
+            changes.add(path + " changed from " + text(before) + " to " + text(now));
         }
     }
 
@@ -55,6 +55,6 @@ final class PlanChanges {
     }
 
     private static String text(JsonNode node) {
-        return node.isMissingNode() ? "not there" : node.isTextual() ? node.textValue() : node.toString();
+        return node.isMissingNode() ? "unset" : node.isTextual() ? node.textValue() : node.toString();
     }
 }

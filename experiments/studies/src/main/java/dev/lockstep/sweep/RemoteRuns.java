@@ -135,14 +135,15 @@ public final class RemoteRuns implements SingleRun {
 
     private static void requireVersion(String wanted) {
         if (!wanted.equals(LockstepVersion.current())) {
-            throw new InvalidInputException(
-                    "lockstepVersion=" + wanted + " must be " + LockstepVersion.current() + ", which runs here");
+            throw new InvalidInputException("lockstepVersion=" + wanted + " must be " + LockstepVersion.current()
+                    + ", the version on this worker");
         }
     }
 
     private static CatalogEntry experiment(String name) {
         return Catalog.named(name)
-                .orElseThrow(() -> new InvalidInputException("experiment=" + name + " must be one that is known here"));
+                .orElseThrow(
+                        () -> new InvalidInputException("experiment=" + name + " must be available on this worker"));
     }
 
     private static Cell cell(JsonNode fields) {

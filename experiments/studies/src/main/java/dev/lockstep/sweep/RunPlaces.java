@@ -36,7 +36,7 @@ public interface RunPlaces {
             }
         }
         throw new InvalidInputException(
-                "--on " + address + " must be an address such as spark://HOST:7077 or local[*], and"
-                        + " takes the optional part of Lockstep for Apache Spark on the class path: see the manual on large sweeps");
+                "--on " + address
+                        + " must be an address such as spark://HOST:7077 or local[*], and requires the optional Apache Spark module on the class path: see the manual on large sweeps");
     }
 }

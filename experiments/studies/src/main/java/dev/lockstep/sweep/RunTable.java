@@ -48,7 +48,7 @@ final class RunTable {
         int line = 1;
         try (MappingIterator<String[]> rows = MAPPER.readerFor(String[].class).readValues(file.toFile())) {
             if (!rows.hasNext()) {
-                throw new InvalidInputException("file=" + file + " must have a line of headers, but is empty");
+                throw new InvalidInputException("file=" + file + " must have a header row, but is empty");
             }
             RunTable table = new RunTable(file, axes, List.of(rows.next()));
             while (rows.hasNext()) {
@@ -111,7 +111,7 @@ final class RunTable {
         try {
             return Long.parseLong(value);
         } catch (NumberFormatException e) {
-            throw refused(line, "seed=" + value + " must be a whole number");
+            throw refused(line, "seed=" + value + " must be an integer");
         }
     }
 

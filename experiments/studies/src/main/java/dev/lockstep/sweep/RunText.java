@@ -90,7 +90,7 @@ final class RunText {
     SweepRun read(JsonNode whole) {
         int index = whole.path("run").asInt(-1);
         if (index < 0 || index >= plan.runs()) {
-            throw new InvalidInputException("run=" + index + " must be one of the sweep");
+            throw new InvalidInputException("run=" + index + " must be a run of this sweep");
         }
         JsonNode capsule = whole.path("capsule");
         return run(
@@ -128,7 +128,7 @@ final class RunText {
         if (ended.seed() != plan.seedOf(index)
                 || !isSameScenario(index, ended, object.path("scenarioHash").asText())) {
             throw new InvalidInputException("run " + index + " must be " + cell.text() + " with seed "
-                    + plan.seedOf(index) + ", but is of another scenario or seed");
+                    + plan.seedOf(index) + ", but was recorded with another scenario or seed");
         }
         FaultPlan faults = LockstepMapper.json().bind(object.get("faults"), FaultPlan.class);
         return new SweepRun(index, cell, ended, faults, capsule, worker);

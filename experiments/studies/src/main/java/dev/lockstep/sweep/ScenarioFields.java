@@ -37,8 +37,8 @@ record ScenarioFields(JsonNode tree) {
             if (next.isMissingNode()) {
                 List<String> known = new ArrayList<>();
                 node.fieldNames().forEachRemaining(known::add);
-                throw new InvalidInputException(asker + " names " + path + ", which is no field of the scenario: "
-                        + (known.isEmpty() ? step + " has no place in " + node : Suggestions.unknown(step, known)));
+                throw new InvalidInputException(asker + " names " + path + ", which is not a scenario field: "
+                        + (known.isEmpty() ? step + " does not exist in " + node : Suggestions.unknown(step, known)));
             }
             node = next;
         }

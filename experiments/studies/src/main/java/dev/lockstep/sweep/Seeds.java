@@ -36,7 +36,7 @@ public final class Seeds {
         BigInteger total = ranges.stream().map(Range::count).reduce(BigInteger.ZERO, BigInteger::add);
         if (total.compareTo(MOST) > 0) {
             throw new InvalidInputException(
-                    "--seeds " + text() + " must be at most " + MOST + " seeds, but are " + total);
+                    "--seeds " + text() + " must be at most " + MOST + " seeds, but has " + total);
         }
         this.count = total.intValueExact();
     }
@@ -118,7 +118,7 @@ public final class Seeds {
 
     private static Range checked(long first, long last) {
         if (first > last) {
-            throw refused(first + ".." + last, " must not run backwards: write " + last + ".." + first);
+            throw refused(first + ".." + last, " must be in ascending order: write " + last + ".." + first);
         }
         return new Range(first, last);
     }
@@ -130,7 +130,7 @@ public final class Seeds {
             if (sorted.get(i).first() <= sorted.get(i - 1).last()) {
                 throw refused(
                         text,
-                        " must have each seed once, but has " + sorted.get(i).first() + " twice or more");
+                        " must have each seed once, but has " + sorted.get(i).first() + " more than once");
             }
         }
     }

@@ -33,16 +33,16 @@ final class ShardCheck {
             Shard shard = shard(sweep);
             List<String> changes = PlanChanges.between(common(firstSweep), common(sweep));
             if (!changes.isEmpty()) {
-                problems.add("folder=" + folder + " must have a shard of the same sweep as " + first + ", but differs: "
-                        + String.join("; ", changes));
+                problems.add("directory=" + folder + " must contain a shard of the same sweep as " + first
+                        + ", but differs: " + String.join("; ", changes));
             } else if (shard.count() != count) {
-                problems.add("folder=" + folder + " must have one of " + count + " shards, as " + first
-                        + ", but has shard " + shard.text());
+                problems.add("directory=" + folder + " must contain one of " + count + " shards, like " + first
+                        + ", but contains shard " + shard.text());
             } else {
                 Path other = folders.putIfAbsent(shard, folder);
                 if (other != null) {
                     problems.add(
-                            "shard " + shard.text() + " must be there once, but is in " + other + " and " + folder);
+                            "shard " + shard.text() + " must appear only once, but is in " + other + " and " + folder);
                 }
                 requireComplete(folder, sweep, shard);
             }
@@ -58,7 +58,7 @@ final class ShardCheck {
 
     private void requireComplete(Path folder, StoredSweep sweep, Shard shard) {
         if (!sweep.complete()) {
-            problems.add("shard " + shard.text() + " in " + folder + " must be complete: go on with it by --resume");
+            problems.add("shard " + shard.text() + " in " + folder + " must be complete: finish it with --resume");
         }
     }
 

@@ -108,8 +108,9 @@ public record StoredSweep(
     public static StoredSweep read(Path folder) {
         Path file = folder.resolve(SweepFolder.SWEEP_JSON);
         if (!Files.isRegularFile(file)) {
-            throw new InvalidInputException("folder=" + folder + " must be one that 'lockstep sweep --out' or 'lockstep"
-                    + " compare --out' has written, but has no " + SweepFolder.SWEEP_JSON);
+            throw new InvalidInputException("directory=" + folder
+                    + " must be the output of 'lockstep sweep --out' or 'lockstep compare --out', but has no "
+                    + SweepFolder.SWEEP_JSON);
         }
         return FORMAT.read(file, StoredSweep.class);
     }

@@ -185,7 +185,7 @@ public final class Sweep {
         Map<String, SweepParameter> distinct = new LinkedHashMap<>();
         for (SweepParameter parameter : parameters) {
             if (distinct.putIfAbsent(parameter.path(), parameter) != null) {
-                problems.add("--set " + parameter.path() + " must be there once, with commas between its values");
+                problems.add("--set " + parameter.path() + " must appear only once; separate its values with commas");
             }
         }
         return List.copyOf(distinct.values());

@@ -127,8 +127,8 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
         List<String> changes = PlanChanges.between(
                 StoredSweep.read(folder).identity(), StoredSweep.of(plan).identity());
         if (!changes.isEmpty()) {
-            throw new InvalidInputException("--resume must go on with the sweep in " + folder + ", which has changed: "
-                    + String.join("; ", changes));
+            throw new InvalidInputException(
+                    "--resume requires the same sweep as in " + folder + ", but " + String.join("; ", changes));
         }
         return folder;
     }
@@ -153,8 +153,8 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
     public static Path requireFree(Path folder) {
         for (String name : List.of(SWEEP_JSON, RUNS_CSV, RUNS_JSONL, CELLS_CSV, TIMING_CSV, CAPSULES, AheadFile.NAME)) {
             if (Files.exists(folder.resolve(name))) {
-                throw new InvalidInputException("--out " + folder + " must have nothing of another sweep, but has "
-                        + name + ": name a new folder, or go on with it by --resume");
+                throw new InvalidInputException("--out " + folder + " must not contain another sweep, but has " + name
+                        + ": choose a new directory, or continue that sweep with --resume");
             }
         }
         return folder;

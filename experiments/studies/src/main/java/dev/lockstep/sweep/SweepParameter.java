@@ -72,7 +72,7 @@ public record SweepParameter(
                 return new SweepParameter(path, List.of(), range.get(), text);
             } else {
                 throw new InvalidInputException("--set " + text + " must have a step for " + item + ", such as " + item
-                        + " step 1, as it is one of several values");
+                        + " step 1, because the range is part of a list");
             }
         }
         return new SweepParameter(path, new Axis(path, values).values(), null, text);
@@ -94,7 +94,7 @@ public record SweepParameter(
     Axis axis() {
         if (range != null) {
             throw new InvalidInputException("--set " + text + " must have a step in a grid, such as " + range.text()
-                    + " step 1; other designs, such as --design sobol, draw from the range");
+                    + " step 1; other designs, such as --design sobol, sample the range");
         }
         return new Axis(path, values);
     }

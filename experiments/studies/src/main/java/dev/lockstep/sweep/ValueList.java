@@ -77,7 +77,7 @@ final class ValueList {
         } else if (c == ']' || c == '}') {
             char opening = c == ']' ? '[' : '{';
             if (open.isEmpty() || open.charAt(open.length() - 1) != opening) {
-                throw refused("has a " + c + " that closes nothing");
+                throw refused("has an unmatched " + c);
             }
             open.setLength(open.length() - 1);
         }

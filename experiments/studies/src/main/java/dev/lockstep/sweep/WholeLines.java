@@ -42,7 +42,7 @@ final class WholeLines {
                 }
             }
         } catch (IOException e) {
-            throw new InvalidInputException("file=" + file + " cannot be gone on with: " + e.getMessage(), e);
+            throw new InvalidInputException("file=" + file + " cannot be resumed: " + e.getMessage(), e);
         }
         return lines;
     }

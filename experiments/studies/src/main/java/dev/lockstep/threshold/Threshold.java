@@ -46,7 +46,7 @@ final class Threshold {
         Matcher form = FORM.matcher(NumberText.strip(text));
         if (!form.matches()) {
             throw new InvalidInputException(option + " " + text
-                    + " must be a measure, a sign out of < <= > >= = and a bound, such as latency.p95<500ms");
+                    + " must be a metric, an operator (<, <=, >, >= or =) and a bound, such as latency.p95<500ms");
         }
         ThresholdMeasure measure = ThresholdMeasure.of(option + " " + text, form.group(1), metrics);
         boolean isRatio = metrics.require(measure.figure()).unit() == Metric.Unit.RATIO;
@@ -113,11 +113,9 @@ final class Threshold {
         if (runs == 1) {
             return (isKept() ? "kept: " : "CROSSED: ") + value;
         }
-        String without = this.without == 0 ? "" : ", of which " + this.without + " without a value";
+        String without = this.without == 0 ? "" : ", including " + this.without + " without a value";
         String worst = worstRun == null ? "" : "; at worst " + value + ", " + worstRun;
-        return (isKept()
-                        ? "kept in all " + runs + " runs"
-                        : "CROSSED in " + crossed + " of " + runs + " runs" + without)
+        return (isKept() ? "met in all " + runs + " runs" : "CROSSED in " + crossed + " of " + runs + " runs" + without)
                 + worst;
     }
 }

@@ -36,7 +36,7 @@ public record ThresholdMeasure(String name, String figure, Unit unit) {
     /** Like {@link #parse}, among the metrics of a registry. */
     @Internal
     public static ThresholdMeasure of(String asker, String name, MetricRegistry metrics) {
-        Metric metric = metrics.require(asker + ": the measure", name);
+        Metric metric = metrics.require(asker + ": the metric", name);
         return new ThresholdMeasure(name, metric.name(), Unit.of(metric));
     }
 

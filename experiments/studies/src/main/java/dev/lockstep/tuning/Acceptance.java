@@ -75,10 +75,10 @@ final class Acceptance {
             return new Decision(Verdict.REVERTED, "a run has no " + goal.name(), null, null);
         }
         if (candidate.keepsBounds()) {
-            return new Decision(Verdict.KEPT, "keeps the bounds", gain, null);
+            return new Decision(Verdict.KEPT, "meets the thresholds", gain, null);
         }
         Difference difference = Difference.of("excess", "", best.excesses(), candidate.excesses());
-        return test(difference, -difference.difference().mean(), gain, "excess over the bounds: ");
+        return test(difference, -difference.difference().mean(), gain, "excess over the thresholds: ");
     }
 
     private Decision test(Difference difference, double better, @Nullable Estimate gain, String of) {
@@ -89,9 +89,9 @@ final class Acceptance {
         boolean isSignificant = difference.probability() < level;
         String reason = of;
         if (better <= 0) {
-            reason += "no better";
+            reason += "no improvement";
         } else if (!isEnough) {
-            reason += "gains too little";
+            reason += "gain too small";
         } else {
             reason += String.format(
                     Locale.ROOT,

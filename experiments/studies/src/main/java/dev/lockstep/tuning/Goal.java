@@ -48,7 +48,7 @@ public record Goal(
                     name, isMaximized, ThresholdMeasure.of(asker, name, metrics.withReported(List.of(SATURATION))));
         }
         if (!isMaximized) {
-            throw new InvalidInputException(asker + " must be maximized: a system that takes less is not better");
+            throw new InvalidInputException(asker + " must be maximized: a lower capacity is never better");
         }
         return new Goal(name, true, null);
     }

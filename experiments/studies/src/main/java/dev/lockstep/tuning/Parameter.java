@@ -73,11 +73,13 @@ public record Parameter(String path, String start, String values) {
                 if (low.getAsLong() == high.getAsLong()) {
                     throw refused(
                             text(),
-                            "must have two values at least: write --set " + path + "=" + range.group(1)
-                                    + " for a field that stays as it is");
+                            "must have at least two values: write --set " + path + "=" + range.group(1)
+                                    + " to keep the field constant");
                 }
                 if (low.getAsLong() > high.getAsLong()) {
-                    throw refused(text(), "must rise: write " + path + "=" + range.group(2) + ".." + range.group(1));
+                    throw refused(
+                            text(),
+                            "must be in ascending order: write " + path + "=" + range.group(2) + ".." + range.group(1));
                 }
                 return new Domain.Range(scale, low.getAsLong(), high.getAsLong());
             }
@@ -85,7 +87,7 @@ public record Parameter(String path, String start, String values) {
         throw refused(
                 text(),
                 "must be a range of " + ValueKind.WHOLE.description() + ", or of " + ValueKind.DURATION.description()
-                        + "; other values are listed: path=value,value");
+                        + "; list other values as path=value,value");
     }
 
     /** A start that is written as the values of the range are, so that they can be compared. */
@@ -101,7 +103,7 @@ public record Parameter(String path, String start, String values) {
         Domain domain = domain();
         if (domain instanceof Domain.Range range
                 && range.scale().parse(this.start).isEmpty()) {
-            throw refused(text, "must be " + allowed(start) + ", as the scenario has " + path + "=" + this.start);
+            throw refused(text, "must be " + allowed(start) + ", because the scenario has " + path + "=" + this.start);
         }
         List<String> problems = new ArrayList<>();
         for (String value : domain.samples()) {
@@ -112,7 +114,7 @@ public record Parameter(String path, String start, String values) {
                 problems.add(String.valueOf(e.getMessage()));
             }
         }
-        throw refused(text, "must have a value that the scenario can take: " + problems.get(0));
+        throw refused(text, "must include a value that is valid for the scenario: " + problems.get(0));
     }
 
     private static String allowed(JsonNode start) {
@@ -142,7 +144,7 @@ public record Parameter(String path, String start, String values) {
         throw refused(
                 text,
                 "must be preceded by --set " + parameter.path()
-                        + "=..., as the scenario gives it no value to begin with");
+                        + "=..., because the scenario has no initial value for it");
     }
 
     private static InvalidInputException refused(String text, String rule) {

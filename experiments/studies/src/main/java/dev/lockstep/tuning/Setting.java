@@ -40,7 +40,7 @@ public record Setting(Map<String, String> changes) {
 
     /** The setting in one line. */
     String text() {
-        return changes.isEmpty() ? "the scenario as it is" : String.join(" ", assignments());
+        return changes.isEmpty() ? "the original scenario" : String.join(" ", assignments());
     }
 
     /** The changes as {@code --set} takes them. */

@@ -64,7 +64,7 @@ public final class Tuner {
         }
         if (!start.hasValues()) {
             throw new InvalidInputException("the goal " + plan.goal().name()
-                    + " has no value in a run of the scenario as it is: a latency takes operations that succeed");
+                    + " has no value in a run of the original scenario: latency requires successful operations");
         }
         TuningSearch search = new TuningSearch(
                 plan.parameters(),

@@ -52,7 +52,7 @@ public record TuningPlan(
         Thresholds.parse(BOUND_OPTION, bounds, MetricRegistry.of(scenario));
         if (parameters.isEmpty()) {
             throw new InvalidInputException("--over is missing, and protocol=" + scenario.protocol()
-                    + " names no options worth a try: name a field and its values, such as"
+                    + " declares no tunable options: specify a field and its values, such as"
                     + " --over workload.closedLoop.outstanding=1..64");
         }
         Set<String> paths = new HashSet<>();
@@ -65,15 +65,14 @@ public record TuningPlan(
             new SaturationPlan(scenario, seeds, SaturationPlan.withSuccess(bounds), PRECISION, MOST_RATE);
         }
         if (seeds.count() < 2) {
-            throw new InvalidInputException(
-                    "--seeds " + seeds.text() + " must be at least two: an interval takes two pairs");
+            throw new InvalidInputException("--seeds " + seeds.text()
+                    + " must be at least two seeds: a confidence interval requires two pairs of runs");
         }
         if (!(leastGain > 0 && leastGain <= 1)) {
             throw new InvalidInputException("--gain " + leastGain + " must be above 0 and at most 100%");
         }
         if (budget.isZero() || budget.isNegative()) {
-            throw new InvalidInputException(
-                    "--budget " + DurationText.format(budget) + " must be above 0, such as 5m: each step takes time");
+            throw new InvalidInputException("--budget " + DurationText.format(budget) + " must be above 0, such as 5m");
         }
     }
 

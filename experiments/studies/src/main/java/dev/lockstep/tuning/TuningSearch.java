@@ -61,7 +61,7 @@ final class TuningSearch {
     /** Carries out the search. */
     void run() {
         if (!known.changes().isEmpty() && !isOver.getAsBoolean() && seen.add(known)) {
-            attempt(new Move("known", "as it is", known.text()), known);
+            attempt(new Move("known", "original", known.text()), known);
         }
         int withoutGain = 0;
         for (int turn = 0; withoutGain < parameters.size() && !isCutOff; turn++) {
@@ -135,7 +135,7 @@ final class TuningSearch {
         }
         if (evaluation == null) {
             isCutOff = true;
-            note(move, null, new Acceptance.Decision(Verdict.CUT_OFF, "no time left", null, null));
+            note(move, null, new Acceptance.Decision(Verdict.CUT_OFF, "time budget exhausted", null, null));
             return false;
         }
         if (!evaluation.failures().isEmpty()) {

@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 /** What the values of a range are. */
 enum ValueKind {
     /** Whole numbers, not negative. */
-    WHOLE("whole numbers such as 1..1024") {
+    WHOLE("integers such as 1..1024") {
         @Override
         OptionalLong parse(String text) {
             // a field that may have a fraction is written with one

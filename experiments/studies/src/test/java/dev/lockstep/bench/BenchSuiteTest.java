@@ -104,7 +104,7 @@ class BenchSuiteTest {
         assertThat(suite.withoutAlone().cases().stream().map(BenchCase::name)).containsExactly("quick");
         assertThat(suite.arms().prepare(Seeds.range(1, 3), 1).plan().runs()).isEqualTo(4);
         assertThatThrownBy(() -> suite(slow).withoutAlone())
-                .hasMessageContaining("take minutes")
+                .hasMessageContaining("long-running")
                 .hasMessageEndingWith("slow");
         assertThatThrownBy(
                         () -> suite(echo("quick", "heapGrowthShare<5%", "", "")).arms())
@@ -118,8 +118,8 @@ class BenchSuiteTest {
         String five = three.replace("three", "five").replace("nodes: 3, clients: 2", "nodes: 5, clients: 4");
         assertThat(suite(three, five).cases()).hasSize(2);
         assertThatThrownBy(() -> suite(three, five.replace("3s", "4s")))
-                .hasMessageContaining("case five must differ from case three, of the same scaling=echo, in nodes and"
-                        + " clients only, but does so in duration");
+                .hasMessageContaining(
+                        "case five must differ from case three (also scaling=echo) only in nodes and clients, but differs in duration");
     }
 
     @Test
@@ -152,8 +152,8 @@ class BenchSuiteTest {
         assertThat(changed.get(1)).isEqualTo(suite.cases().get(1));
         assertRefused(suite, file, "twoo: {}", "the case twoo is unknown, did you mean two? (known: one, two)");
         assertRefused(suite, file, "one: {targt: []}", "case one: targt=[] is unknown, did you mean target?");
-        assertRefused(suite, file, "one: {target: [fialed<1%]}", "case one: --threshold fialed<1%: the measure fialed");
-        assertRefused(suite, file, "[one]", "the text must have a field for each case");
+        assertRefused(suite, file, "one: {target: [fialed<1%]}", "case one: --threshold fialed<1%: the metric fialed");
+        assertRefused(suite, file, "[one]", "the file must map case names to thresholds");
     }
 
     private static void assertRefused(BenchSuite suite, Path file, String text, String message) throws IOException {
@@ -167,7 +167,7 @@ class BenchSuiteTest {
     @Test
     void mistakesNameTheCase() {
         String good = echo("one", "throughput>1", "throughput>1", "throughput>1");
-        assertThatThrownBy(() -> suite(good, good)).hasMessageContaining("case one must be there once");
+        assertThatThrownBy(() -> suite(good, good)).hasMessageContaining("case one must appear only once");
         assertThatThrownBy(() -> suite()).hasMessageContaining("cases must not be empty");
         assertThatThrownBy(() -> suite(echo("one", "speed>1", "", "")).arms())
                 .isInstanceOf(InvalidInputException.class)

@@ -199,7 +199,7 @@ class BottleneckAnalysisTest {
         assertThatThrownBy(() ->
                         BottleneckAnalysis.observe(scenario, Seeds.range(1, 2), saturation, 1, ProgressListener.NONE))
                 .isInstanceOf(InvalidInputException.class)
-                .hasMessage("--maximize saturation must be a figure of each run, such as throughput, latency.p99 or"
+                .hasMessage("--maximize saturation must be a per-run metric, such as throughput, latency.p99 or"
                         + " succeededShare");
         assertThatThrownBy(
                         () -> BottleneckAnalysis.observe(scenario, Seeds.range(1, 1), null, 1, ProgressListener.NONE))

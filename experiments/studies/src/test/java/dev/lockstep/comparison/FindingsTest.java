@@ -94,7 +94,7 @@ class FindingsTest {
     @Test
     void smallDifferencesAreToldInPercent() {
         assertThat(findings((nodes, variant) -> 0.9).get(0))
-                .matches("x of b is (9|10)[.\\d]* to 10[.\\d]* % lower than of a in all 6 cells\\.");
+                .matches("x of b is (9|10)[.\\d]* to 10[.\\d]* % lower than that of a in all 6 cells\\.");
     }
 
     @Test
@@ -119,15 +119,15 @@ class FindingsTest {
         List<String> findings = findings((nodes, variant) -> variant.equals("LAN") ? (nodes < 20 ? 0.5 : 2) : 3);
         assertThat(findings)
                 .contains(
-                        "x of b is lower than of a at nodes=4, 16, and higher at nodes=64 (LAN).",
-                        "x of b is higher than of a at nodes=4, 16, 64 (WAN).");
+                        "x of b is lower than that of a at nodes=4, 16, and higher at nodes=64 (LAN).",
+                        "x of b is higher than that of a at nodes=4, 16, 64 (WAN).");
     }
 
     @Test
     void sidesThatFollowNoAxisAreListed() {
         List<String> findings = findings((nodes, variant) -> nodes == 16 ? 0.5 : variant.equals("LAN") ? 2 : 3);
         assertThat(findings.get(0))
-                .isEqualTo("x of b is higher than of a in 4 of 6 cells (nodes=4, LAN; nodes=4, WAN; nodes=64, LAN;"
+                .isEqualTo("x of b is higher than that of a in 4 of 6 cells (nodes=4, LAN; nodes=4, WAN; nodes=64, LAN;"
                         + " nodes=64, WAN), and lower in 2 of 6 cells (nodes=16, LAN; nodes=16, WAN).");
     }
 

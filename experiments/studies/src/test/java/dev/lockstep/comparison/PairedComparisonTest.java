@@ -107,9 +107,9 @@ class PairedComparisonTest {
         ArmGrid arms = new ArmGrid().arm("one", echo()).variant(Variant.parse("LAN:"));
         assertThatThrownBy(() -> arms.arm("one", echo()))
                 .isInstanceOf(InvalidInputException.class)
-                .hasMessage("arm=one must be there once");
+                .hasMessage("arm=one must appear only once");
         assertThatThrownBy(() -> arms.variant(Variant.parse("LAN:nodes=3")))
-                .hasMessage("--variant LAN must be there once");
+                .hasMessage("--variant LAN must appear only once");
         assertThatThrownBy(() -> Variant.parse("nodes=3")).hasMessageContaining("--variant nodes=3 must have the form");
         assertThatThrownBy(() -> Variant.parse("x:nodes=[3")).hasMessageContaining("--variant x:nodes=[3");
     }

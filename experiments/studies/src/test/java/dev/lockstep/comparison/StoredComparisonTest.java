@@ -79,12 +79,12 @@ class StoredComparisonTest {
         assertThat(comparison.pairs()).isEqualTo(2);
         assertThat(comparison.notes())
                 .containsExactly(
-                        "0 of 2 pairs ran the same, event by event",
-                        "they differ in seeds: 1..4 and 3..5",
-                        "they differ in network.loss: 0 and 0.1",
-                        "they differ in duration: 2s and 2.5s",
-                        "left out: 6 runs of " + first + " without a partner of the same parameters and seed",
-                        "left out: 4 runs of " + other + " without a partner of the same parameters and seed");
+                        "0 of 2 pairs have identical fingerprints",
+                        "the sweeps differ in seeds: 1..4 and 3..5",
+                        "the sweeps differ in network.loss: 0 and 0.1",
+                        "the sweeps differ in duration: 2s and 2.5s",
+                        "excluded: 6 runs of " + first + " with no counterpart that has the same parameters and seed",
+                        "excluded: 4 runs of " + other + " with no counterpart that has the same parameters and seed");
         assertThat(comparison.compare(MEASURES).seeds()).isEqualTo("3..4");
     }
 
@@ -92,7 +92,7 @@ class StoredComparisonTest {
     void theSameSweepTwiceRanTheSame() {
         Path first = sweep("first", echo(), "1..3");
         StoredComparison comparison = new StoredComparison(first, sweep("other", echo(), "1..3"));
-        assertThat(comparison.notes()).containsExactly("all 3 pairs ran the same, event by event");
+        assertThat(comparison.notes()).containsExactly("all 3 pairs have identical fingerprints");
         assertThat(comparison.compare(comparison.measures()).findings()).isEmpty();
     }
 
@@ -101,7 +101,7 @@ class StoredComparisonTest {
         Path first = sweep("first", echo(), "1..3");
         Path broken = sweep("broken", echo("options.breakAfter=50"), "1..3");
         StoredComparison comparison = new StoredComparison(first, broken);
-        assertThat(comparison.notes()).contains("left out: 3 pairs in which a check failed");
+        assertThat(comparison.notes()).contains("excluded: 3 pairs in which a check failed");
         assertThat(comparison.compare(MEASURES).differences()).isEmpty();
     }
 
@@ -111,9 +111,9 @@ class StoredComparisonTest {
         Path seeds = sweep("seeds", echo(), "3..4", "clients=2,3");
         Path values = sweep("values", echo(), "1..2", "clients=4,5");
         Path axes = sweep("axes", echo(), "1..2", "nodes=3,5");
-        assertRefused(first, seeds, "no run of the one has the parameters and the seed of a run of the other");
+        assertRefused(first, seeds, "no runs have matching parameters and seeds");
         assertRefused(first, values, "clients has no value in common: 2,3 and 4,5");
-        assertRefused(first, axes, "clients varies in the one and is not set in the other");
+        assertRefused(first, axes, "clients varies in one sweep and is not set in the other");
     }
 
     @Test
@@ -133,15 +133,15 @@ class StoredComparisonTest {
         assertRefused(first, other, "runs.csv line 3: must have ");
         lines.set(2, good.replaceFirst("^0,2,", "0,two,"));
         Files.write(table, lines);
-        assertRefused(first, other, "runs.csv line 3: seed=two must be a whole number");
+        assertRefused(first, other, "runs.csv line 3: seed=two must be an integer");
         lines.set(0, lines.get(0).replace("fingerprint", "print"));
         Files.write(table, lines);
         assertRefused(first, other, "runs.csv line 1: must have a column fingerprint");
         Files.writeString(table, "");
-        assertRefused(first, other, "runs.csv must have a line of headers, but is empty");
+        assertRefused(first, other, "runs.csv must have a header row, but is empty");
         Files.delete(table);
         assertRefused(first, other, "runs.csv");
-        assertRefused(first, folder, "must be one that 'lockstep sweep --out'");
+        assertRefused(first, folder, "must be the output of 'lockstep sweep --out'");
         Path plan = other.resolve("sweep.json");
         Files.writeString(plan, Files.readString(plan).replace("\"formatVersion\":1", "\"formatVersion\":9"));
         assertRefused(first, other, "formatVersion=9");

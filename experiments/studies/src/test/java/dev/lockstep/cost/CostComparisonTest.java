@@ -88,10 +88,10 @@ class CostComparisonTest {
         Costs now = drawn(new Random(2), 5, 2, "raft");
         CostComparison otherJvm = CostComparison.of(
                 new Costs(before.calibrationVersion(), "another", before.processes()), now, THRESHOLD);
-        assertThat(otherJvm.impossible()).startsWith("the baseline was measured with another, and this is ");
+        assertThat(otherJvm.impossible()).startsWith("the baseline was measured with another, but this run uses ");
         assertThat(otherJvm.isRegression()).isFalse();
         CostComparison otherLoad = CostComparison.of(new Costs(0, before.jvm(), before.processes()), now, THRESHOLD);
-        assertThat(otherLoad.impossible()).isEqualTo("the baseline has calibration load 0, and this version 1");
+        assertThat(otherLoad.impossible()).isEqualTo("the baseline used calibration load 0, but this version uses 1");
     }
 
     @Test

@@ -58,7 +58,8 @@ class RecorderTest {
             RecordedRuns.add(recorder, RecordedRuns.run(3));
         }
         assertThat(complaints)
-                .containsExactly("1 of 3 runs are not kept in the history " + store() + ": No space left on device");
+                .containsExactly(
+                        "1 of 3 runs are not saved in the run database " + store() + ": No space left on device");
         assertThat(sink.lines).hasSize(4);
         assertThat(sink.lines.get(3)).contains("\"number\":2");
     }
@@ -74,7 +75,7 @@ class RecorderTest {
         assertThat(complaints)
                 .singleElement()
                 .asString()
-                .startsWith("2 of 2 runs are not kept")
+                .startsWith("2 of 2 runs are not saved")
                 .contains("taken");
     }
 

@@ -41,7 +41,7 @@ class SpooledSessionProperties {
         byte[] damaged = text.replaceFirst("\\{\"run\":", "{\"runs\":").getBytes(StandardCharsets.UTF_8);
         assertThatThrownBy(() -> read(damaged))
                 .isInstanceOf(InvalidInputException.class)
-                .hasMessageContaining(", line 3: it must be a session, scenario, run or end");
+                .hasMessageContaining(", line 3: the line must be a session, scenario, run or end record");
     }
 
     @Example

@@ -64,9 +64,10 @@ class DesignTest {
     void aDesignThatDrawsNeedsANumberOfCells() {
         assertThatThrownBy(() -> new Design(Design.Kind.SOBOL, 0, 1))
                 .isInstanceOf(InvalidInputException.class)
-                .hasMessage("design.cells=0 must be between 1 and 100000: how many combinations a Sobol design has");
+                .hasMessage(
+                        "design.cells=0 must be between 1 and 100000: the number of combinations that the Sobol design samples");
         assertThatThrownBy(() -> new Design(Design.Kind.GRID, 5, 1))
-                .hasMessageContaining("which has every combination");
+                .hasMessageContaining("which runs every combination");
     }
 
     private static List<String> cells(Design.Kind kind, long seed) {

@@ -42,7 +42,7 @@ class ExperimentRunTest {
         assertThat(problems("3", "1000"))
                 .singleElement()
                 .asString()
-                .startsWith("experiment=replicas makes 2 runs with each seed, and must make one in a sweep")
+                .startsWith("experiment=replicas starts 2 runs per seed, but must start exactly one in a sweep")
                 .endsWith("(with experiment.replicas=1000)");
     }
 

@@ -93,25 +93,22 @@ class ResumedSweepTest {
     @Test
     void aChangedSweepIsRefusedWithWhatHasChanged() throws IOException {
         carryOut(folder, RUNS + 1);
-        assertThat(refusal(sweep().seeds(1, 3))).endsWith("runs was 8, and is 12 now; seeds was 1..2, and is 1..3 now");
-        assertThat(refusal(sweep().axis("nodes", "3")))
-                .endsWith("the parameter nodes was not there, and is [\"3\"] now");
+        assertThat(refusal(sweep().seeds(1, 3))).endsWith("runs changed from 8 to 12; seeds changed from 1..2 to 1..3");
+        assertThat(refusal(sweep().axis("nodes", "3"))).endsWith("the parameter nodes changed from unset to [\"3\"]");
         assertThat(refusal(Sweep.of(ScenarioTree.parse("{name: base, protocol: echo, duration: 3s}"))
                         .axis("options.breakAfter", "0", "50")
                         .axis("clients", "0", "3")
                         .seeds(1, 2)))
-                .endsWith("the parameter clients was [\"0\",\"2\"], and is [\"0\",\"3\"] now;"
-                        + " scenario.duration was 2s, and is 3s now");
-        assertThat(refusal(sweep().constraint("clients < 5"))).contains("choice was not there, and is ");
+                .endsWith(
+                        "the parameter clients changed from [\"0\",\"2\"] to [\"0\",\"3\"]; scenario.duration changed from 2s to 3s");
+        assertThat(refusal(sweep().constraint("clients < 5"))).contains("choice changed from unset to ");
     }
 
     private String refusal(Sweep changed) {
         try {
             SweepFolder.requireSame(folder, changed.plan());
         } catch (InvalidInputException e) {
-            assertThat(e)
-                    .hasMessageStartingWith(
-                            "--resume must go on with the sweep in " + folder + ", which has changed: ");
+            assertThat(e).hasMessageStartingWith("--resume requires the same sweep as in " + folder + ", but ");
             return String.valueOf(e.getMessage());
         }
         throw new AssertionError("a changed sweep goes on");

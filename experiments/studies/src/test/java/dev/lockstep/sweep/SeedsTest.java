@@ -30,15 +30,15 @@ class SeedsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "50..1 | --seeds 50..1 must not run backwards: write 1..50",
+                "50..1 | --seeds 50..1 must be in ascending order: write 1..50",
                 "'' | --seeds  must be a seed, a range such as 1..50",
                 "1,,2 | --seeds 1,,2 must be a seed",
                 "one | --seeds one must be a seed",
                 "1...5 | --seeds 1...5 must be a seed",
-                "1..5,5 | --seeds 1..5,5 must have each seed once, but has 5 twice or more",
-                "4,1..9 | must have each seed once, but has 4 twice or more",
-                "1..10000001 | --seeds 1..10000001 must be at most 10000000 seeds, but are 10000001",
-                "-9223372036854775808..9223372036854775807 | but are 18446744073709551616",
+                "1..5,5 | --seeds 1..5,5 must have each seed once, but has 5 more than once",
+                "4,1..9 | must have each seed once, but has 4 more than once",
+                "1..10000001 | --seeds 1..10000001 must be at most 10000000 seeds, but has 10000001",
+                "-9223372036854775808..9223372036854775807 | but has 18446744073709551616",
                 "99999999999999999999 | must be between -9223372036854775808 and 9223372036854775807"
             })
     void whatIsNoListOfSeedsIsRefused(String text, String message) {

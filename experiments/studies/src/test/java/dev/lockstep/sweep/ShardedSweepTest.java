@@ -66,10 +66,10 @@ class ShardedSweepTest {
         Path third = keep(stopped, "third");
         assertThat(problems(first, again, other, third))
                 .containsExactly(
-                        "shard 1/4 must be there once, but is in " + first + " and " + again,
-                        "folder=" + other + " must have a shard of the same sweep as " + first
-                                + ", but differs: seeds was 1..3, and is 1..5 now",
-                        "shard 3/4 in " + third + " must be complete: go on with it by --resume",
+                        "shard 1/4 must appear only once, but is in " + first + " and " + again,
+                        "directory=" + other + " must contain a shard of the same sweep as " + first
+                                + ", but differs: seeds changed from 1..3 to 1..5",
+                        "shard 3/4 in " + third + " must be complete: finish it with --resume",
                         "shard 2/4 is missing",
                         "shard 4/4 is missing");
         assertThat(problems(folder.resolve("nowhere")))

@@ -36,14 +36,14 @@ class SweepParameterTest {
             value = {
                 "0..1 step -0.1 | has a step of the wrong sign, which leads away from 1: write step 0.1",
                 "1..0 step 0.1 | has a step of the wrong sign, which leads away from 0: write step -0.1",
-                "0..1 step 0 | must have a step that is not 0",
-                "0..1e step 1 | must have numbers with units of one kind",
-                "0..1 step 5ms | must have numbers with units of one kind",
+                "0..1 step 0 | must have a nonzero step",
+                "0..1e step 1 | must use compatible units",
+                "0..1 step 5ms | must use compatible units",
                 "0..1000000 step 1 | has 1000001 values; it must have at most 100000",
                 "9..3 | is an empty range: write 3..9",
                 "9..9 | is an empty range: write 9",
-                "3..9 | must have a step in a grid, such as 3..9 step 1; other designs, such as --design sobol, draw",
-                "1,3..9 | must have a step for 3..9, such as 3..9 step 1, as it is one of several values"
+                "3..9 | must have a step in a grid, such as 3..9 step 1; other designs, such as --design sobol, sample",
+                "1,3..9 | must have a step for 3..9, such as 3..9 step 1, because the range is part of a list"
             })
     void aRangeThatCannotBeUsedIsNamedWithWhatToWrite(String text, String message) {
         assertThatThrownBy(() -> SweepParameter.parse("x=" + text).axis())

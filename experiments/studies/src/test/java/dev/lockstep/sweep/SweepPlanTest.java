@@ -81,14 +81,14 @@ class SweepPlanTest {
     void aParameterThatIsThereTwiceDoesNotHideOthers() {
         assertThat(problems("nodes=3", "clients=-1", "nodes=5"))
                 .satisfiesExactly(
-                        line -> assertThat(line).startsWith("--set nodes must be there once"),
+                        line -> assertThat(line).startsWith("--set nodes must appear only once"),
                         line -> assertThat(line).startsWith("clients=-1 must be between 0"));
     }
 
     @Test
     void valuesThatMeanTheSameScenarioAreRefused() {
         assertThat(problems("network.loss=0,0.0", "nodes=3,5"))
-                .containsExactly("network.loss=0 and network.loss=0.0 must not mean the same scenario");
+                .containsExactly("network.loss=0 and network.loss=0.0 must not produce the same scenario");
     }
 
     @Test
@@ -98,7 +98,7 @@ class SweepPlanTest {
                         .problems())
                 .singleElement()
                 .asString()
-                .startsWith("the scenario, before anything is set: noeds=3 is unknown");
+                .startsWith("the base scenario: noeds=3 is unknown");
     }
 
     @Test

@@ -67,8 +67,8 @@ class ValueListTest {
 
     @Test
     void whatClosesNothingIsRefused() {
-        assertThatThrownBy(() -> ValueList.split("1],2")).hasMessageContaining("a ] that closes nothing");
-        assertThatThrownBy(() -> ValueList.split("[1},2")).hasMessageContaining("a } that closes nothing");
+        assertThatThrownBy(() -> ValueList.split("1],2")).hasMessageContaining("an unmatched ]");
+        assertThatThrownBy(() -> ValueList.split("[1},2")).hasMessageContaining("an unmatched }");
         assertThatThrownBy(() -> ValueList.split("'1,2")).hasMessageContaining("a ' that is not closed");
     }
 }

@@ -132,13 +132,13 @@ class ThresholdsTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "latency.p96<1ms      | the measure latency.p96 is unknown, did you mean latency.p9",
-                "electoins=1          | the measure electoins is unknown, did you mean elections?",
+                "latency.p96<1ms      | the metric latency.p96 is unknown, did you mean latency.p9",
+                "electoins=1          | the metric electoins is unknown, did you mean elections?",
                 "latency.p95<5        | the bound 5 must be a duration with a unit, such as 500ms",
                 "failed<few           | the bound few must be a percentage, such as 1%",
                 "throughput>1e999     | the bound 1e999 must be a number",
-                "failed               | must be a measure, a sign out of < <= > >= = and a bound",
-                "<5ms                 | must be a measure, a sign out of < <= > >= = and a bound"
+                "failed               | must be a metric, an operator (<, <=, >, >= or =) and a bound",
+                "<5ms                 | must be a metric, an operator (<, <=, >, >= or =) and a bound"
             })
     void aThresholdThatCannotBeUsedSaysWhy(String text, String message) {
         assertThatThrownBy(() -> Thresholds.parse(List.of(text), OWN))

@@ -125,8 +125,8 @@ class TuningSearchTest {
         assertThat(search.start().keepsBounds()).isFalse();
         assertThat(search.best().keepsBounds()).isTrue();
         assertThat(of(search.setting(), BATCH)).isBetween(200.0, 300.0);
-        assertThat(search.steps().get(0).reason()).startsWith("excess over the bounds: p ");
-        assertThat(search.steps().get(1).reason()).isEqualTo("keeps the bounds");
+        assertThat(search.steps().get(0).reason()).startsWith("excess over the thresholds: p ");
+        assertThat(search.steps().get(1).reason()).isEqualTo("meets the thresholds");
     }
 
     @Test
