@@ -22,7 +22,7 @@ public enum StrategyName {
     public Strategy on(Scenario base, Pins pins) {
         Strategy swarm = new SwarmStrategy(base, pins, false);
         return switch (this) {
-            case RANDOM, EXHAUSTIVE -> new RandomStrategy(base);
+            case RANDOM, EXHAUSTIVE -> seed -> base;
             case SWARM -> swarm;
             case PRIORITIES -> new SwarmStrategy(base, pins, true);
             case GUIDED -> new GuidedStrategy(swarm);
@@ -30,5 +30,21 @@ public enum StrategyName {
                 new MixedStrategy(
                         List.of(swarm, new GuidedStrategy(swarm), swarm, new SwarmStrategy(base, pins, true)));
         };
+    }
+
+    /** Several strategies that take turns, seed by seed. */
+    private record MixedStrategy(List<Strategy> strategies) implements Strategy {
+
+        @Override
+        public Scenario scenario(long seed) {
+            return strategies
+                    .get((int) Math.floorMod(seed, (long) strategies.size()))
+                    .scenario(seed);
+        }
+
+        @Override
+        public void learn(Tried tried) {
+            strategies.forEach(strategy -> strategy.learn(tried));
+        }
     }
 }
