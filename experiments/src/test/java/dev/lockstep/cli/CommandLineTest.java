@@ -87,7 +87,7 @@ class CommandLineTest {
     void aThresholdThatIsCrossedDecidesTheExitCode() {
         Output kept = execute("run", "echo-test", "--threshold", "latency.p95<1s", "--threshold", "failed<1%");
         assertThat(kept.exitCode).isZero();
-        assertThat(kept.out).contains("threshold    latency.p95<1s  kept: ");
+        assertThat(kept.out).contains("threshold    latency.p95<1s  met: ");
         Output crossed = execute("run", "echo-test", "--threshold", "latency.p95<1us", "--json");
         assertThat(crossed.exitCode).isEqualTo(1);
         assertThat(crossed.out.lines()).hasSize(1);

@@ -32,7 +32,8 @@ class CompareCommandTest {
                 .startsWith("compare   echo-test | " + SLOWER + "   4 seeds = 8 runs\n")
                 .containsPattern("latencyP50Millis  " + SLOWER + " +[\\d.]+ +80\\.\\d+ +\\+[\\d.]+ ± [\\d.]+ .*●")
                 .contains("paired by seed, seeds 1..4;")
-                .containsPattern("latencyP50Millis of " + SLOWER + " is [\\d,.]+ % higher than that of echo-test: 80\\.")
+                .containsPattern(
+                        "latencyP50Millis of " + SLOWER + " is [\\d,.]+ % higher than that of echo-test: 80\\.")
                 .endsWith("all checks held in all runs\n");
     }
 

@@ -111,7 +111,7 @@ final class Threshold {
         }
         String value = worstRun == null ? "no value" : measure.unit().text(worst);
         if (runs == 1) {
-            return (isKept() ? "kept: " : "CROSSED: ") + value;
+            return (isKept() ? "met: " : "CROSSED: ") + value;
         }
         String without = this.without == 0 ? "" : ", including " + this.without + " without a value";
         String worst = worstRun == null ? "" : "; at worst " + value + ", " + worstRun;
