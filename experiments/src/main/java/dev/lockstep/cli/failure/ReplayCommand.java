@@ -26,6 +26,7 @@ import picocli.CommandLine.Parameters;
 /** {@code lockstep replay}. */
 @Command(
         name = "replay",
+        customSynopsis = "lockstep replay [OPTIONS] (CAPSULE | --all=DIR)",
         description = "Replay a capsule and verify that the same violation occurs at the same event with the"
                 + " same fingerprint. If the code has changed, test whether the same faults still violate"
                 + " the check, either at the same times or at the same protocol events.%n",

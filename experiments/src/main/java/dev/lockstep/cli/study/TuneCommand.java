@@ -37,6 +37,7 @@ import picocli.CommandLine.Parameters;
 /** {@code lockstep tune}. */
 @Command(
         name = "tune",
+        customSynopsis = "lockstep tune (--maximize=METRIC | --minimize=METRIC) [OPTIONS] SCENARIO",
         description = "Search for better parameter values, one parameter at a time. A step is accepted only if"
                 + " its gain is large enough and statistically significant, and all thresholds are met.%n",
         footer = {
