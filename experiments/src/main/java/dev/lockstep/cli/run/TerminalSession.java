@@ -47,6 +47,9 @@ final class TerminalSession implements ExperimentSession {
     private static final int SUMMARY_NOTES = 2;
     private static final int LINES_PER_NOTE = 3;
 
+    /** Many experiments print a short conclusion after the summary. */
+    private static final int CONCLUSION_LINES = 4;
+
     private final CommandSession session;
     private final Scenario scenario;
     private final @Nullable Record parameters;
@@ -87,7 +90,7 @@ final class TerminalSession implements ExperimentSession {
     /** Prints results as a summary that fits one screen, leaving room for {@code trailingLines}. */
     void summarize(int trailingLines) {
         isSummary = true;
-        reservedLines = trailingLines;
+        reservedLines = CONCLUSION_LINES + trailingLines;
     }
 
     void printHeading() {

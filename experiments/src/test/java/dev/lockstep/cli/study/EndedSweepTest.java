@@ -65,7 +65,7 @@ class EndedSweepTest {
         assertThat(process.waitFor()).as("128 and the number of the signal").isEqualTo(143);
         int runs = wholeRows();
         assertThat(Files.readString(folder.resolve("output.txt")))
-                .contains("95 % interval")
+                .contains("95 % confidence interval")
                 .contains("interrupted: " + runs + " of 1000000 runs")
                 .doesNotContain("Exception");
         assertThat(rows("cells.csv").get(1)).startsWith("0," + runs + ",0,operationsPerSecond," + runs + ",");
