@@ -60,7 +60,8 @@ class TerminalOutputTest {
         String command = RUN + trials + " --threshold latency.p99<1ms --threshold throughput>0";
         String summary = execute(true, 1, command);
 
-        assertThat(summary).contains("CROSSED", "--verbose");
+        assertThat(summary).containsSubsequence("A THRESHOLD WAS CROSSED", "all checks held", "--verbose", "CROSSED");
+        assertThat(execute(true, 0, RUN + trials + " --threshold throughput>0")).doesNotContain("CROSSED");
         assertThat(summary.lines()).hasSizeLessThanOrEqualTo(35);
         assertThat(execute(true, 1, command + " --verbose"))
                 .doesNotContain("--verbose")

@@ -120,6 +120,13 @@ final class TerminalSession implements ExperimentSession {
         }
     }
 
+    /** A crossed threshold fails the command, so the summary must not open with "all checks held". */
+    private void printThresholdVerdict() {
+        if (!thresholds.areKept()) {
+            printLine("A THRESHOLD WAS CROSSED (details below)");
+        }
+    }
+
     /** The lines left for the summary. Thresholds, replay commands and an experiment's own output are never cut. */
     private int availableLines() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
@@ -235,6 +242,7 @@ final class TerminalSession implements ExperimentSession {
             ObjectNode object = (ObjectNode) LockstepMapper.json().toTree(result);
             printJson(object.set("notes", LockstepMapper.json().toTree(scenario.notes())));
         } else if (isSummary) {
+            printThresholdVerdict();
             RunReport.printSummary(result, session.out(), availableLines());
         } else {
             RunReport.print(result, session.out());
@@ -256,6 +264,7 @@ final class TerminalSession implements ExperimentSession {
             printJson(report);
         } else if (isSummary) {
             printNotes(FaultNotes.of(ineffectiveFaults));
+            printThresholdVerdict();
             report.printSummary(session.out(), availableLines());
         } else {
             FaultNotes.of(ineffectiveFaults).forEach(session.out()::println);
