@@ -62,7 +62,7 @@ public final class RaftNarrator implements Narrator {
             return Telling.turn(
                     "truncates its log from entry " + truncated.fromIndex() + ", which conflicts with the leader's");
         } else if (event instanceof RaftEvent.LogStored stored) {
-            return Telling.step("has persisted its log up to entry " + stored.index());
+            return Telling.step("persists its log up to entry " + stored.index());
         } else if (event instanceof RaftEvent.CommitAdvanced advanced) {
             return Telling.step((advanced.leader() ? "counts a majority for" : "learns that") + " entry "
                     + advanced.commitIndex() + " of term " + advanced.entryTerm()
