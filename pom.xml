@@ -517,8 +517,9 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <forkCount>${test.forks}</forkCount>
+          <!-- Tests that measure the heap need every full collection to compact it completely. -->
           <argLine>@{test.agent} -Dfile.encoding=UTF-8 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -XX:NewSize=256m
-            -XX:MetaspaceSize=256m ${test.jit}</argLine>
+            -XX:MarkSweepAlwaysCompactCount=1 -XX:MetaspaceSize=256m ${test.jit}</argLine>
           <reportsDirectory>${project.build.directory}/${test.reports}</reportsDirectory>
           <properties>
             <configurationParameters>jqwik.tries.default = ${test.tries}</configurationParameters>

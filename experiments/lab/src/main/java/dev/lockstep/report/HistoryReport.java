@@ -64,7 +64,7 @@ public final class HistoryReport {
     private static String runs(SessionRow session) {
         Integer planned = session.runsPlanned();
         return Figures.whole(session.runs())
-                + (planned == null || planned == session.runs() ? "" : " of " + Figures.whole(planned));
+                + (planned == null || planned <= session.runs() ? "" : " of " + Figures.whole(planned));
     }
 
     private static String figure(@Nullable Double value) {
