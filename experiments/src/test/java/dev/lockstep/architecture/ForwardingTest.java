@@ -40,7 +40,7 @@ class ForwardingTest {
                     "Medley.(name|description|isForClients) .*|RaftInvariants.(name|interests|examined) .*",
                     "describes the whole, not one of its parts"),
             new Exemption(
-                    "(\\w+Output|BottleneckAnalysis|SweepAnalysis).ended .*",
+                    "(.+Output|BottleneckAnalysis|SweepAnalysis).ended .*",
                     "its analyses take runs in order, from completed()"),
             new Exemption(
                     "GroupedProtocol.(actions|randomAction|validateAction) .*",

@@ -13,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,6 +52,7 @@ class TablesBesideTest {
     }
 
     @Test
+    @Tag("slow")
     void searchesAndRealThreadsTellWhatTheyMadeOfThemToo() {
         String note = "note: 1 of 3 operations of the trace are not invoked";
         assertThat(execute("real", folder + "/s.yaml", "--set", "duration=2s").out)

@@ -86,7 +86,7 @@ class LabServerTest {
     @Test
     void aRunCanBeStopped() throws Exception {
         start(null);
-        JsonNode started = json(post("/api/start", QUORUMS.formatted("\"duration\": \"9000h\"", "")));
+        JsonNode started = json(post("/api/start", QUORUMS.formatted("\"duration\": \"500h\"", "")));
         post("/api/stop", "{\"id\": \"" + started.get("id").textValue() + "\"}");
         JsonNode ended = ended(started);
         assertThat(ended.get("state").textValue()).isEqualTo("STOPPED");

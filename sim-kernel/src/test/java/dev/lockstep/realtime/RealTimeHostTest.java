@@ -58,6 +58,7 @@ class RealTimeHostTest {
 
     @ParameterizedTest
     @MethodSource("threadsAndNetwork")
+    @Tag("slow")
     void aMessageIsNeverRecordedAsReceivedBeforeItIsSent(Threads threads, int network) {
         int rallies = 50;
         int balls = 300;

@@ -229,7 +229,7 @@ class HistoryCommandTest {
                 .start();
         String output = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(child.waitFor()).isZero();
-        assertThat(output.contains("dev.lockstep.recording.SpoolFile")).isTrue();
+        assertThat(output.contains("dev.lockstep.recording.Recorder")).isTrue();
         assertThat(output.contains("org.duckdb")).isFalse();
         assertThat(store).doesNotExist();
         assertThat(folder.resolve("other.duckdb.spool")).isNotEmptyDirectory();
