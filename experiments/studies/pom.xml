@@ -18,6 +18,8 @@
   <properties>
     <fixtures.phase>generate-test-sources</fixtures.phase>
     <laws.phase>none</laws.phase>
+    <!-- Most other modules wait for this one. -->
+    <test.forks>2</test.forks>
   </properties>
 
   <dependencies>
