@@ -100,6 +100,16 @@ public sealed interface Fault permits NodeFault, LinkFault, Fault.Heal, Fault.Ov
             requireSlower("diskFactor", diskFactor);
         }
 
+        /** A copy in which CPU work takes this many times as long. */
+        public Overload withCpuFactor(double factor) {
+            return new Overload(at, lasts, count, nodes, factor, diskFactor);
+        }
+
+        /** A copy in which writes and syncs take this many times as long. */
+        public Overload withDiskFactor(double factor) {
+            return new Overload(at, lasts, count, nodes, cpuFactor, factor);
+        }
+
         private static void requireSlower(String name, double factor) {
             if (!(factor >= 1 && Double.isFinite(factor))) {
                 throw new IllegalArgumentException(name + "=" + factor + " must be a number of at least 1");

@@ -3,6 +3,7 @@ package dev.lockstep.fault;
 import dev.lockstep.data.Default;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.Quantities;
+import dev.lockstep.data.RecordCopy;
 import dev.lockstep.data.Share;
 import dev.lockstep.host.DiskFate;
 import java.time.Duration;
@@ -115,6 +116,106 @@ public record FaultIntensity(
                 Duration.ofMillis(100),
                 0.5,
                 ByzantineIntensity.NONE);
+    }
+
+    /** A copy whose faults begin after {@code start} and have all healed at {@code end}. */
+    public FaultIntensity between(Duration start, Duration end) {
+        // in this order, every intermediate copy is valid
+        return with("from", Duration.ZERO).with("healAt", end).with("from", start);
+    }
+
+    /** A copy whose faults last for exponentially distributed times with this mean. */
+    public FaultIntensity withMeanDuration(Duration mean) {
+        return with("lasts", DurationDistribution.exponential(mean));
+    }
+
+    /** A copy with this many crashes. */
+    public FaultIntensity withCrashes(int count) {
+        return with("crashes", count);
+    }
+
+    /** A copy with this many crashes of all replicas at once. */
+    public FaultIntensity withOutages(int count) {
+        return with("outages", count);
+    }
+
+    /** A copy with this many pauses. */
+    public FaultIntensity withPauses(int count) {
+        return with("pauses", count);
+    }
+
+    /** A copy with this many slowdowns. */
+    public FaultIntensity withSlows(int count) {
+        return with("slows", count);
+    }
+
+    /** A copy with this many clock faults. */
+    public FaultIntensity withClocks(int count) {
+        return with("clocks", count);
+    }
+
+    /** A copy with this many partitions. */
+    public FaultIntensity withPartitions(int count) {
+        return with("partitions", count);
+    }
+
+    /** A copy with this many link degradations. */
+    public FaultIntensity withDegradations(int count) {
+        return with("degradations", count);
+    }
+
+    /** A copy with this many Byzantine faults of replicas. */
+    public FaultIntensity withByzantineFaults(int count) {
+        return with("byzantine", new ByzantineIntensity(byzantine.replicas(), count, byzantine.clientFaults()));
+    }
+
+    /** A copy with this many Byzantine faults of clients. */
+    public FaultIntensity withByzantineClientFaults(int count) {
+        return with("byzantine", new ByzantineIntensity(byzantine.replicas(), byzantine.faults(), count));
+    }
+
+    /** A copy in which at most this many nodes are down at once, except in outages. */
+    public FaultIntensity withMaxDown(int count) {
+        return with("maxDown", count);
+    }
+
+    /** A copy in which a crash leaves the disk in one of these states. */
+    public FaultIntensity withDisks(DiskFate... states) {
+        return with("disks", List.of(states));
+    }
+
+    /** A copy with this limit on clock steps. */
+    public FaultIntensity withMaxClockStep(Duration step) {
+        return with("maxClockStep", step);
+    }
+
+    /** A copy with this limit on clock drift. */
+    public FaultIntensity withMaxDrift(double partsPerMillion) {
+        return with("maxDriftPartsPerMillion", partsPerMillion);
+    }
+
+    /** A copy with this limit on slowdowns. */
+    public FaultIntensity withMaxSlowFactor(double factor) {
+        return with("maxSlowFactor", factor);
+    }
+
+    /** A copy with this limit on the loss of degraded links. */
+    public FaultIntensity withMaxLoss(double probability) {
+        return with("maxLoss", probability);
+    }
+
+    /** A copy with this limit on the added delay of degraded links. */
+    public FaultIntensity withMaxDelay(Duration delay) {
+        return with("maxDelay", delay);
+    }
+
+    /** A copy in which this fraction of the node faults targets a role. */
+    public FaultIntensity withRoleShare(double fraction) {
+        return with("roleShare", fraction);
+    }
+
+    private FaultIntensity with(String component, Object value) {
+        return RecordCopy.with(this, component, value);
     }
 
     private static void requireCount(String name, int count) {

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A fault of the links between nodes. */
@@ -47,6 +48,20 @@ public sealed interface LinkFault extends Fault
             }
         }
 
+        /** A copy that ends after this time. */
+        public Partition lasting(Duration time) {
+            return new Partition(at, time, groups);
+        }
+
+        /** A copy with one more group. */
+        public Partition withGroup(int... ids) {
+            return new Partition(
+                    at,
+                    lasts,
+                    Stream.concat(groups.stream(), Stream.of(Faults.targets(ids)))
+                            .toList());
+        }
+
         @Override
         public List<NodeTarget> targets() {
             return groups.stream().flatMap(List::stream).toList();
@@ -66,6 +81,11 @@ public sealed interface LinkFault extends Fault
         public Isolate {
             Quantities.requireNotNegative("at", at);
             Fault.requireWindow("lasts", lasts);
+        }
+
+        /** A copy that ends after this time. */
+        public Isolate lasting(Duration time) {
+            return new Isolate(node, at, time);
         }
 
         @Override
@@ -103,6 +123,11 @@ public sealed interface LinkFault extends Fault
             if (from.isEmpty() && to.isEmpty()) {
                 throw new IllegalArgumentException("from=[] must name a node if to=[] names none");
             }
+        }
+
+        /** A copy that ends after this time. */
+        public OneWay lasting(Duration time) {
+            return new OneWay(at, time, from, to);
         }
 
         @Override
@@ -152,6 +177,51 @@ public sealed interface LinkFault extends Fault
             Quantities.requireProbability("duplicate", duplicate);
             Quantities.requireProbability("reorder", reorder);
             Quantities.requireProbability("corrupt", corrupt);
+        }
+
+        /** A copy that ends after this time. */
+        public Degrade lasting(Duration time) {
+            return new Degrade(at, time, from, to, delay, loss, duplicate, reorder, corrupt);
+        }
+
+        /** A copy that affects only messages from these nodes. */
+        public Degrade onlyFrom(int... ids) {
+            return new Degrade(at, lasts, Faults.targets(ids), to, delay, loss, duplicate, reorder, corrupt);
+        }
+
+        /** A copy that affects only messages from these nodes, given by role or id. */
+        public Degrade onlyFrom(String... roles) {
+            return new Degrade(at, lasts, Faults.targets(roles), to, delay, loss, duplicate, reorder, corrupt);
+        }
+
+        /** A copy that affects only messages to these nodes. */
+        public Degrade onlyTo(int... ids) {
+            return new Degrade(at, lasts, from, Faults.targets(ids), delay, loss, duplicate, reorder, corrupt);
+        }
+
+        /** A copy that affects only messages to these nodes, given by role or id. */
+        public Degrade onlyTo(String... roles) {
+            return new Degrade(at, lasts, from, Faults.targets(roles), delay, loss, duplicate, reorder, corrupt);
+        }
+
+        /** A copy that drops messages with this probability. */
+        public Degrade withLoss(double probability) {
+            return new Degrade(at, lasts, from, to, delay, probability, duplicate, reorder, corrupt);
+        }
+
+        /** A copy that duplicates messages with this probability. */
+        public Degrade withDuplication(double probability) {
+            return new Degrade(at, lasts, from, to, delay, loss, probability, reorder, corrupt);
+        }
+
+        /** A copy that reorders messages with this probability. */
+        public Degrade withReordering(double probability) {
+            return new Degrade(at, lasts, from, to, delay, loss, duplicate, probability, corrupt);
+        }
+
+        /** A copy that corrupts messages with this probability. */
+        public Degrade withCorruption(double probability) {
+            return new Degrade(at, lasts, from, to, delay, loss, duplicate, reorder, probability);
         }
 
         @Override

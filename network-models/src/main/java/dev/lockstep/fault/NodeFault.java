@@ -53,6 +53,16 @@ public sealed interface NodeFault extends Fault
             Fault.requireWindow("restartAfter", restartAfter);
         }
 
+        /** A copy in which the node restarts after this time. */
+        public Crash lasting(Duration time) {
+            return new Crash(node, at, time, disk);
+        }
+
+        /** A copy that leaves the disk in this state. */
+        public Crash withDisk(DiskFate state) {
+            return new Crash(node, at, restartAfter, state);
+        }
+
         @Override
         public @Nullable Duration window() {
             return restartAfter;
@@ -174,6 +184,11 @@ public sealed interface NodeFault extends Fault
             Quantities.requirePositive("diskFactor", diskFactor);
         }
 
+        /** A copy in which writes and syncs take this many times as long. */
+        public Slow withDiskFactor(double factor) {
+            return new Slow(node, at, lasts, cpuFactor, factor);
+        }
+
         @Override
         public Duration window() {
             return lasts;
@@ -203,6 +218,11 @@ public sealed interface NodeFault extends Fault
             Fault.requireWindow("lasts", lasts);
         }
 
+        /** A copy that ends after this time. */
+        public DiskErrors lasting(Duration time) {
+            return new DiskErrors(node, at, time);
+        }
+
         @Override
         public @Nullable Duration window() {
             return lasts;
@@ -228,6 +248,11 @@ public sealed interface NodeFault extends Fault
         public DiskFull {
             Quantities.requireNotNegative("at", at);
             Fault.requireWindow("lasts", lasts);
+        }
+
+        /** A copy that ends after this time. */
+        public DiskFull lasting(Duration time) {
+            return new DiskFull(node, at, time);
         }
 
         @Override
@@ -270,6 +295,16 @@ public sealed interface NodeFault extends Fault
             }
         }
 
+        /** A copy in which each garbage collection takes this long. */
+        public MemoryPressure withCollection(Duration time) {
+            return new MemoryPressure(node, at, lasts, time, between);
+        }
+
+        /** A copy with this mean time between garbage collections. */
+        public MemoryPressure withInterval(Duration mean) {
+            return new MemoryPressure(node, at, lasts, collection, mean);
+        }
+
         @Override
         public Duration window() {
             return lasts;
@@ -301,6 +336,11 @@ public sealed interface NodeFault extends Fault
         public Stall {
             Quantities.requireNotNegative("at", at);
             Quantities.requireNotNegative("lasts", lasts);
+        }
+
+        /** A copy with another value of {@link #sendsBlock()}. */
+        public Stall withSendsBlock(boolean block) {
+            return new Stall(node, at, lasts, block);
         }
 
         @Override
@@ -348,6 +388,16 @@ public sealed interface NodeFault extends Fault
             }
         }
 
+        /** A copy that ends after this time. */
+        public Clock lasting(Duration time) {
+            return new Clock(node, at, time, step, driftPartsPerMillion);
+        }
+
+        /** A copy in which the clock also drifts. */
+        public Clock withDrift(double partsPerMillion) {
+            return new Clock(node, at, lasts, step, partsPerMillion);
+        }
+
         @Override
         public @Nullable Duration window() {
             return lasts;
@@ -389,6 +439,26 @@ public sealed interface NodeFault extends Fault
             if (!(share > 0 && share <= 1)) {
                 throw new IllegalArgumentException("share=" + share + " must be above 0 and at most 1");
             }
+        }
+
+        /** A copy that ends after this time. */
+        public Byzantine lasting(Duration time) {
+            return new Byzantine(node, at, time, behaviour, share, victims);
+        }
+
+        /** A copy that affects only this fraction of the messages. */
+        public Byzantine withShare(double fraction) {
+            return new Byzantine(node, at, lasts, behaviour, fraction, victims);
+        }
+
+        /** A copy that affects only messages to these nodes. */
+        public Byzantine against(int... ids) {
+            return new Byzantine(node, at, lasts, behaviour, share, Faults.targets(ids));
+        }
+
+        /** A copy that affects only messages to these nodes, given by role or id. */
+        public Byzantine against(String... roles) {
+            return new Byzantine(node, at, lasts, behaviour, share, Faults.targets(roles));
         }
 
         @Override

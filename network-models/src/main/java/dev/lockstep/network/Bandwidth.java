@@ -20,4 +20,14 @@ public record Bandwidth(BitRate rate, ByteSize queue, ByteSize header) {
     public static Bandwidth defaults() {
         return new Bandwidth(new BitRate(1_000_000_000L), new ByteSize(1 << 20), new ByteSize(66));
     }
+
+    /** A copy whose send queue has this capacity. */
+    public Bandwidth withQueueBytes(long bytes) {
+        return new Bandwidth(rate, new ByteSize(bytes), header);
+    }
+
+    /** A NIC of this speed, with the default queue and header. */
+    public static Bandwidth ofMegabits(double perSecond) {
+        return new Bandwidth(new BitRate(Math.round(perSecond * 1e6)), defaults().queue, defaults().header);
+    }
 }

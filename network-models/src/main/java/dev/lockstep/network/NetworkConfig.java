@@ -108,6 +108,11 @@ public record NetworkConfig(
         return edited(draft -> draft.retransmission = changed);
     }
 
+    /** A copy whose links neither order nor retransmit messages, like UDP. */
+    public NetworkConfig withDatagrams() {
+        return withOrdering(LinkOrdering.DATAGRAM);
+    }
+
     private NetworkConfig edited(Consumer<Draft> change) {
         Draft draft = new Draft(this);
         change.accept(draft);

@@ -57,6 +57,36 @@ public record ClosedLoop(
         this(outstanding, DurationDistribution.constant(thinkTime), start, stop, operations);
     }
 
+    /** A copy that starts at this time of the run. */
+    public ClosedLoop startingAt(Duration time) {
+        return new ClosedLoop(outstanding, thinkTime, time, stop, operations, joinOver);
+    }
+
+    /** A copy that invokes no operations from this time of the run on. */
+    public ClosedLoop until(Duration time) {
+        return new ClosedLoop(outstanding, thinkTime, start, time, operations, joinOver);
+    }
+
+    /** A copy with other operations, such as {@link Workloads#uniformKeys}. */
+    public ClosedLoop withOperations(OperationMix mix) {
+        return new ClosedLoop(outstanding, thinkTime, start, stop, mix, joinOver);
+    }
+
+    /** A copy in which a client waits this long between a response and its next operation. */
+    public ClosedLoop withThinkTime(Duration time) {
+        return withThinkTime(DurationDistribution.constant(time));
+    }
+
+    /** A copy with random think times. */
+    public ClosedLoop withThinkTime(DurationDistribution time) {
+        return new ClosedLoop(outstanding, time, start, stop, operations, joinOver);
+    }
+
+    /** A copy whose clients start one by one, evenly spread over this time. */
+    public ClosedLoop joiningOver(Duration time) {
+        return new ClosedLoop(outstanding, thinkTime, start, stop, operations, time);
+    }
+
     @Override
     public void requireGroups(int groups) {
         operations.requireGroups(groups);

@@ -35,6 +35,26 @@ public record OpenLoop(
         this(arrivals, Rate.steady(rate), start, stop, operations);
     }
 
+    /** A copy that starts at this time of the run. */
+    public OpenLoop startingAt(Duration time) {
+        return new OpenLoop(arrivals, rate, time, stop, operations);
+    }
+
+    /** A copy that invokes no operations from this time of the run on. */
+    public OpenLoop until(Duration time) {
+        return new OpenLoop(arrivals, rate, start, time, operations);
+    }
+
+    /** A copy with other operations, such as {@link Workloads#uniformKeys}. */
+    public OpenLoop withOperations(OperationMix mix) {
+        return new OpenLoop(arrivals, rate, start, stop, mix);
+    }
+
+    /** A copy with another arrival process. */
+    public OpenLoop withArrivals(Arrivals process) {
+        return new OpenLoop(process, rate, start, stop, operations);
+    }
+
     @Override
     public void requireGroups(int groups) {
         operations.requireGroups(groups);

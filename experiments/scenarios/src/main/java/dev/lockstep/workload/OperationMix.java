@@ -1,6 +1,7 @@
 package dev.lockstep.workload;
 
 import dev.lockstep.data.ByteSize;
+import dev.lockstep.data.RecordCopy;
 import dev.lockstep.data.Share;
 import java.util.SortedMap;
 
@@ -41,5 +42,49 @@ public record OperationMix(Keys keys, @Share double readShare, WriteMix writes, 
             throw new IllegalArgumentException("workload: writes.insert=" + writes.insert() + " must be 0 with groups="
                     + groups + ": new keys would belong to none of them");
         }
+    }
+
+    /** A copy in which this fraction of the operations are reads. */
+    public OperationMix withReadShare(double fraction) {
+        return new OperationMix(keys, fraction, writes, valueSize);
+    }
+
+    /** A copy without reads. */
+    public OperationMix writesOnly() {
+        return withReadShare(0);
+    }
+
+    /** A copy that writes values of this size. */
+    public OperationMix withValueBytes(long bytes) {
+        return new OperationMix(keys, readShare, writes, new ValueSize.Fixed(new ByteSize(bytes)));
+    }
+
+    /** A copy with this relative weight of puts among the writes. Default: 1. */
+    public OperationMix withPuts(double weight) {
+        return withWeight("put", weight);
+    }
+
+    /** A copy with this relative weight of appends among the writes. Default: 0. */
+    public OperationMix withAppends(double weight) {
+        return withWeight("append", weight);
+    }
+
+    /** A copy with this relative weight of compare-and-sets among the writes. Default: 0. */
+    public OperationMix withCompareAndSets(double weight) {
+        return withWeight("compareAndSet", weight);
+    }
+
+    /** A copy with this relative weight of deletes among the writes. Default: 0. */
+    public OperationMix withDeletes(double weight) {
+        return withWeight("delete", weight);
+    }
+
+    /** A copy with this relative weight of inserts of new keys among the writes. Default: 0. */
+    public OperationMix withInserts(double weight) {
+        return withWeight("insert", weight);
+    }
+
+    private OperationMix withWeight(String kind, double weight) {
+        return new OperationMix(keys, readShare, RecordCopy.with(writes, kind, weight), valueSize);
     }
 }

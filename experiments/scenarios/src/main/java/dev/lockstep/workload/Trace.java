@@ -38,6 +38,21 @@ public record Trace(String csv, Duration start, @Nullable Duration stop, Operati
         Workload.requireWindow(start, stop);
     }
 
+    /** A copy that starts at this time of the run. */
+    public Trace startingAt(Duration time) {
+        return new Trace(csv, time, stop, operations);
+    }
+
+    /** A copy that invokes no operations from this time of the run on. */
+    public Trace until(Duration time) {
+        return new Trace(csv, start, time, operations);
+    }
+
+    /** A copy with other operations, such as {@link Workloads#uniformKeys}. */
+    public Trace withOperations(OperationMix mix) {
+        return new Trace(csv, start, stop, mix);
+    }
+
     @Override
     public boolean isOpen() {
         return true;

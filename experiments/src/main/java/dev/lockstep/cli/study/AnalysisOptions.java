@@ -5,6 +5,7 @@ import dev.lockstep.analysis.SweepAnalysis;
 import dev.lockstep.sweep.Mistakes;
 import dev.lockstep.sweep.Sweep;
 import dev.lockstep.sweep.SweepExecution;
+import dev.lockstep.sweep.SweepMeasures;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -26,6 +26,7 @@ import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.StoredFaults;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFolder;
+import dev.lockstep.sweep.SweepMeasures;
 import dev.lockstep.sweep.Variant;
 import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;

@@ -7,6 +7,7 @@ import dev.lockstep.report.ComparisonReport;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.SweepExecution;
+import dev.lockstep.sweep.SweepMeasures;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.SweepRun;

@@ -13,6 +13,7 @@ import dev.lockstep.sweep.RunColumns;
 import dev.lockstep.sweep.Shard;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFolder;
+import dev.lockstep.sweep.SweepMeasures;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.SweepRun;

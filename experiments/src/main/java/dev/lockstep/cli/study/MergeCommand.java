@@ -9,6 +9,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.sweep.ShardedSweep;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFolder;
+import dev.lockstep.sweep.SweepMeasures;
 import dev.lockstep.threshold.Thresholds;
 import java.nio.file.Path;
 import java.util.ArrayList;

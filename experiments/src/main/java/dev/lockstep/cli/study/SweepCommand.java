@@ -24,6 +24,7 @@ import dev.lockstep.sweep.Sweep;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFailedException;
 import dev.lockstep.sweep.SweepFolder;
+import dev.lockstep.sweep.SweepMeasures;
 import dev.lockstep.sweep.SweepParameter;
 import dev.lockstep.threshold.Thresholds;
 import java.nio.file.Files;

@@ -1,7 +1,6 @@
 package dev.lockstep.shrink;
 
-import java.lang.reflect.Constructor;
-import java.lang.reflect.InvocationTargetException;
+import dev.lockstep.data.RecordCopy;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Optional;
@@ -31,27 +30,10 @@ final class RecordEdit {
 
     /** The record with another value of one component, or nothing if the record refuses it. */
     static <R extends Record> Optional<R> with(R owner, RecordComponent changed, @Nullable Object value) {
-        RecordComponent[] components = owner.getClass().getRecordComponents();
-        Object[] values = Arrays.stream(components)
-                .map(component -> component.getName().equals(changed.getName()) ? value : value(owner, component))
-                .toArray();
         try {
-            return Optional.of(constructor(owner, components).newInstance(values));
-        } catch (InvocationTargetException e) {
-            if (e.getCause() instanceof IllegalArgumentException) {
-                return Optional.empty();
-            }
-            throw new IllegalStateException("cannot construct a copy of " + owner, e);
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("cannot construct a copy of " + owner, e);
+            return Optional.of(RecordCopy.with(owner, changed.getName(), value));
+        } catch (IllegalArgumentException rejected) {
+            return Optional.empty();
         }
-    }
-
-    @SuppressWarnings("unchecked")
-    private static <R extends Record> Constructor<R> constructor(R owner, RecordComponent[] components)
-            throws NoSuchMethodException {
-        Class<?>[] types =
-                Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
-        return (Constructor<R>) owner.getClass().getDeclaredConstructor(types);
     }
 }

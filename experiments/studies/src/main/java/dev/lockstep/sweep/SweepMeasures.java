@@ -1,21 +1,18 @@
-package dev.lockstep.cli.study;
+package dev.lockstep.sweep;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.sweep.ArmGrid;
-import dev.lockstep.sweep.Cell;
-import dev.lockstep.sweep.RunFigures;
-import dev.lockstep.sweep.SweepExecution;
-import dev.lockstep.sweep.SweepResult;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Which figures of a sweep are shown. */
-final class SweepMeasures {
+/** Selects the metrics that a sweep or comparison shows. */
+@Internal
+public final class SweepMeasures {
 
     private static final List<String> USUAL =
             List.of(RunFigures.OPERATIONS_PER_SECOND, RunFigures.LATENCY_P50, RunFigures.LATENCY_P99);
@@ -38,7 +35,7 @@ final class SweepMeasures {
      *
      * @param found the figures that some run has
      */
-    static List<String> compared(List<String> asked, Set<String> found) {
+    public static List<String> compared(List<String> asked, Set<String> found) {
         if (!asked.isEmpty()) {
             return asked.stream().distinct().toList();
         }
@@ -50,7 +47,7 @@ final class SweepMeasures {
      *
      * @throws InvalidInputException if one cannot
      */
-    static void requireShared(List<String> asked, List<Cell> cells) {
+    public static void requireShared(List<String> asked, List<Cell> cells) {
         Map<String, MetricRegistry> own = new LinkedHashMap<>();
         cells.forEach(cell ->
                 own.computeIfAbsent(cell.parameters().get(ArmGrid.ARM), arm -> MetricRegistry.of(cell.scenario())));
@@ -70,7 +67,7 @@ final class SweepMeasures {
     }
 
     /** An error message for each name that the registry does not have. */
-    static List<String> unknown(List<String> asked, MetricRegistry metrics) {
+    public static List<String> unknown(List<String> asked, MetricRegistry metrics) {
         return asked.stream()
                 .filter(name -> metrics.find(name).isEmpty())
                 .distinct()
@@ -79,7 +76,7 @@ final class SweepMeasures {
     }
 
     /** The same for a sweep. What an experiment measures itself shows in its first run, which is carried out if need be. */
-    static List<String> unknown(List<String> asked, SweepExecution execution) {
+    public static List<String> unknown(List<String> asked, SweepExecution execution) {
         List<String> unknown = unknown(asked, execution.plan().metrics());
         if (unknown.isEmpty() || execution.plan().choice().experiment() == null) {
             return unknown;
@@ -93,7 +90,7 @@ final class SweepMeasures {
     }
 
     /** The same for a grid that cannot be used, as far as its scenario tells. */
-    static List<String> unknown(List<String> asked, ScenarioTree base, List<String> axes) {
+    public static List<String> unknown(List<String> asked, ScenarioTree base, List<String> axes) {
         if (axes.stream().anyMatch(axis -> axis.startsWith("protocol="))) {
             return List.of();
         }
@@ -105,12 +102,12 @@ final class SweepMeasures {
     }
 
     /** Those that were asked for, or else those of throughput and latency, whether there will be any or not. */
-    static List<String> wanted(List<String> asked) {
+    public static List<String> wanted(List<String> asked) {
         return asked.isEmpty() ? USUAL : asked.stream().distinct().toList();
     }
 
     /** Those that were asked for, or else those of throughput and latency that any cell has. */
-    static List<String> shown(List<String> asked, SweepResult result) {
+    public static List<String> shown(List<String> asked, SweepResult result) {
         if (!asked.isEmpty()) {
             return asked.stream().distinct().toList();
         }

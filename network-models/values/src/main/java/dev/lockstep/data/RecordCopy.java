@@ -1,0 +1,35 @@
+package dev.lockstep.data;
+
+import dev.lockstep.node.Internal;
+import java.lang.reflect.InvocationTargetException;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Copies records that have too many components to list in every copy method. */
+@Internal
+public final class RecordCopy {
+
+    private RecordCopy() {}
+
+    /**
+     * A copy of a record with one component replaced.
+     *
+     * @throws IllegalArgumentException if the record's constructor rejects the value
+     */
+    @SuppressWarnings("unchecked") // created by the constructor of the original's class
+    public static <R extends Record> R with(R original, String component, @Nullable Object value) {
+        RecordType type = RecordType.of(original.getClass());
+        List<@Nullable Object> values = new ArrayList<>();
+        type.components().forEach(each -> values.add(type.value(each, original)));
+        values.set(type.names().indexOf(component), value);
+        try {
+            return (R) type.create(values);
+        } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof IllegalArgumentException rejected) {
+                throw rejected;
+            }
+            throw new IllegalStateException("cannot construct a copy of " + original, e);
+        }
+    }
+}
