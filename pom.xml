@@ -573,6 +573,18 @@
           </execution>
         </executions>
       </plugin>
+      <!-- For IDEs. It runs in the package phase, which the launcher does not reach. -->
+      <plugin>
+        <artifactId>maven-source-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>sources</id>
+            <goals>
+              <goal>jar-no-fork</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -749,22 +761,11 @@
         <test.reports>surefire-reports-slow</test.reports>
       </properties>
     </profile>
-    <!-- What a release has beside its jars: sources, javadoc, and a list of all libraries (target/bom.json, an SBOM). -->
+    <!-- Adds Javadoc jars and a list of all libraries (target/bom.json, an SBOM). -->
     <profile>
       <id>release</id>
       <build>
         <plugins>
-          <plugin>
-            <artifactId>maven-source-plugin</artifactId>
-            <executions>
-              <execution>
-                <id>sources</id>
-                <goals>
-                  <goal>jar-no-fork</goal>
-                </goals>
-              </execution>
-            </executions>
-          </plugin>
           <plugin>
             <artifactId>maven-javadoc-plugin</artifactId>
             <executions>
