@@ -55,6 +55,7 @@ class ForwardingTest {
             new Exemption(
                     "TwinStorage.(put|remove|append|read|truncate|discardBefore|\\w+Position|sync|force) .*",
                     "the second twin has its own copy of the data"),
+            new Exemption("QuorumRpc.(Request|Reply).(contentHash|sizeBytes) changes the result", "adds a header"),
             new Exemption("ByzantineNode.Tap.send .*", "sends through the chain of behaviours"),
             new Exemption("HinderedNode.Tap.storage .*", "returns a RefusingStorage, which is checked by itself"),
             new Exemption("GuidedStrategy.learn .*", "its source generates unguided scenarios"),

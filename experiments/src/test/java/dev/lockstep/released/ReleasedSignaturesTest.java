@@ -43,6 +43,10 @@ class ReleasedSignaturesTest {
                         .filter(type -> Signatures.isWidened(type, released.lines())))
                 .as("released records with a new component: add a method, a metric or a new type instead")
                 .isEmpty();
+        // giving an abstract method a default breaks neither callers nor implementers
+        released.lines().stream()
+                .filter(line -> present.contains(line.replaceFirst(" abstract$", "")))
+                .forEach(present::add);
         released.compareWith(present);
     }
 

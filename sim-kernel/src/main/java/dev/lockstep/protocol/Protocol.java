@@ -20,8 +20,10 @@ public interface Protocol<O extends Record> {
     /** The name in scenarios: lower case, digits and dashes. */
     String name();
 
-    /** One sentence for {@code lockstep list}. */
-    String description();
+    /** One sentence for {@code lockstep list}; by default, the name of the class. */
+    default String description() {
+        return getClass().getName();
+    }
 
     /** The least number of replicas that it works with. */
     default int fewestReplicas() {
@@ -37,7 +39,7 @@ public interface Protocol<O extends Record> {
      * @throws IllegalArgumentException with a message that begins with the option and its value and says what is allowed,
      *     as in {@code retryTimeout=5ms must be above heartbeatInterval=20ms}; users see it with {@code options.} in front
      */
-    void validate(O options, Cluster cluster);
+    default void validate(O options, Cluster cluster) {}
 
     /**
      * Builds a replica, at boot and after each crash, as {@link dev.lockstep.node.NodeFactory} does.
@@ -63,10 +65,14 @@ public interface Protocol<O extends Record> {
     Node client(O options, Cluster cluster, NodeContext context);
 
     /** The safety properties of this protocol, fresh for one run. */
-    List<Invariant> invariants(O options, Cluster cluster);
+    default List<Invariant> invariants(O options, Cluster cluster) {
+        return List.of();
+    }
 
     /** What this protocol measures of itself, fresh for one run. */
-    List<Measure> measures(O options, Cluster cluster);
+    default List<Measure> measures(O options, Cluster cluster) {
+        return List.of();
+    }
 
     /**
      * Describes every metric that {@link #measures} can report under any options. A metric that is reported but not described
