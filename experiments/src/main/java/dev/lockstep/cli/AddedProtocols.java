@@ -1,11 +1,11 @@
 package dev.lockstep.cli;
 
 import com.google.common.base.Throwables;
-import dev.lockstep.cli.CommandForm.MavenForm;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.doctor.WitnessProcess;
 import dev.lockstep.node.Internal;
 import dev.lockstep.probe.Probes;
+import dev.lockstep.store.CommandForm;
 import dev.lockstep.store.LockstepVersion;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -29,7 +29,7 @@ public final class AddedProtocols implements IExecutionStrategy {
     public static final String OPTION = "--with";
 
     /** The system property that does the same for one place. Maven puts it on the class path by itself. */
-    public static final String PROPERTY = "protocol.jar";
+    public static final String PROPERTY = CommandForm.PROTOCOL_JAR;
 
     private final List<String> places = new ArrayList<>();
 
@@ -57,7 +57,7 @@ public final class AddedProtocols implements IExecutionStrategy {
     @Override
     public int execute(ParseResult parsed) {
         String property = System.getProperty(PROPERTY, "");
-        if (!property.isEmpty() && !(CommandForm.current() instanceof MavenForm)) {
+        if (!property.isEmpty() && !CommandForm.current().loadsProtocolJar()) {
             add(List.of(property));
         }
         if (places.isEmpty()) {

@@ -1,7 +1,7 @@
 package dev.lockstep.cli;
 
-import dev.lockstep.cli.CommandForm.MavenForm;
 import dev.lockstep.node.Internal;
+import dev.lockstep.store.CommandForm;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,8 +30,7 @@ public final class CommandLines {
 
     /** The command that replays a capsule whose protocol is on the class path of the tests only. */
     public static String replayWithTests(Path capsule) {
-        return new MavenForm("test-compile exec:java -Dexec.classpathScope=test")
-                .command(List.of(REPLAY, capsule.toString()));
+        return CommandForm.forTests(List.of(REPLAY, capsule.toString()));
     }
 
     /** The command of these words, which are all that was typed. */
@@ -52,7 +51,7 @@ public final class CommandLines {
     /** A command as a sentence mentions it: short, and with the name under which the program was started, if it has one. */
     @Internal
     public static String mention(String words) {
-        return CommandForm.current().program() + " " + words;
+        return CommandForm.current().mention(words);
     }
 
     private static String withProtocols(List<String> words) {

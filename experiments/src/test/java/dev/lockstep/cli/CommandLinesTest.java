@@ -14,22 +14,13 @@ class CommandLinesTest {
 
     @AfterEach
     void forgetHowTheProgramWasStarted() {
-        System.clearProperty("protocol.jar");
         System.clearProperty("lockstep.command");
     }
 
     @Test
-    void aCapsuleReplaysWithTheJarThatItsProtocolIsIn() {
-        System.setProperty("protocol.jar", "/home/me/my protocol.jar");
-        assertThat(CommandLines.replay(Path.of("capsule.json")))
-                .isEqualTo("mvn -q -pl experiments -am compile exec:java \"-Dprotocol.jar=/home/me/my protocol.jar\""
-                        + " -Dexec.args=\"replay capsule.json\"");
-    }
-
-    @Test
-    void aCapsuleOfAProtocolOfThisProjectReplaysWithoutMore() {
-        assertThat(CommandLines.replay(Path.of("my capsule.json")))
-                .isEqualTo("mvn -q -pl experiments -am compile exec:java -Dexec.args=\"replay 'my capsule.json'\"");
+    void aProtocolAmongTheTestClassesIsLoadedForTheReplay() {
+        assertThat(CommandLines.replayWithTests(Path.of("c.json")))
+                .matches(".*/lockstep'? --with .*/test-classes'? --with .*/classes'? replay c.json");
     }
 
     @Test

@@ -9,12 +9,9 @@ import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.store.Capsule;
-import dev.lockstep.store.ShellWords;
+import dev.lockstep.store.CommandForm;
 import dev.lockstep.story.Recording;
-import java.net.URISyntaxException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.CodeSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -24,11 +21,9 @@ import net.jqwik.api.lifecycle.Store;
 record FailureNote(List<String> lines) implements Store.CloseOnReset {
 
     private static final String FOLDER_PROPERTY = "lockstep.capsules";
-    private static final String TEST_CLASSES = "test-classes";
     /** Enough to see what it is about; the picture has all. */
     private static final int SENTENCES = 8;
 
-    private static final String PROGRAM = "lockstep";
     private static final Path DEFAULT_FOLDER = Path.of("target", "lockstep-capsules");
 
     /**
@@ -108,44 +103,7 @@ record FailureNote(List<String> lines) implements Store.CloseOnReset {
                 .normalize();
     }
 
-    /** A protocol that is not part of Lockstep is named with the command, wherever its tests found it. */
     private static String replay(Path capsule, String protocol) {
-        List<String> words = new ArrayList<>(List.of(program()));
-        Path place = placeOf(Protocols.named(protocol).getClass());
-        if (place.endsWith(TEST_CLASSES) || !isOurs(protocol)) {
-            withMainClasses(place).forEach(with -> words.addAll(List.of("--with", with.toString())));
-        }
-        words.addAll(List.of("replay", capsule.toString()));
-        return ShellWords.join(words);
-    }
-
-    private static boolean isOurs(String protocol) {
-        return Protocols.named(protocol).getClass().getName().startsWith("dev.lockstep.");
-    }
-
-    /** In the project of Lockstep, the program at its root; elsewhere Lockstep is a library, and has to be installed. */
-    private static String program() {
-        for (Path folder = placeOf(FailureNote.class); folder != null; folder = folder.getParent()) {
-            Path launcher = folder.resolve(PROGRAM);
-            if (Files.isRegularFile(launcher) && Files.isRegularFile(folder.resolve("pom.xml"))) {
-                return launcher.toString();
-            }
-        }
-        return PROGRAM;
-    }
-
-    /** What is there for tests needs the classes beside it, as a rule. */
-    private static List<Path> withMainClasses(Path place) {
-        Path classes = place.resolveSibling("classes");
-        return place.endsWith(TEST_CLASSES) && Files.isDirectory(classes) ? List.of(place, classes) : List.of(place);
-    }
-
-    private static Path placeOf(Class<?> type) {
-        CodeSource source = type.getProtectionDomain().getCodeSource();
-        try {
-            return source == null ? Path.of("") : Path.of(source.getLocation().toURI());
-        } catch (URISyntaxException e) {
-            throw new IllegalStateException("no path for " + source.getLocation(), e);
-        }
+        return CommandForm.forProtocol(Protocols.named(protocol).getClass(), List.of("replay", capsule.toString()));
     }
 }

@@ -2,8 +2,6 @@ package dev.lockstep.cli.failure;
 
 import dev.lockstep.cli.AddedPlaces;
 import dev.lockstep.cli.AddedProtocols;
-import dev.lockstep.cli.CommandForm;
-import dev.lockstep.cli.CommandForm.MavenForm;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.SeedOption;
@@ -21,7 +19,9 @@ import dev.lockstep.doctor.WitnessProcess;
 import dev.lockstep.probe.Place;
 import dev.lockstep.probe.Probes;
 import dev.lockstep.probe.Suspects;
+import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.store.Installation;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -88,7 +88,7 @@ public final class DoctorCommand extends Subcommand {
         session.out().println("seed " + seed.value() + "   scenario " + changed.name());
         session.notes(List.of(changed));
         session.out().flush();
-        List<Path> foreign = foreign();
+        List<Path> foreign = foreign(changed);
         List<Place> suspects = Suspects.in(foreign);
         try {
             Examination.Finding finding = examine(changed);
@@ -104,13 +104,14 @@ public final class DoctorCommand extends Subcommand {
 
     private Examination.Finding examine(Scenario changed) {
         List<String> classPath = new ArrayList<>(JvmClassPath.ofLockstep());
-        mavens().ifPresent(added -> classPath.removeIf(place -> absolute(place).equals(absolute(added))));
+        onClassPath(changed)
+                .ifPresent(added -> classPath.removeIf(place -> absolute(place).equals(absolute(added))));
         List<Side> sides = JvmSide.start(
                 List.of(Machine.values()),
                 jdk == null ? JvmSide.ownJdk() : jdk,
                 String.join(File.pathSeparator, classPath),
                 DoctorProcess.class.getName(),
-                words());
+                words(changed));
         try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
             return new Examination(sides, changed.duration().toNanos()).examine(progress);
         } finally {
@@ -123,26 +124,29 @@ public final class DoctorCommand extends Subcommand {
     }
 
     /** The command line of a witness. */
-    private List<String> words() {
+    private List<String> words(Scenario changed) {
         List<String> words = new ArrayList<>();
-        List<String> added = mavens().map(List::of).orElseGet(AddedProtocols::inUse);
+        List<String> added = onClassPath(changed).map(List::of).orElseGet(AddedProtocols::inUse);
         added.forEach(place -> words.addAll(List.of(AddedProtocols.OPTION, place)));
         words.addAll(List.of("doctor", scenario, "--seed", String.valueOf(seed.value())));
         changes.assignments().forEach(assignment -> words.addAll(List.of("--set", assignment)));
         return words;
     }
 
-    /** A protocol that Maven has put on the class path, where it cannot be watched. */
-    private static Optional<String> mavens() {
-        String property = System.getProperty(AddedProtocols.PROPERTY, "");
-        return property.isEmpty() || !(CommandForm.current() instanceof MavenForm)
+    /** The location of a third-party protocol that is on the class path, as under Maven, where it cannot be instrumented. */
+    private static Optional<String> onClassPath(Scenario scenario) {
+        Class<?> protocol = Protocols.named(scenario.protocol()).getClass();
+        Path location = Installation.locationOf(protocol);
+        boolean isBundled = protocol.getName().startsWith("dev.lockstep.")
+                || location.equals(Installation.current().library());
+        return isBundled || protocol.getClassLoader() instanceof AddedPlaces
                 ? Optional.empty()
-                : Optional.of(property);
+                : Optional.of(location.toString());
     }
 
     /** Where the classes are that are not of Lockstep. */
-    private static List<Path> foreign() {
-        return mavens()
+    private static List<Path> foreign(Scenario changed) {
+        return onClassPath(changed)
                 .map(List::of)
                 .orElseGet(() -> places().map(JvmClassPath::places).orElse(List.of()))
                 .stream()

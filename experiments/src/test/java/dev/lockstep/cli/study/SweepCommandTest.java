@@ -107,8 +107,8 @@ class SweepCommandTest {
                 .contains("and 10 more\nA CHECK FAILED in 30 of 60 runs\n");
         Path first = folder.resolve("capsules/capsule-echo-test-cell-1-seed-1.json");
         assertThat(output.out.lines().reduce("", (before, last) -> last))
-                .startsWith("replay   mvn ")
-                .endsWith("\"replay " + first + "\"");
+                .startsWith("replay   ")
+                .endsWith(" replay " + first);
         try (Stream<Path> capsules = Files.list(folder.resolve("capsules"))) {
             assertThat(capsules).hasSize(30);
         }
@@ -143,9 +143,8 @@ class SweepCommandTest {
                 .contains("cell 1 (options.throwAfter=-1 description=a 'b), seed 4: ")
                 .contains("planted defect");
         assertThat(output.err.lines().reduce("", (before, last) -> last))
-                .isEqualTo(
-                        "to reproduce this run: mvn -q -pl experiments -am compile exec:java -Dexec.args=\"run echo-test"
-                                + " --set options.throwAfter=-1 --set \\\"description=a 'b\\\" --seed 4\"");
+                .startsWith("to reproduce this run: ")
+                .endsWith(" run echo-test --set options.throwAfter=-1 --set 'description=a '\\''b' --seed 4");
         assertThat(Files.readAllLines(folder.resolve("runs.jsonl"))).hasSize(2);
     }
 

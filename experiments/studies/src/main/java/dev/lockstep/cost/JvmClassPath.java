@@ -1,11 +1,9 @@
 package dev.lockstep.cost;
 
+import dev.lockstep.store.Installation;
 import java.io.File;
-import java.net.URISyntaxException;
-import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,9 +15,7 @@ public final class JvmClassPath {
 
     /** The places of Lockstep itself, also if they were not on the class path, as under exec:java. */
     public static List<String> ofLockstep() {
-        return JvmClassPath.class.getClassLoader() instanceof URLClassLoader loader
-                ? places(loader)
-                : List.of(System.getProperty("java.class.path").split(File.pathSeparator));
+        return Installation.current().classPath().stream().map(Path::toString).toList();
     }
 
     /** The same as one text, with what was added for one command. */
@@ -33,14 +29,6 @@ public final class JvmClassPath {
 
     /** The jars and folders that a class loader looks into. */
     public static List<String> places(URLClassLoader loader) {
-        List<String> places = new ArrayList<>();
-        for (URL url : loader.getURLs()) {
-            try {
-                places.add(Path.of(url.toURI()).toString());
-            } catch (URISyntaxException e) {
-                throw new IllegalStateException("no path for " + url, e);
-            }
-        }
-        return places;
+        return Installation.classPathOf(loader).stream().map(Path::toString).toList();
     }
 }

@@ -1,0 +1,212 @@
+package dev.lockstep.store;
+
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Protocol;
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Turns arguments into a Lockstep command that the user can paste into a shell. Every printed command is built here. */
+@Internal
+public final class CommandForm {
+
+    /** The system property in which a launcher passes its own name as typed, such as {@code ./lockstep}. */
+    public static final String PROPERTY = "lockstep.command";
+
+    /** The system property that names the jar of a third-party protocol. */
+    public static final String PROTOCOL_JAR = "protocol.jar";
+
+    private static final String PROGRAM = "lockstep";
+    private static final String TEST_CLASSES = "test-classes";
+    private static final Pattern PLAIN_IN_EXEC_ARGS = Pattern.compile("[\\w.,:;=+*/@%{}\\[\\]-]+");
+
+    /** A main class in the plugin's configuration takes precedence over {@code -Dexec.mainClass}. */
+    private static final Pattern OTHER_MAIN_CLASS = Pattern.compile(
+            "<mainClass>\\s*+(?!\\$\\{exec\\.mainClass}|" + Pattern.quote(Installation.MAIN_CLASS) + ")");
+
+    private enum Kind {
+        /** The launcher or jar that started this JVM. */
+        AS_TYPED,
+        /** Maven in Lockstep's checkout. */
+        CHECKOUT_MAVEN,
+        /** Maven in the user's project. */
+        PROJECT_MAVEN,
+        /** {@code java} with the class path of this JVM. */
+        CLASS_PATH,
+        /** A launcher that did not start this JVM. */
+        LAUNCHER
+    }
+
+    private final Kind kind;
+    private final List<String> start;
+
+    private CommandForm(Kind kind, List<String> start) {
+        this.kind = kind;
+        this.start = start;
+    }
+
+    /** The form that suits the way this JVM was started. */
+    public static CommandForm current() {
+        return of(Installation.current(), System.getProperties());
+    }
+
+    static CommandForm of(Installation installation, Properties system) {
+        String launcher = system.getProperty(PROPERTY, "");
+        if (!launcher.isBlank()) {
+            return new CommandForm(Kind.AS_TYPED, List.of(launcher));
+        }
+        boolean isInMaven = system.containsKey("classworlds.conf");
+        if (installation.isSingleJar() && installation.classPath().size() == 1 && !isInMaven) {
+            return new CommandForm(Kind.AS_TYPED, List.of("java", "-jar", system.getProperty("java.class.path")));
+        }
+        Optional<Path> checkout = installation.checkout();
+        if (isInMaven && checkout.isPresent()) {
+            List<String> words = maven(checkout.get(), List.of("-pl", "experiments", "-am"), installation, system);
+            repeat(PROTOCOL_JAR, system, words);
+            return new CommandForm(Kind.CHECKOUT_MAVEN, words);
+        }
+        List<Path> userCode = installation.classPath().stream()
+                .filter(entry -> checkout.isEmpty() || (!entry.startsWith(checkout.get()) && hasProtocol(entry)))
+                .toList();
+        if (installation.commandLine().isEmpty() || userCode.isEmpty()) {
+            return new CommandForm(
+                    Kind.LAUNCHER,
+                    List.of(checkout.map(root -> root.resolve(PROGRAM).toString())
+                            .orElse(PROGRAM)));
+        }
+        return userCode.stream()
+                .filter(entry -> entry.endsWith("target/classes") || entry.endsWith("target/" + TEST_CLASSES))
+                .findFirst()
+                .flatMap(classes -> inProject(classes.resolve("../..").normalize(), installation, system))
+                .orElseGet(() -> withClassPath(installation));
+    }
+
+    private static boolean hasProtocol(Path classes) {
+        return Files.exists(classes.resolve("META-INF/services/" + Protocol.class.getName()));
+    }
+
+    private static CommandForm withClassPath(Installation installation) {
+        String classPath =
+                installation.classPath().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+        return new CommandForm(Kind.CLASS_PATH, List.of("java", "-cp", classPath, Installation.MAIN_CLASS));
+    }
+
+    /** Empty if {@code exec:java} cannot start the command line in this directory. */
+    private static Optional<CommandForm> inProject(Path project, Installation installation, Properties system) {
+        String pom;
+        try {
+            pom = Files.readString(project.resolve("pom.xml"), StandardCharsets.ISO_8859_1);
+        } catch (IOException e) {
+            return Optional.empty();
+        }
+        if (Stream.of(pom.split("</plugin>"))
+                .anyMatch(plugin -> plugin.contains("exec-maven-plugin")
+                        && OTHER_MAIN_CLASS.matcher(plugin).find())) {
+            return Optional.empty();
+        }
+        List<String> words = maven(project, List.of(), installation, system);
+        if (!pom.contains("<exec.mainClass>" + Installation.MAIN_CLASS + "<")) {
+            words.add("-Dexec.mainClass=" + Installation.MAIN_CLASS);
+        }
+        return Optional.of(new CommandForm(Kind.PROJECT_MAVEN, words));
+    }
+
+    private static List<String> maven(
+            Path project, List<String> modules, Installation installation, Properties system) {
+        boolean isTest = installation.classPath().stream().anyMatch(entry -> entry.endsWith(TEST_CLASSES));
+        List<String> words = new ArrayList<>(List.of("mvn", "-q"));
+        // a test runs in its module's directory, which may not be the shell's
+        if (isTest || !project.equals(Path.of(system.getProperty("user.dir")))) {
+            words.addAll(List.of("-f", project.resolve("pom.xml").toString()));
+        }
+        words.addAll(modules);
+        words.addAll(
+                isTest
+                        ? List.of("test-compile", "exec:java", "-Dexec.classpathScope=test")
+                        : List.of("compile", "exec:java"));
+        repeat("maven.repo.local", system, words);
+        return words;
+    }
+
+    private static void repeat(String property, Properties system, List<String> words) {
+        if (system.containsKey(property)) {
+            words.add("-D" + property + "=" + system.getProperty(property));
+        }
+    }
+
+    /** The command with these arguments for a test or library call. It loads the protocol with {@code --with} if necessary. */
+    public static String forProtocol(Class<?> protocol, List<String> arguments) {
+        return current()
+                .loading(isBuiltIn(protocol) ? List.of() : List.of(Installation.locationOf(protocol)), arguments);
+    }
+
+    /** The command with these arguments that can load the protocols among this JVM's test classes. */
+    public static String forTests(List<String> arguments) {
+        List<Path> tests = Installation.current().classPath().stream()
+                .filter(entry -> entry.endsWith(TEST_CLASSES) && hasProtocol(entry))
+                .toList();
+        return current().loading(tests, arguments);
+    }
+
+    private String loading(List<Path> locations, List<String> arguments) {
+        if (kind != Kind.LAUNCHER && kind != Kind.AS_TYPED) {
+            return command(arguments);
+        }
+        List<String> words = new ArrayList<>();
+        for (Path location : locations) {
+            words.addAll(List.of("--with", location.toString()));
+            Path mainClasses = location.resolveSibling("classes");
+            if (location.endsWith(TEST_CLASSES) && Files.isDirectory(mainClasses)) {
+                words.addAll(List.of("--with", mainClasses.toString()));
+            }
+        }
+        words.addAll(arguments);
+        return command(words);
+    }
+
+    private static boolean isBuiltIn(Class<?> protocol) {
+        return protocol.getName().startsWith("dev.lockstep.")
+                && !Installation.locationOf(protocol).endsWith(TEST_CLASSES);
+    }
+
+    /** The command with these arguments. */
+    public String command(List<String> arguments) {
+        if (kind == Kind.CHECKOUT_MAVEN || kind == Kind.PROJECT_MAVEN) {
+            return ShellWords.join(start) + " -Dexec.args=\""
+                    + arguments.stream().map(CommandForm::quotedForMaven).collect(Collectors.joining(" ")) + "\"";
+        }
+        return ShellWords.join(Stream.concat(start.stream(), arguments.stream()).toList());
+    }
+
+    /** A command for use in a sentence, without paths that the user did not type. The arguments are separated by spaces. */
+    public String mention(String arguments) {
+        return kind == Kind.CLASS_PATH || kind == Kind.LAUNCHER
+                ? PROGRAM + " " + arguments
+                : command(List.of(arguments.split(" ")));
+    }
+
+    /** Whether Maven has put {@link #PROTOCOL_JAR} on the class path, as Lockstep's own POM does. */
+    public boolean loadsProtocolJar() {
+        return kind == Kind.CHECKOUT_MAVEN;
+    }
+
+    /** Quotes for Maven, which splits at unquoted spaces, and then for a shell inside double quotes. */
+    private static String quotedForMaven(String word) {
+        if (PLAIN_IN_EXEC_ARGS.matcher(word).matches()) {
+            return word;
+        }
+        String quoted = "'" + word.replace("'", "'\"'\"'") + "'";
+        return File.separatorChar == '\\'
+                ? quoted.replace("\"", "\\\"")
+                : quoted.replaceAll("([\\\\\"$`])", "\\\\$1").replace("!", "\"'!'\"");
+    }
+}

@@ -1,0 +1,86 @@
+package dev.lockstep.store;
+
+import dev.lockstep.node.Internal;
+import java.io.File;
+import java.net.URISyntaxException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.CodeSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Where a JVM loads Lockstep from. All paths are absolute.
+ *
+ * @param library the jar or class directory of this module
+ * @param commandLine the jar or class directory of the command line, if that is on the class path
+ * @param classPath the class path, including the user's code
+ */
+@Internal
+public record Installation(Path library, Optional<Path> commandLine, List<Path> classPath) {
+
+    static final String MAIN_CLASS = "dev.lockstep.cli.Lockstep";
+
+    /** The installation of this JVM. */
+    public static Installation current() {
+        ClassLoader loader = Installation.class.getClassLoader();
+        // under exec:java, java.class.path is Maven's own
+        List<Path> classPath = loader instanceof URLClassLoader urls
+                ? classPathOf(urls)
+                : Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                        .map(entry -> Path.of(entry).toAbsolutePath().normalize())
+                        .toList();
+        return new Installation(locationOf(Installation.class), findCommandLine(loader), classPath);
+    }
+
+    private static Optional<Path> findCommandLine(ClassLoader loader) {
+        try {
+            return Optional.of(locationOf(Class.forName(MAIN_CLASS, false, loader)));
+        } catch (ClassNotFoundException e) {
+            return Optional.empty();
+        }
+    }
+
+    /** The root of the source checkout in which this Lockstep was built, if it runs from there. */
+    public Optional<Path> checkout() {
+        return Stream.iterate(library, directory -> directory != null, Path::getParent)
+                .filter(directory -> Files.isRegularFile(directory.resolve("lockstep"))
+                        && Files.isDirectory(directory.resolve("sim-kernel")))
+                .findFirst();
+    }
+
+    /** Whether all modules are in one executable jar, {@link #library}. */
+    public boolean isSingleJar() {
+        return commandLine.equals(Optional.of(library)) && Files.isRegularFile(library);
+    }
+
+    /** The jar or class directory of a class; the working directory if it has none, as in JShell. */
+    public static Path locationOf(Class<?> type) {
+        CodeSource source = type.getProtectionDomain().getCodeSource();
+        URL url = source == null ? null : source.getLocation();
+        return url != null && isFile(url) ? path(url) : Path.of("").toAbsolutePath();
+    }
+
+    /** The jars and class directories of a class loader. */
+    public static List<Path> classPathOf(URLClassLoader loader) {
+        return Stream.of(loader.getURLs())
+                .filter(Installation::isFile)
+                .map(Installation::path)
+                .toList();
+    }
+
+    private static boolean isFile(URL url) {
+        return url.getProtocol().equals("file");
+    }
+
+    private static Path path(URL url) {
+        try {
+            return Path.of(url.toURI());
+        } catch (URISyntaxException e) {
+            throw new IllegalStateException("no path for " + url, e);
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package dev.lockstep.store;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Properties;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class CommandFormTest {
+
+    private static final Path LIBRARY = Path.of("/repository/scenarios.jar");
+    private static final Optional<Path> CLI = Optional.of(Path.of("/repository/experiments.jar"));
+    private static final String ARGS = " -Dexec.args=\"replay c.json\"";
+    private static final String DEFAULT_MAIN = "<exec.mainClass>dev.lockstep.cli.Lockstep</exec.mainClass>";
+
+    private final Properties system = new Properties();
+
+    @TempDir
+    private Path root;
+
+    @BeforeEach
+    void workInTheRoot() {
+        system.setProperty("user.dir", root.toString());
+    }
+
+    @Test
+    void mavenInTheCheckoutSelectsTheModuleAndRepeatsTheProtocolJar() throws IOException {
+        system.setProperty("classworlds.conf", "m2.conf");
+        system.setProperty("protocol.jar", "/my protocol.jar");
+        assertThat(replay(checkout()))
+                .isEqualTo("mvn -q -pl experiments -am compile exec:java '-Dprotocol.jar=/my protocol.jar'" + ARGS);
+    }
+
+    @Test
+    void anIdeInTheCheckoutGetsTheLauncher() throws IOException {
+        assertThat(replay(checkout())).isEqualTo(root + "/lockstep replay c.json");
+    }
+
+    @Test
+    void aUsersProjectNamesTheMainClassUnlessItIsTheDefault() throws IOException {
+        assertThat(replay(project("", "classes")))
+                .isEqualTo("mvn -q compile exec:java -Dexec.mainClass=dev.lockstep.cli.Lockstep" + ARGS);
+        assertThat(replay(project(DEFAULT_MAIN, "classes"))).isEqualTo("mvn -q compile exec:java" + ARGS);
+    }
+
+    @Test
+    void aProjectOutsideTheWorkingDirectoryIsNamed() throws IOException {
+        system.setProperty("user.dir", "/elsewhere");
+        assertThat(replay(project(DEFAULT_MAIN, "classes")))
+                .isEqualTo("mvn -q -f " + root + "/pom.xml compile exec:java" + ARGS);
+    }
+
+    @Test
+    void aTestKeepsTheTestClassPath() throws IOException {
+        assertThat(replay(project(DEFAULT_MAIN, "test-classes")))
+                .isEqualTo("mvn -q -f " + root + "/pom.xml test-compile exec:java -Dexec.classpathScope=test" + ARGS);
+    }
+
+    @Test
+    void aPomThatFixesAnotherMainClassGetsPlainJava() throws IOException {
+        assertThat(replay(project("<plugin>exec-maven-plugin<mainClass>my.Main</mainClass></plugin>", "classes")))
+                .isEqualTo(
+                        "java -cp " + root + "/target/classes:" + LIBRARY + " dev.lockstep.cli.Lockstep replay c.json");
+    }
+
+    @Test
+    void aProjectWithoutTheCommandLineGetsTheInstalledProgram() throws IOException {
+        List<Path> classPath = project("", "classes").classPath();
+        assertThat(replay(new Installation(LIBRARY, Optional.empty(), classPath)))
+                .isEqualTo("lockstep replay c.json");
+    }
+
+    @Test
+    void theExecutableJarIsRepeatedAsTyped() throws IOException {
+        Path jar = Files.createFile(root.resolve("lockstep.jar"));
+        system.setProperty("java.class.path", "lockstep.jar");
+        assertThat(replay(new Installation(jar, Optional.of(jar), List.of(jar))))
+                .isEqualTo("java -jar lockstep.jar replay c.json");
+    }
+
+    @Test
+    void argumentsAreQuotedForBothMavenAndTheShell() throws IOException {
+        assertThat(CommandForm.of(project("", "classes"), system).command(List.of("a $b", "it's!")))
+                .endsWith("=\"'a \\$b' 'it'\\\"'\\\"'s\"'!'\"'\"");
+    }
+
+    private String replay(Installation installation) {
+        return CommandForm.of(installation, system).command(List.of("replay", "c.json"));
+    }
+
+    private Installation checkout() throws IOException {
+        Files.createFile(root.resolve("lockstep"));
+        Files.createDirectory(root.resolve("sim-kernel"));
+        Path classes = root.resolve("experiments/target/classes");
+        return new Installation(root.resolve("scenarios.jar"), Optional.of(classes), List.of(classes));
+    }
+
+    private Installation project(String pom, String classes) throws IOException {
+        Files.writeString(root.resolve("pom.xml"), pom);
+        return new Installation(LIBRARY, CLI, List.of(root.resolve("target").resolve(classes), LIBRARY));
+    }
+}
