@@ -143,7 +143,7 @@ class CompareCommandTest {
         assertThat(output.out)
                 .contains("violation of answer-limit")
                 .contains("A CHECK FAILED in 2 of 4 runs")
-                .contains("replay   mvn");
+                .containsPattern("replay +.*replay .*capsule-echo-test-cell-1-seed-1.json");
     }
 
     @Test
