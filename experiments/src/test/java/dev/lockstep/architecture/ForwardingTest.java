@@ -109,6 +109,7 @@ class ForwardingTest {
                 .containsExactly(
                         "ForwardingTest$AroundAClass.interests does not reach the delegate",
                         "ForwardingTest$Careless.interests does not reach the delegate",
+                        "ForwardingTest$Careless.leaderRole does not reach the delegate",
                         "ForwardingTest$Careless.names does not reach the delegate",
                         "ForwardingTest$Careless.nodeIn changes the result",
                         "ForwardingTest$Careless.observe changes argument 1");

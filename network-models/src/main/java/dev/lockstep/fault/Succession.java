@@ -6,6 +6,7 @@ import dev.lockstep.protocol.Roles;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whom faults can be aimed at by a role: who has it, and, as {@code previous leader}, the one that had it before another one
@@ -55,6 +56,11 @@ public final class Succession implements Roles {
     public int nodeIn(String role) {
         int index = role.startsWith(PREVIOUS) ? names.indexOf(role.substring(PREVIOUS.length())) : -1;
         return index < 0 ? roles.nodeIn(role) : previous[index];
+    }
+
+    @Override
+    public @Nullable String leaderRole() {
+        return roles.leaderRole();
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.lockstep.protocol;
 
 import dev.lockstep.host.Observer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Knows which node plays which role at the moment, so that a fault can be aimed at {@code leader} and a reader can see
@@ -34,4 +35,18 @@ public interface Roles extends Observer {
      * @throws IllegalArgumentException if there is no such role
      */
     int nodeIn(String role);
+
+    /**
+     * The role that {@code leader} stands for in faults and tests, or null if the protocol has no leader. The default is
+     * {@code leader} or {@code primary} if there is such a role, and otherwise the first of {@link #names}.
+     */
+    default @Nullable String leaderRole() {
+        List<String> names = names();
+        for (String usual : List.of("leader", "primary")) {
+            if (names.contains(usual)) {
+                return usual;
+            }
+        }
+        return names.isEmpty() ? null : names.get(0);
+    }
 }

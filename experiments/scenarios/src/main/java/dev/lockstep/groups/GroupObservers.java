@@ -201,6 +201,11 @@ class GroupObservers<T extends Observer> implements Observer {
         }
 
         @Override
+        public @Nullable String leaderRole() {
+            return roles.leaderRole();
+        }
+
+        @Override
         public List<Class<? extends ProtocolEvent>> interests() {
             return roles.interests();
         }

@@ -1,6 +1,7 @@
 package dev.lockstep.scenario;
 
 import dev.lockstep.fault.Adversary;
+import dev.lockstep.fault.CommonRoles;
 import dev.lockstep.fault.FaultInjector;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
@@ -264,7 +265,8 @@ final class Assembly {
 
     /** Schedules faults, workload and administration on a host that has all nodes. Called once, before the run begins. */
     void installOn(Host host) {
-        injector = FaultInjector.install(plannedFaults, cluster, succession, adversary, hindrances, network, host);
+        Roles targets = new CommonRoles(succession, cluster.replicas() / scenario.groups(), host);
+        injector = FaultInjector.install(plannedFaults, cluster, targets, adversary, hindrances, network, host);
         workload.start(host);
         Administrator administrator = new Administrator(cluster, host);
         administration.forEach(action -> administrator.schedule(action.at(), action.action()));

@@ -2,8 +2,10 @@ package dev.lockstep.scenario;
 
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Quantities;
+import dev.lockstep.fault.CommonRoles;
 import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.groups.GroupedProtocol;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.host.NodeFailures;
@@ -223,7 +225,16 @@ public record Scenario(
         if (clients > 0) {
             OperationKinds.warning(Protocols.named(protocol), workload).ifPresent(notes::add);
         }
+        if (targetsMissingLeader()) {
+            notes.add("protocol " + protocol + " declares no leader, so faults on \"leader\" hit an arbitrary replica");
+        }
         return notes;
+    }
+
+    private boolean targetsMissingLeader() {
+        NodeTarget leader = NodeTarget.role(CommonRoles.LEADER);
+        return faults.faults().stream().anyMatch(fault -> fault.targets().contains(leader))
+                && deployment().roles().leaderRole() == null;
     }
 
     /** The nodes of this scenario. */

@@ -2,9 +2,9 @@ package dev.lockstep.scenario;
 
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.fault.CommonRoles;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultIntensity;
-import dev.lockstep.fault.Succession;
 import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.Cluster;
@@ -26,7 +26,7 @@ final class ScenarioValidation {
             throw new IllegalArgumentException("network.topology.regions: " + e.getMessage(), e);
         }
         Deployment<?> deployment = scenario.deployment();
-        List<String> targets = Succession.targets(deployment.roles().names());
+        List<String> targets = CommonRoles.targets(deployment.roles());
         scenario.faults().validate(cluster, targets, new Behaviours(deployment.behaviours()));
         checkFaultTimes(scenario.faults().faults(), scenario.duration());
         checkRandomFaults(scenario, deployment);

@@ -1,0 +1,109 @@
+package dev.lockstep.fault;
+
+import dev.lockstep.host.Host;
+import dev.lockstep.node.ContentHash;
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.Roles;
+import dev.lockstep.random.Draws;
+import dev.lockstep.random.Mix;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds the roles that mean the same in every protocol, so that one fault plan applies to all of them. A protocol's own role
+ * of the same name takes precedence.
+ *
+ * <ul>
+ *   <li>{@code leader}: the holder of {@link Roles#leaderRole}. Without such a role all replicas are alike, and one stands in.
+ *   <li>{@code follower}: a live replica other than the leader.
+ *   <li>{@code any}: a live replica.
+ * </ul>
+ *
+ * <p>The seed decides among equal candidates. The choice stays the same until a replica crashes, restarts or becomes leader.
+ */
+@Internal
+public final class CommonRoles implements Roles {
+
+    public static final String LEADER = "leader";
+    private static final String FOLLOWER = "follower";
+    private static final String ANY = "any";
+    private static final int NOBODY = -1;
+
+    private final Roles roles;
+    private final int replicas;
+    private final Host host;
+
+    /**
+     * Extends a protocol's roles.
+     *
+     * @param roles which include the {@link Succession previous holders}
+     * @param replicas the candidates are the replicas with lower ids than this
+     */
+    public CommonRoles(Roles roles, int replicas, Host host) {
+        this.roles = roles;
+        this.replicas = replicas;
+        this.host = host;
+    }
+
+    /** Every role that a fault can target in a protocol with these roles. */
+    public static List<String> targets(Roles ofProtocol) {
+        return withCommon(Succession.targets(ofProtocol.names()));
+    }
+
+    private static List<String> withCommon(List<String> own) {
+        Stream<String> common = own.isEmpty()
+                ? Stream.of(LEADER, FOLLOWER, ANY)
+                : Stream.of(LEADER, Succession.previous(LEADER), FOLLOWER, ANY);
+        return Stream.concat(own.stream(), common).distinct().toList();
+    }
+
+    @Override
+    public List<String> names() {
+        return withCommon(roles.names());
+    }
+
+    @Override
+    public @Nullable String leaderRole() {
+        return roles.leaderRole();
+    }
+
+    @Override
+    public int nodeIn(String role) {
+        if (roles.names().contains(role)) {
+            return roles.nodeIn(role);
+        }
+        String leader = leaderRole();
+        if (role.equals(Succession.previous(LEADER))) {
+            return leader == null ? NOBODY : roles.nodeIn(Succession.previous(leader));
+        }
+        return switch (role) {
+            case LEADER -> leader == null ? liveReplica(LEADER, NOBODY) : roles.nodeIn(leader);
+            case FOLLOWER -> liveReplica(FOLLOWER, nodeIn(LEADER));
+            case ANY -> liveReplica(ANY, NOBODY);
+            default -> roles.nodeIn(role);
+        };
+    }
+
+    private int liveReplica(String role, int excluded) {
+        int first = (int) Draws.below(Mix.mix(host.seed(), ContentHash.hash("role " + role)), replicas);
+        for (int offset = 0; offset < replicas; offset++) {
+            int replica = (first + offset) % replicas;
+            if (replica != excluded && host.isUp(replica)) {
+                return replica;
+            }
+        }
+        return NOBODY;
+    }
+
+    @Override
+    public List<Class<? extends ProtocolEvent>> interests() {
+        return roles.interests();
+    }
+
+    @Override
+    public void observe(long timeNanos, int node, ProtocolEvent event) {
+        roles.observe(timeNanos, node, event);
+    }
+}
