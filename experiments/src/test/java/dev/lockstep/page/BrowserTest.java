@@ -95,6 +95,21 @@ class BrowserTest {
     }
 
     @Test
+    void anAxisHasItsTicksAtTheGivenValuesAndOmitsLabelsThatWouldOverlap() throws IOException, InterruptedException {
+        List<Double> losses = List.of(0.001, 0.002, 0.037, 0.1);
+        Series line = new Series(
+                "p99",
+                Form.LINE,
+                losses.stream().map(loss -> Point.of(loss, 500)).toList());
+        Chart chart =
+                Chart.of("", ChartAxis.linear("loss", "").withTicks(losses), ChartAxis.linear("", ""), List.of(line));
+        Browser reader = open(written(new Page("Ticks", "", List.of(Section.of("Chart", chart)))), 360, false);
+        String labels =
+                "[...document.querySelectorAll('svg text')].map(text => text.textContent).filter(text => text.includes('.'))";
+        assertThat(reader.evaluate(labels).toString()).isEqualTo("[\"0.001\",\"0.037\",\"0.1\"]");
+    }
+
+    @Test
     void chartsFollowTheColourScheme() throws IOException, InterruptedException {
         Browser reader = open(written(Pages.everything()), 1280, false);
         String first = "document.querySelector('.plot svg').outerHTML";

@@ -1,5 +1,7 @@
 package dev.lockstep.page;
 
+import dev.lockstep.node.Internal;
+import java.util.Collection;
 import java.util.List;
 
 /**
@@ -8,7 +10,7 @@ import java.util.List;
  * @param name what it shows, such as {@code latency}
  * @param unit the unit, such as {@code ms}; empty for none
  * @param scale how values are placed
- * @param categories the names on it, in order; empty on other scales than {@link Scale#CATEGORIES}
+ * @param categories the names on it, in order; on a numeric scale, the values of its ticks, or none for automatic ticks
  */
 public record ChartAxis(String name, String unit, Scale scale, List<String> categories) {
 
@@ -19,8 +21,9 @@ public record ChartAxis(String name, String unit, Scale scale, List<String> cate
      */
     public ChartAxis {
         categories = List.copyOf(categories);
-        if (scale != Scale.CATEGORIES && !categories.isEmpty()) {
-            throw new IllegalArgumentException("categories=" + categories + " must be empty on a scale=" + scale);
+        if (scale != Scale.CATEGORIES
+                && !categories.stream().allMatch(tick -> tick.matches("-?\\d+(\\.\\d+)?(E-?\\d+)?"))) {
+            throw new IllegalArgumentException("categories=" + categories + " must be numbers on a scale=" + scale);
         }
     }
 
@@ -44,13 +47,33 @@ public record ChartAxis(String name, String unit, Scale scale, List<String> cate
         return new ChartAxis(name, "", Scale.CATEGORIES, categories);
     }
 
+    /**
+     * This numeric axis with ticks at these values only, such as the values of a sweep. Labels that would overlap are omitted.
+     * It has an effect on the x axis.
+     *
+     * @throws IllegalArgumentException if the axis has categories, or a value is not finite
+     */
+    @Internal
+    public ChartAxis withTicks(Collection<? extends Number> values) {
+        if (hasCategories()) {
+            throw new IllegalArgumentException("axis=" + name + " must be numeric to have ticks at values");
+        }
+        List<String> ticks = values.stream()
+                .map(Number::doubleValue)
+                .distinct()
+                .sorted()
+                .map(String::valueOf)
+                .toList();
+        return new ChartAxis(name, unit, scale, ticks);
+    }
+
     /** Whether it shows names rather than numbers. */
     public boolean hasCategories() {
         return scale == Scale.CATEGORIES;
     }
 
-    /** The name with its unit, such as {@code latency, ms}. */
+    /** The name with its unit, such as {@code latency (ms)}. */
     public String title() {
-        return unit.isEmpty() ? name : name + ", " + unit;
+        return unit.isEmpty() ? name : name + " (" + unit + ")";
     }
 }

@@ -45,7 +45,7 @@ final class ChartTable {
     }
 
     private static String unit(ChartAxis axis) {
-        return axis.unit().isEmpty() ? "" : ", " + axis.unit();
+        return axis.unit().isEmpty() ? "" : " (" + axis.unit() + ")";
     }
 
     private boolean haveSamePlaces() {

@@ -124,11 +124,7 @@ final class HtmlWriter {
         } else if (block instanceof ParallelPlot plot) {
             add(plot.title(), new ParallelData(plot), plot.table());
         } else if (block instanceof Multiples multiples) {
-            html.append("<figure class=\"multiples\">\n<figcaption>")
-                    .append(escaped(multiples.title()))
-                    .append("</figcaption>\n<div class=\"panels\">\n");
-            multiples.panels().forEach(this::add);
-            html.append("</div>\n</figure>\n");
+            add(multiples);
         } else if (block instanceof Preformatted preformatted) {
             boolean isTall = preformatted.text().lines().count() > TALL_LINES;
             // browsers drop a line feed right behind the tag
@@ -136,6 +132,16 @@ final class HtmlWriter {
             html.append("<pre class=\"").append(classes).append("\" tabindex=\"0\">\n");
             html.append(escaped(preformatted.text())).append("</pre>\n");
         }
+    }
+
+    private void add(Multiples multiples) {
+        html.append("<figure class=\"multiples\">\n");
+        if (!multiples.title().isEmpty()) {
+            html.append("<figcaption>").append(escaped(multiples.title())).append("</figcaption>\n");
+        }
+        html.append("<div class=\"panels\">\n");
+        multiples.panels().forEach(this::add);
+        html.append("</div>\n</figure>\n");
     }
 
     private void add(String title, Object data, Table figures) {

@@ -46,7 +46,9 @@ final class MarkdownWriter {
             paragraph("### " + MarkdownText.oneLine(plot.title()));
             paragraph("The HTML report draws its " + plot.lines().size() + " lines.");
         } else if (block instanceof Multiples multiples) {
-            paragraph("### " + MarkdownText.oneLine(multiples.title()));
+            if (!multiples.title().isEmpty()) {
+                paragraph("### " + MarkdownText.oneLine(multiples.title()));
+            }
             multiples.panels().forEach(this::add);
         } else if (block instanceof Preformatted preformatted) {
             add(preformatted);

@@ -4,9 +4,9 @@ import dev.lockstep.node.Internal;
 import java.util.List;
 
 /**
- * Small pictures of the same kind beside each other, whose values have the same scale.
+ * Small charts in a grid. Those of the same metric share their scale.
  *
- * @param title what all of them show
+ * @param title what all of them show; may be empty
  * @param panels charts or heat maps, whose titles say in what they differ
  */
 @Internal

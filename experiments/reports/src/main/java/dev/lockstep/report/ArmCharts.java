@@ -2,6 +2,7 @@ package dev.lockstep.report;
 
 import dev.lockstep.comparison.ArmComparison;
 import dev.lockstep.comparison.Difference;
+import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
@@ -33,7 +34,10 @@ final class ArmCharts {
 
     private final ArmComparison comparison;
 
-    ArmCharts(ArmComparison comparison) {
+    private final MetricLabels labels;
+
+    ArmCharts(ArmComparison comparison, MetricLabels labels) {
+        this.labels = labels;
         this.comparison = comparison;
     }
 
@@ -52,7 +56,7 @@ final class ArmCharts {
         for (String measure : measures(comparison)) {
             List<Mean> means = means(measure);
             if (over.isPresent()) {
-                charts.addAll(lines(measure, means, over.get()));
+                charts.addAll(lines(labels.of(measure), means, over.get()));
             } else {
                 charts.add(bars(measure, means));
             }
@@ -60,22 +64,23 @@ final class ArmCharts {
         return charts;
     }
 
-    private static Block bars(String measure, List<Mean> means) {
+    private Block bars(String measure, List<Mean> means) {
         if (means.size() > MOST_BARS) {
-            return new Prose("No chart of " + measure + ": it would have " + means.size() + " bars. See the table.");
+            return new Prose("No chart of " + labels.title(measure) + ": it would have " + means.size()
+                    + " bars. See the table.");
         }
         List<Point> points = new ArrayList<>();
         for (Mean mean : means) {
             points.add(Point.of(mean.value(), points.size()));
         }
         return Chart.of(
-                measure,
-                ChartAxis.linear("", ""),
+                labels.title(measure),
+                labels.axis(measure),
                 ChartAxis.categories("", means.stream().map(Mean::name).toList()),
-                List.of(new Series(measure, Form.BARS, points)));
+                List.of(new Series(labels.of(measure).text(), Form.BARS, points)));
     }
 
-    private static List<Chart> lines(String measure, List<Mean> means, NumericAxis axis) {
+    private static List<Chart> lines(MetricLabel measure, List<Mean> means, NumericAxis axis) {
         AxisLines all = new AxisLines(measure, axis);
         Map<String, AxisLines> byOthers = new LinkedHashMap<>();
         for (Mean mean : means) {
@@ -129,19 +134,19 @@ final class ArmCharts {
     List<Block> forests() {
         String title = "Difference from " + comparison.first() + ", with 95 % confidence intervals";
         if (comparison.axes().isEmpty()) {
-            return forest(title, comparison.differences(), Difference::measure, Difference::arm);
+            return forest(title, comparison.differences(), one -> labels.title(one.measure()), Difference::arm);
         }
         List<Block> blocks = new ArrayList<>();
         for (String measure : measures(comparison)) {
             blocks.addAll(forest(
-                    title + ": " + measure,
+                    labels.of(measure).text() + ": difference from " + comparison.first(),
                     comparison.differences().stream()
                             .filter(difference -> difference.measure().equals(measure))
                             .toList(),
                     difference -> ArmComparison.text(difference.cell()),
                     Difference::arm));
         }
-        return blocks;
+        return Report.inGrid(blocks);
     }
 
     /**
@@ -178,7 +183,7 @@ final class ArmCharts {
                         .distinct()
                         .toList());
         if (!without.isEmpty()) {
-            blocks.add(new Prose("Not charted, because the reference value is 0: " + without + "."));
+            blocks.add(new Prose(title + ". Not charted, because the reference value is 0: " + without + "."));
         }
         return blocks;
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.metric.MetricLabel;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
 import dev.lockstep.page.Form;
@@ -20,7 +21,7 @@ final class AxisLines {
     /** Figures further apart than this are better seen as ratios. */
     private static final double WIDE = 4;
 
-    private final String measure;
+    private final MetricLabel measure;
     private final NumericAxis axis;
     /** By name of the line, then by place on the axis. */
     private final Map<String, Map<Double, Point>> lines = new LinkedHashMap<>();
@@ -28,7 +29,7 @@ final class AxisLines {
     private final DoubleSummaryStatistics means = new DoubleSummaryStatistics();
 
     /** No lines of a figure. */
-    AxisLines(String measure, NumericAxis axis) {
+    AxisLines(MetricLabel measure, NumericAxis axis) {
         this.measure = measure;
         this.axis = axis;
     }
@@ -55,22 +56,22 @@ final class AxisLines {
      * @param where what else the title says behind figure and axis; may be empty
      */
     Chart chart(String where) {
-        return titled(measure + " over " + axis.path() + (where.isEmpty() ? "" : ", " + where));
+        return titled(measure.title() + " by " + axis.path() + (where.isEmpty() ? "" : ", " + where));
     }
 
     /** The lines under a title of their own. */
     Chart titled(String title) {
         List<Series> series = new ArrayList<>();
-        lines.forEach((name, points) ->
-                series.add(new Series(name.isEmpty() ? measure : name, Form.BAND, List.copyOf(points.values()))));
+        lines.forEach((name, points) -> series.add(
+                new Series(name.isEmpty() ? measure.text() : name, Form.BAND, List.copyOf(points.values()))));
         boolean isWide = means.getMin() > 0 && means.getMax() > WIDE * means.getMin();
-        return Chart.of(
-                title,
-                axis.isLogarithmic()
-                        ? ChartAxis.logarithmic(axis.path(), axis.unit())
-                        : ChartAxis.linear(axis.path(), axis.unit()),
-                isWide ? ChartAxis.logarithmic(measure, "") : ChartAxis.linear(measure, ""),
-                series);
+        ChartAxis x = axis.isLogarithmic()
+                ? ChartAxis.logarithmic(axis.path(), axis.unit())
+                : ChartAxis.linear(axis.path(), axis.unit());
+        ChartAxis y = isWide
+                ? ChartAxis.logarithmic(measure.text(), measure.unit())
+                : ChartAxis.linear(measure.text(), measure.unit());
+        return Chart.of(title, x.withTicks(axis.numbers().values()), y, series);
     }
 
     private void add(String line, Point point) {

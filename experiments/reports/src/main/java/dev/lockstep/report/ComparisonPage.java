@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Prose;
 import dev.lockstep.sweep.SweepResult;
@@ -12,11 +13,12 @@ public final class ComparisonPage {
 
     /** The page of a comparison; {@code command} reproduces it. */
     public static Page of(ComparisonReport report, SweepResult result, String command, List<String> cost) {
-        return report.page(Verdicts.of(result), command, cost);
+        return report.page(result.metrics(), Verdicts.of(result), command, cost);
     }
 
     /** The page of a comparison of stored runs, which opens with notes on them. */
     public static Page ofStored(ComparisonReport report, String command, List<String> notes) {
-        return report.page(new Prose(String.join("\n", notes)), command, List.of());
+        MetricRegistry metrics = MetricRegistry.ofNames(ArmCharts.measures(report.comparison()));
+        return report.page(metrics, new Prose(String.join("\n", notes)), command, List.of());
     }
 }

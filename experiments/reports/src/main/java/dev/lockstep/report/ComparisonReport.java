@@ -3,6 +3,7 @@ package dev.lockstep.report;
 import dev.lockstep.comparison.ArmComparison;
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.comparison.Numbers;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Page;
@@ -65,26 +66,29 @@ public final class ComparisonReport {
 
     /** Prints the differences as a table with a bar for each, and what is significant as sentences. */
     public void print(PrintStream out) {
-        content().print(out);
+        Report report = new Report(Report.RESULT).table(table());
+        report.gap().prose(meaning()).prose(barMeaning());
+        report.gap().prose(warnings()).prose(findings()).gap().print(out);
     }
 
-    private Report content() {
-        ArmCharts charts = new ArmCharts(comparison);
-        TextTable table = table();
-        Report report = new Report("Findings").section("Differences").charts(charts::forests);
-        // on a page, the charts replace the column of bars
-        report.table(table, table.toTable().without("interval"));
-        report.gap().prose(meaning()).textOnly(List.of(barMeaning()));
-        report.gap().findings(warnings()).findings(findings()).gap();
-        return report.section("Side by side").charts(charts::charts);
-    }
-
-    Page page(Block banner, String command, List<String> cost) {
+    /** The page opens with charts, and has labels instead of metric names. */
+    Page page(MetricRegistry metrics, Block banner, String command, List<String> cost) {
+        List<String> measures = ArmCharts.measures(comparison);
+        MetricLabels labels = new MetricLabels(metrics);
+        ArmCharts charts = new ArmCharts(comparison, labels);
+        ComparisonReport labelled = new ComparisonReport(comparison.renamed(labels::title), arm, smallest);
+        Report report = new Report("Side by side").banner(banner).findings(warnings());
+        report.charts(() -> Report.inGrid(charts.charts())).section("Findings");
+        labelled.findings().forEach(report::prose);
+        if (!measures.isEmpty()) {
+            // the charts replace the column of bars
+            report.section("Differences").charts(charts::forests);
+            report.add(labelled.table().toTable().without("interval")).prose(meaning());
+            report.section("Metrics").add(labels.glossary(measures));
+        }
         String others =
                 String.join(", ", comparison.arms().subList(1, comparison.arms().size()));
-        return content()
-                .banner(banner)
-                .cost(cost)
+        return report.cost(cost)
                 .page(comparison.first() + " compared with " + others, "seeds " + comparison.seeds(), command);
     }
 

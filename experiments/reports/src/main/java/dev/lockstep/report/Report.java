@@ -2,6 +2,9 @@ package dev.lockstep.report;
 
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Cell;
+import dev.lockstep.page.Chart;
+import dev.lockstep.page.HeatMap;
+import dev.lockstep.page.Multiples;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Prose;
@@ -101,6 +104,19 @@ final class Report {
     Report charts(Supplier<List<? extends Block>> charts) {
         sections.computeIfAbsent(current, unseen -> new ArrayList<>()).add(charts);
         return this;
+    }
+
+    /** Puts charts and heat maps into one grid, so that several fit on a screen. Other blocks follow it. */
+    static List<Block> inGrid(List<Block> blocks) {
+        List<Block> panels = blocks.stream()
+                .filter(block -> block instanceof Chart || block instanceof HeatMap)
+                .toList();
+        if (panels.size() < 2) {
+            return blocks;
+        }
+        List<Block> all = new ArrayList<>(List.of(new Multiples("", panels)));
+        blocks.stream().filter(block -> !panels.contains(block)).forEach(all::add);
+        return all;
     }
 
     Report checks(CheckSummary checks) {

@@ -50,11 +50,13 @@ final class SweepCharts {
     private static final int MOST_BARS = 40;
 
     private final SweepResult result;
+    private final MetricLabels labels;
     private final List<Axis> axes;
     private final @Nullable NumericAxis over;
 
     /** The charts of a sweep. */
-    SweepCharts(SweepResult result) {
+    SweepCharts(SweepResult result, MetricLabels labels) {
+        this.labels = labels;
         this.result = result;
         this.axes = result.plan().varying();
         this.over = NumericAxis.among(axes).orElse(null);
@@ -62,19 +64,26 @@ final class SweepCharts {
 
     /** Charts for each of these figures that has a value in some cells, and one for all of them together. */
     List<Block> of(List<String> measures) {
+        if (axes.isEmpty()) {
+            return List.of();
+        }
         List<Block> blocks = new ArrayList<>();
-
+        List<Block> maps = new ArrayList<>();
         for (String measure : measures) {
             List<CellResult> cells = result.cells().stream()
                     .filter(cell -> cell.measures().containsKey(measure))
                     .toList();
-            if (cells.size() > 1) {
+            if (!cells.isEmpty()) {
                 blocks.add(CellNames.isGrid(result.plan()) ? chart(measure, cells) : points(measure, cells));
-                heatMap(measure).ifPresent(blocks::add);
+                heatMap(measure).ifPresent(maps::add);
+            } else {
+                blocks.add(new Prose("No chart of " + labels.title(measure) + ": no run measured it."));
             }
         }
-        parallel(measures).ifPresent(blocks::add);
-        return blocks;
+        List<Block> all = new ArrayList<>(Report.inGrid(blocks));
+        all.addAll(Report.inGrid(maps));
+        parallel(measures).ifPresent(all::add);
+        return all;
     }
 
     private Block chart(String measure, List<CellResult> cells) {
@@ -82,7 +91,8 @@ final class SweepCharts {
             return lines(measure, cells, over);
         }
         if (cells.size() > MOST_BARS) {
-            return new Prose("No chart of " + measure + ": it would have " + cells.size() + " bars. See the table.");
+            return new Prose("No chart of " + labels.title(measure) + ": it would have " + cells.size()
+                    + " bars. See the table.");
         }
         List<String> names =
                 cells.stream().map(cell -> CellNames.text(cell.cell(), axes)).toList();
@@ -92,10 +102,10 @@ final class SweepCharts {
             points.add(new Point(estimate.mean(), points.size(), estimate.low(), estimate.high()));
         }
         return Chart.of(
-                measure,
-                ChartAxis.linear("", ""),
+                labels.title(measure),
+                labels.axis(measure),
                 ChartAxis.categories("", names),
-                List.of(new Series(measure, Form.BARS, points)));
+                List.of(new Series(labels.of(measure).text(), Form.BARS, points)));
     }
 
     private Block lines(String measure, List<CellResult> cells, NumericAxis axis) {
@@ -104,7 +114,8 @@ final class SweepCharts {
         int lines = others.stream().mapToInt(one -> one.values().size()).reduce(1, Math::multiplyExact);
         if (lines <= MOST_TOGETHER || others.size() == 1) {
             return lines > MOST_LINES
-                    ? new Prose("No chart of " + measure + ": it would have " + lines + " lines. See the table.")
+                    ? new Prose("No chart of " + labels.title(measure) + ": it would have " + lines
+                            + " lines. See the table.")
                     : lines(measure, cells, axis, others).chart("");
         }
         Axis lineAxis = others.stream()
@@ -116,17 +127,18 @@ final class SweepCharts {
         cells.forEach(cell -> panels.computeIfAbsent(CellNames.text(cell.cell(), others), name -> new ArrayList<>())
                 .add(cell));
         if (panels.size() > MOST_LINES || lineAxis.values().size() > MOST_LINES) {
-            return new Prose("No chart of " + measure + ": it would have " + lines + " lines. See the table.");
+            return new Prose(
+                    "No chart of " + labels.title(measure) + ": it would have " + lines + " lines. See the table.");
         }
         List<Chart> charts = new ArrayList<>();
         panels.forEach((name, within) ->
                 charts.add(lines(measure, within, axis, List.of(lineAxis)).titled(name)));
-        return new Multiples(measure + " over " + axis.path(), charts);
+        return new Multiples(labels.title(measure) + " by " + axis.path(), charts);
     }
 
     /** Lines that differ in these parameters. */
-    private static AxisLines lines(String measure, List<CellResult> cells, NumericAxis axis, List<Axis> others) {
-        AxisLines lines = new AxisLines(measure, axis);
+    private AxisLines lines(String measure, List<CellResult> cells, NumericAxis axis, List<Axis> others) {
+        AxisLines lines = new AxisLines(labels.of(measure), axis);
         for (CellResult cell : cells) {
             String value = cell.cell().parameters().getOrDefault(axis.path(), "");
             lines.add(CellNames.text(cell.cell(), others), value, estimate(cell, measure));
@@ -147,11 +159,11 @@ final class SweepCharts {
                 charts.add(Chart.of(
                         axis.path(),
                         ChartAxis.linear(axis.path(), numbers.unit()),
-                        ChartAxis.linear(measure, ""),
-                        List.of(new Series(measure, Form.POINTS, points))));
+                        labels.axis(measure),
+                        List.of(new Series(labels.of(measure).text(), Form.POINTS, points))));
             });
         }
-        return new Multiples(measure + " over each parameter", charts);
+        return new Multiples(labels.title(measure) + " by each parameter", charts);
     }
 
     private static Estimate estimate(CellResult cell, String measure) {
@@ -178,13 +190,13 @@ final class SweepCharts {
         if (panels.size() > MOST_PANELS) {
             return Optional.empty();
         }
-        String title = measure + " over " + x.path() + " and " + y.path();
+        String title = labels.title(measure) + " by " + x.path() + " and " + y.path();
         List<HeatMap> maps = new ArrayList<>();
         panels.forEach((name, cells) -> maps.add(map(name.isEmpty() ? title : name, measure, x, y, cells)));
         return Optional.of(maps.size() == 1 ? maps.get(0) : new Multiples(title, maps));
     }
 
-    private static HeatMap map(String title, String measure, Axis x, Axis y, List<CellResult> cells) {
+    private HeatMap map(String title, String measure, Axis x, Axis y, List<CellResult> cells) {
         List<String> columns = sorted(x);
         List<String> rows = sorted(y);
         Map<List<String>, Double> means = new HashMap<>();
@@ -202,7 +214,11 @@ final class SweepCharts {
             values.add(line);
         }
         return new HeatMap(
-                title, ChartAxis.categories(x.path(), columns), ChartAxis.categories(y.path(), rows), measure, values);
+                title,
+                ChartAxis.categories(x.path(), columns),
+                ChartAxis.categories(y.path(), rows),
+                labels.title(measure),
+                values);
     }
 
     private static String text(Map<String, String> parameters, Axis axis) {
@@ -220,7 +236,7 @@ final class SweepCharts {
         }
         List<ChartAxis> all = new ArrayList<>();
         axes.forEach(axis -> all.add(axis(axis)));
-        shared.forEach(measure -> all.add(ChartAxis.linear(measure, "")));
+        shared.forEach(measure -> all.add(labels.axis(measure)));
         List<List<Double>> lines = new ArrayList<>();
         for (CellResult cell : result.cells()) {
             List<Double> line = new ArrayList<>();
@@ -234,7 +250,7 @@ final class SweepCharts {
             lines.add(line);
         }
         return Optional.of(new ParallelPlot(
-                "All parameters and metrics, coloured by " + shared.get(shared.size() - 1), all, lines));
+                "All parameters and metrics, coloured by " + labels.title(shared.get(shared.size() - 1)), all, lines));
     }
 
     private static ChartAxis axis(Axis axis) {

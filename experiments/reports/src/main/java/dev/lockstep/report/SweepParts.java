@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -46,14 +47,21 @@ final class SweepParts {
             List<? extends Block> charts,
             Object json) {}
 
-    private SweepParts() {}
+    private final SweepResult result;
+    private final UnaryOperator<String> naming;
 
-    static List<Part> of(SweepResult result, SweepAnalysis analysis) {
+    /** Parts whose tables, sentences and charts call each metric what {@code naming} returns for its name. */
+    SweepParts(SweepResult result, UnaryOperator<String> naming) {
+        this.result = result;
+        this.naming = naming;
+    }
+
+    List<Part> of(SweepAnalysis analysis) {
         List<Part> parts = new ArrayList<>();
         if (!analysis.estimates().isEmpty()) {
-            parts.add(intervals(result, analysis));
+            parts.add(intervals(analysis));
         }
-        analysis.differences().map(SweepParts::control).ifPresent(parts::add);
+        analysis.differences().map(this::control).ifPresent(parts::add);
         List<Sensitivity> sensitivities = analysis.sensitivities();
         if (!sensitivities.isEmpty()) {
             parts.add(sensitivity(sensitivities));
@@ -62,8 +70,8 @@ final class SweepParts {
         return parts;
     }
 
-    private static Part control(ArmComparison comparison) {
-        ComparisonReport report = new ComparisonReport(comparison, "cell");
+    private Part control(ArmComparison comparison) {
+        ComparisonReport report = new ComparisonReport(comparison.renamed(naming), "cell");
         List<String> lines = new ArrayList<>(report.meaning());
         lines.add(report.barMeaning());
         lines.add("");
@@ -77,7 +85,7 @@ final class SweepParts {
                 "control", "Differences from the control cell", report.table(), lines, List.of(), report.toJson());
     }
 
-    private static Part intervals(SweepResult result, SweepAnalysis analysis) {
+    private Part intervals(SweepAnalysis analysis) {
         boolean isBootstrap = analysis.questions().isBootstrap();
         List<Double> shares = analysis.questions().quantiles();
         TextTable table =
@@ -91,7 +99,7 @@ final class SweepParts {
             CellResult cell = result.cells().get(one.cell().index());
             Estimate mean = cell.measures().get(one.measure());
             if (mean != null) {
-                List<String> row = new ArrayList<>(List.of(one.measure()));
+                List<String> row = new ArrayList<>(List.of(naming.apply(one.measure())));
                 row.addAll(CellNames.values(result.plan(), one.cell()));
                 row.add(Figures.whole(mean.runs()));
                 row.addAll(new IntervalRow(mean).texts(one, isBootstrap));
@@ -164,7 +172,7 @@ final class SweepParts {
         }
     }
 
-    private static Part sensitivity(List<Sensitivity> all) {
+    private Part sensitivity(List<Sensitivity> all) {
         TextTable table = new TextTable().text("metric", "parameter").figures("first-order, %", "total, %");
         List<String> lines = new ArrayList<>();
         lines.add("Sobol indices: the fraction of the variance over all cells and seeds that a parameter explains\n"
@@ -172,23 +180,27 @@ final class SweepParts {
         lines.add("");
         for (Sensitivity one : all) {
             for (Sensitivity.Effect effect : one.parameters()) {
-                table.row(one.measure(), effect.path(), percent(effect.alone()), percent(effect.withOthers()));
+                table.row(
+                        naming.apply(one.measure()),
+                        effect.path(),
+                        percent(effect.alone()),
+                        percent(effect.withOthers()));
             }
-            table.row(one.measure(), "seeds", percent(one.chance()), "");
+            table.row(naming.apply(one.measure()), "seeds", percent(one.chance()), "");
             lines.add(sentence(one));
         }
         return new Part("sensitivity", "Sensitivity analysis", table, lines, List.of(), all);
     }
 
     /** What comes from what, from the largest part on; what is less than a half percent is left out. */
-    private static String sentence(Sensitivity one) {
+    private String sentence(Sensitivity one) {
         Map<String, Double> parts = new LinkedHashMap<>();
         one.parameters().forEach(effect -> parts.put(effect.path(), effect.alone()));
         if (one.interplay() != null) {
             parts.put("parameter interactions", one.interplay());
         }
         parts.put("noise", one.chance());
-        return "variance of " + one.measure() + ": "
+        return "variance of " + naming.apply(one.measure()) + ": "
                 + parts.entrySet().stream()
                         .filter(part -> part.getValue() >= MIN_VARIANCE_FRACTION)
                         .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
@@ -201,9 +213,9 @@ final class SweepParts {
         return share == null ? Figures.NONE : String.format(Locale.ROOT, "%.1f", PERCENT * share);
     }
 
-    private static Part pareto(SweepPlan plan, ParetoFront front) {
-        String first = front.first().measure().name();
-        String second = front.second().measure().name();
+    private Part pareto(SweepPlan plan, ParetoFront front) {
+        String first = naming.apply(front.first().measure().name());
+        String second = naming.apply(front.second().measure().name());
         TextTable table = CellNames.columns(plan, new TextTable())
                 .figures(first)
                 .figures(second)

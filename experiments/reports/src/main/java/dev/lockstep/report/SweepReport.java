@@ -16,7 +16,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** What a sweep gave, for people: a row for each cell that has runs. */
 public final class SweepReport {
@@ -25,7 +27,7 @@ public final class SweepReport {
     private final List<String> measures;
     private final int workers;
     private final double wallSeconds;
-    private List<SweepParts.Part> parts = List.of();
+    private @Nullable SweepAnalysis analysis;
     private List<String> precision = List.of();
 
     /**
@@ -46,22 +48,26 @@ public final class SweepReport {
     /** Tells, too, what an analysis has found. */
     @Internal
     public SweepReport with(SweepAnalysis analysis) {
-        parts = SweepParts.of(result, analysis);
+        this.analysis = analysis;
         precision = analysis.precision().map(Precision::outcome).orElse(List.of());
         return this;
     }
 
     /** Prints the table, what it means, and what the sweep cost. */
     public void print(PrintStream out) {
-        content().print(out);
+        content(UnaryOperator.identity()).print(out);
         SweepLines.printChecks(result, out);
     }
 
-    private Report content() {
-        Report report =
-                new Report(Report.RESULT).table(table()).gap().prose(meaning()).prose(precision);
-        report.section("Charts").charts(() -> new SweepCharts(result).of(measures));
-        for (SweepParts.Part part : parts) {
+    private List<SweepParts.Part> parts(UnaryOperator<String> naming) {
+        return analysis == null ? List.of() : new SweepParts(result, naming).of(analysis);
+    }
+
+    /** The content, with each metric called what {@code naming} returns for its name. */
+    private Report content(UnaryOperator<String> naming) {
+        Report report = new Report(Report.RESULT).charts(() -> new SweepCharts(result, labels()).of(measures));
+        report.section("Values").table(table(naming)).gap().prose(meaning()).prose(precision);
+        for (SweepParts.Part part : parts(naming)) {
             report.section(part.heading())
                     .charts(part::charts)
                     .table(part.table())
@@ -71,12 +77,19 @@ public final class SweepReport {
         return report.gap().cost(SweepLines.cost("sweep", result, workers, wallSeconds));
     }
 
+    private MetricLabels labels() {
+        return new MetricLabels(result.metrics());
+    }
+
     Page page(Thresholds thresholds, String command) {
         SweepPlan plan = result.plan();
         String fixed = plan.fixed().stream()
                 .map(axis -> axis.path() + "=" + axis.values().get(0))
                 .collect(Collectors.joining(" "));
-        return content()
+        MetricLabels labels = labels();
+        return content(labels::title)
+                .section("Metrics")
+                .charts(() -> measures.isEmpty() ? List.of() : List.of(labels.glossary(measures)))
                 .banner(Verdicts.of(result))
                 .findings(SweepLines.failures(result))
                 .thresholds(thresholds)
@@ -102,7 +115,7 @@ public final class SweepReport {
         if (!precision.isEmpty()) {
             json.put("until", precision);
         }
-        parts.forEach(part -> json.put(part.field(), part.json()));
+        parts(UnaryOperator.identity()).forEach(part -> json.put(part.field(), part.json()));
         return json;
     }
 
@@ -127,13 +140,13 @@ public final class SweepReport {
     }
 
     /** A row for each cell that has runs. */
-    private TextTable table() {
+    private TextTable table(UnaryOperator<String> naming) {
         TextTable table = CellNames.columns(result.plan(), new TextTable());
         table.figures("runs", "violations");
         if (result.undecided() > 0) {
             table.figures("undecided");
         }
-        measures.forEach(table::figures);
+        measures.stream().map(naming).forEach(table::figures);
         List<Column> columns = measures.stream().map(this::column).toList();
         for (CellResult cell : result.cells()) {
             if (cell.runs() > 0) {

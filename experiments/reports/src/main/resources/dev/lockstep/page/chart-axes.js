@@ -2,6 +2,7 @@
 
 const FEWEST_DECADES = 2;
 const LETTER_WIDTH = 7;
+const Y_AXIS_WIDTH = 80;
 
 function number(value) {
   return value.toLocaleString("en-US", { maximumSignificantDigits: 6 });
@@ -41,6 +42,39 @@ function logBase(chart, axis) {
   const numbers = axis.ends || numbersOn(chart, axis);
   const decades = Math.log10(Math.max(...numbers) / Math.min(...numbers));
   return axis.scale === "LOGARITHMIC" && decades < FEWEST_DECADES ? 2 : 10;
+}
+
+/** The values at which a numeric x axis has its ticks; none if the chart library chooses them. */
+function ticksOf(chart) {
+  const values = chart.x.scale === "CATEGORIES" ? [] : chart.x.categories.map(Number);
+  return values.map((value) => toPlace(value, chart.x)).filter((place) => place !== null);
+}
+
+/** The ends of an x axis with ticks: a little beyond the outermost ticks and points. */
+function tickRange(chart) {
+  const [to, from] = chart.x.scale === "LINEAR" ? [Number, Number] : [Math.log, Math.exp];
+  const drawn = chart.series.flatMap((series) => series.points.map((point) => toPlace(point[0], chart.x)));
+  const places = ticksOf(chart).concat(drawn.filter((place) => place !== null)).map(to);
+  const [low, high] = [Math.min(...places), Math.max(...places)];
+  const margin = 0.04 * (high - low) || 1;
+  return { min: from(low - margin), max: from(high + margin), fraction: (place) => (to(place) - low + margin) / (high - low + 2 * margin) };
+}
+
+/** Ticks as labelled grid lines, because ECharts 5.5.0 cannot place those of an axis. Labels do not overlap. */
+function ticksOption(chart, theme, width) {
+  const fraction = tickRange(chart).fraction;
+  const ticks = ticksOf(chart).map((place) => ({ place: place, text: number(ofPlace(place, chart.x)) }));
+  const edge = (tick, side) => fraction(tick.place) * (width - Y_AXIS_WIDTH) + (side * (tick.text.length + 1) * LETTER_WIDTH) / 2;
+  const last = ticks[ticks.length - 1];
+  let free = -Infinity;
+  const data = ticks.map((tick, index) => {
+    const fits = tick === last || index === 0 || (edge(tick, -1) >= free && edge(tick, 1) <= edge(last, -1));
+    free = fits ? edge(tick, 1) : free;
+    return { xAxis: tick.place, label: { show: fits, formatter: tick.text } };
+  });
+  const label = { position: "start", distance: 8, color: theme.faint, textBorderWidth: 0 };
+  const lineStyle = { color: theme.line, type: "solid", opacity: 1, width: 0.6 };
+  return { type: "line", name: "", data: [], markLine: { silent: true, symbol: "none", precision: -1, z: 1, label, lineStyle, data } };
 }
 
 function axisOption(chart, axis, theme, width) {
@@ -87,5 +121,17 @@ function axisOption(chart, axis, theme, width) {
     option.axisLabel.alignMaxLabel = "right";
   }
   option.axisLabel.formatter = (place) => number(ofPlace(place, axis)) + (axis.scale === "PERCENTILE" ? " %" : "");
+  if (option.logBase === 2) {
+    option.axisLabel.formatter = (place) => number(place < 1 ? Number(place.toPrecision(3)) : place);
+  }
+  if (!isVertical && ticksOf(chart).length > 0) {
+    const { min, max } = tickRange(chart);
+    Object.assign(option, { min: min, max: max, axisTick: { show: false }, splitLine: { show: false } });
+    // a blank label reserves the space for those of ticksOption
+    option.axisLabel.formatter = () => " ";
+  }
+  if (isVertical && ticksOf(chart).length > 0) {
+    Object.assign(option, { axisLine: { show: false }, axisTick: { show: false } });
+  }
   return option;
 }

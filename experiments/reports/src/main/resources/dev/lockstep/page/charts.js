@@ -8,6 +8,7 @@ const PALETTES = {
   dark: ["#56B4E9", "#E69F00", "#2FBF95", "#DE9CC2", "#F0E442", "#E8702A"],
 };
 const ZOOM_FROM = 30;
+const MOST_LEGEND_ROWS = 3;
 
 const root = document.documentElement;
 const charts = JSON.parse(document.getElementById("charts").textContent);
@@ -65,6 +66,22 @@ function tooltip(chart, hits) {
 
 // ---------------------------------------------------------------- a chart
 
+function legendRows(chart, width) {
+  let rows = 1;
+  let used = 0;
+  chart.series.forEach((series) => {
+    const item = 40 + series.name.length * LETTER_WIDTH;
+    [rows, used] = used > 0 && used + item > width ? [rows + 1, item] : [rows, used + item];
+  });
+  return rows;
+}
+
+/** A legend wraps; one that would need too many rows scrolls instead. */
+function extraLegendHeight(chart, width) {
+  const rows = legendRows(chart, width);
+  return rows > MOST_LEGEND_ROWS ? 0 : 24 * (rows - 1);
+}
+
 function option(chart, width) {
   const theme = colors();
   if (chart.kind === "HEAT_MAP") {
@@ -82,6 +99,9 @@ function option(chart, width) {
   if (chart.bands.length > 0) {
     series.push(bandsOption(chart, theme));
   }
+  if (ticksOf(chart).length > 0) {
+    series.push(ticksOption(chart, theme, width));
+  }
   const isLine = chart.series.some((one) => ["LINE", "BAND", "STEP"].includes(one.form));
   const canZoom = isLine && chart.x.scale === "LINEAR" && chart.series.some((one) => one.points.length > ZOOM_FROM);
   const hasLegend = chart.series.length > 1;
@@ -92,7 +112,7 @@ function option(chart, width) {
     aria: { enabled: true, label: { description: chart.title + ". The table below has the data." } },
     legend: {
       show: hasLegend,
-      type: "scroll",
+      type: legendRows(chart, width) > MOST_LEGEND_ROWS ? "scroll" : "plain",
       data: chart.series.map((one) => one.name),
       left: 0,
       top: 0,
@@ -105,7 +125,7 @@ function option(chart, width) {
     grid: {
       left: 4,
       right: 18,
-      top: (hasLegend ? 34 : 10) + (isLying(chart) ? 0 : 24),
+      top: (hasLegend ? 34 + extraLegendHeight(chart, width) : 10) + (isLying(chart) ? 0 : 24),
       bottom: canZoom ? 68 : 30,
       containLabel: true,
     },
@@ -139,7 +159,7 @@ function height(chart, width) {
   }
   const stacked = chart.series.some((one) => one.form === "STACKED_BARS");
   const perCategory = stacked ? 34 : Math.max(30, 14 + 13 * chart.series.length);
-  return 86 + perCategory * chart.y.categories.length + "px";
+  return 86 + extraLegendHeight(chart, width) + perCategory * chart.y.categories.length + "px";
 }
 
 function draw(place) {
@@ -158,9 +178,12 @@ function fail(place, error) {
 }
 
 root.classList.add("drawn");
-document.querySelectorAll(".panels").forEach((panels) =>
-  shareScale(Array.from(panels.querySelectorAll(".plot"), (place) => charts[Number(place.dataset.chart)]))
-);
+document.querySelectorAll(".panels").forEach((panels) => {
+  const all = Array.from(panels.querySelectorAll(".plot"), (place) => charts[Number(place.dataset.chart)]);
+  const metricOf = (chart) => (chart.kind === "HEAT_MAP" ? chart.measure : chart.y.title);
+  const groups = Array.from(new Set(all.map(metricOf)), (metric) => all.filter((chart) => metricOf(chart) === metric));
+  groups.filter((group) => group.length > 1).forEach(shareScale);
+});
 document.querySelectorAll(".plot").forEach((place) => {
   try {
     draw(place);

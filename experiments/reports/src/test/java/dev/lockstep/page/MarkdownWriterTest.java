@@ -23,7 +23,7 @@ class MarkdownWriterTest {
         assertThat(markdown(Pages.arms())).isEqualTo("""
                         ### Arms
 
-                        | arm | p50, ms | p99, ms |
+                        | arm | p50 (ms) | p99 (ms) |
                         | --- | ---: | ---: |
                         | raft | 5 (4 to 6) | 20 |
                         | pbft | 7 (6 to 9) | 30 |
@@ -35,7 +35,7 @@ class MarkdownWriterTest {
     void seriesWithPlacesOfTheirOwnHaveARowForEachPoint() {
         assertThat(markdown(Pages.scalability()))
                 .contains(
-                        "| series | nodes | throughput, operations/s |",
+                        "| series | nodes | throughput (operations/s) |",
                         "| raft | 100 | 90 (80 to 99) |",
                         "| pbft | 4 | 500 |");
     }

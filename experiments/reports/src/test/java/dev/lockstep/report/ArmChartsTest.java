@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.comparison.ArmComparison;
 import dev.lockstep.comparison.Difference;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.Point;
@@ -22,8 +23,9 @@ class ArmChartsTest {
     void upToSixLinesAreInOneChartFromLeftToRight() {
         List<Chart> charts = charts("0,0.01,0.02");
         assertThat(charts).hasSize(1);
-        assertThat(charts.get(0).title()).isEqualTo("messages over nodes");
+        assertThat(charts.get(0).title()).isEqualTo("messages sent by nodes");
         assertThat(charts.get(0).x().scale()).isEqualTo(Scale.LOGARITHMIC);
+        assertThat(charts.get(0).x().categories()).containsExactly("4.0", "16.0");
         assertThat(charts.get(0).series()).hasSize(6);
         Series first = charts.get(0).series().get(0);
         assertThat(first.name()).isEqualTo("raft, network.loss=0");
@@ -33,7 +35,7 @@ class ArmChartsTest {
     @Test
     void moreLinesGetAChartForEachCombinationOfTheOtherParameters() {
         List<Chart> charts = charts("0,0.01,0.02,0.03");
-        assertThat(charts).extracting(Chart::title).hasSize(4).contains("messages over nodes, network.loss=0.01");
+        assertThat(charts).extracting(Chart::title).hasSize(4).contains("messages sent by nodes, network.loss=0.01");
         assertThat(charts.get(0).series()).extracting(Series::name).containsExactly("raft", "pbft");
     }
 
@@ -46,7 +48,8 @@ class ArmChartsTest {
             }
         }
         List<Block> blocks = new ArmCharts(
-                        new ArmComparison(axes, List.of("raft", "pbft"), "1..2", differences, List.of()))
+                        new ArmComparison(axes, List.of("raft", "pbft"), "1..2", differences, List.of()),
+                        new MetricLabels(MetricRegistry.common()))
                 .charts();
         return blocks.stream().map(Chart.class::cast).toList();
     }

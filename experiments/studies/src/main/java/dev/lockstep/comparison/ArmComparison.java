@@ -1,10 +1,12 @@
 package dev.lockstep.comparison;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Axis;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -67,6 +69,22 @@ public record ArmComparison(
                 differences,
                 trends,
                 Stream.concat(caveats.stream(), more.stream()).toList());
+    }
+
+    /** This comparison with each metric called what {@code naming} returns for its name, for display. */
+    @Internal
+    public ArmComparison renamed(UnaryOperator<String> naming) {
+        return new ArmComparison(
+                axes,
+                arms,
+                seeds,
+                differences.stream()
+                        .map(one -> one.renamed(naming.apply(one.measure())))
+                        .toList(),
+                trends.stream()
+                        .map(one -> one.renamed(naming.apply(one.measure())))
+                        .toList(),
+                caveats);
     }
 
     /** The arm that the others are compared with. */

@@ -60,6 +60,10 @@ public record Difference(
         return probability < SIGNIFICANT;
     }
 
+    Difference renamed(String name) {
+        return new Difference(name, arm, cell, first, other, difference, relative, effect, probability, pairing);
+    }
+
     Difference withProbability(double corrected) {
         return new Difference(measure, arm, cell, first, other, difference, relative, effect, corrected, pairing);
     }

@@ -36,6 +36,10 @@ public record Trend(
         differences = List.copyOf(differences);
     }
 
+    Trend renamed(String name) {
+        return new Trend(name, arm, axis, cell, values, differences, change, probability);
+    }
+
     /** The trend over samples, one for each value; empty if one has fewer than two pairs, or the ends share fewer seeds. */
     static Optional<Trend> of(
             String measure,

@@ -1,0 +1,146 @@
+package dev.lockstep.metric;
+
+import com.google.common.base.Splitter;
+import com.google.common.collect.ImmutableMap;
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Metric;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/**
+ * The name of a metric on pages, such as {@code p99 latency (ms)} for {@code latencyP99Millis}. It is derived from the metric's
+ * name and unit, so third-party metrics have one too. Values are not rescaled: a page shows the same numbers as JSON and CSV.
+ *
+ * @param text the name in words
+ * @param unit the unit of the values; empty if they have none, or if the text states it
+ */
+@Internal
+public record MetricLabel(String text, String unit) {
+
+    private static final Splitter WORDS = Splitter.on(
+                    Pattern.compile("[\\s._-]|(?<=[\\p{Ll}\\d])(?=\\p{Lu})|(?<=\\p{Lu})(?=\\p{Lu}\\p{Ll})"))
+            .omitEmptyStrings();
+
+    private static final Pattern STATISTIC = Pattern.compile("mean|median|min|max|p\\d+");
+    private static final Pattern NOUN_OF_TIME =
+            Pattern.compile(".*time|latency|delay|duration|timeout|interval|lag|age|staleness|threshold|window");
+
+    /** Units that {@link Metric.Unit} does not have, by the word that states them in a name. */
+    private static final Map<String, String> OTHER_UNITS =
+            ImmutableMap.of("micros", "µs", "nanos", "ns", "kibibytes", "KiB", "mebibytes", "MiB");
+
+    /** Built-in metrics whose names do not read well as words. */
+    static final Map<String, MetricLabel> IRREGULAR = ImmutableMap.<String, MetricLabel>builder()
+            .put("operationsPerSecond", new MetricLabel("throughput", "op/s"))
+            .put("operationsPerSecondHeld", new MetricLabel("sustained throughput", "op/s"))
+            .put("latencyDeviationMillis", new MetricLabel("standard deviation of latency", "ms"))
+            .put("outlierShare", new MetricLabel("latency outliers", "fraction"))
+            .put("succeededShare", new MetricLabel("successful operations", "fraction"))
+            .put("failedShare", new MetricLabel("failed operations", "fraction"))
+            .put("abandonedShare", new MetricLabel("abandoned operations", "fraction"))
+            .put("pendingShare", new MetricLabel("pending operations", "fraction"))
+            .put("messages", new MetricLabel("messages sent", ""))
+            .put("bytes", new MetricLabel("bytes sent", ""))
+            .put("cpuMaxShare", new MetricLabel("max CPU utilization", "fraction"))
+            .put("networkCardMaxShare", new MetricLabel("max NIC utilization", "fraction"))
+            .put("diskMaxShare", new MetricLabel("max disk utilization", "fraction"))
+            .put("recoveryMaxSeconds", new MetricLabel("max recovery time after a fault", "s"))
+            .put("peakRecoverySeconds", new MetricLabel("recovery time after a load peak", "s"))
+            .put("tAveCycles", new MetricLabel("mean delivery time", "cycles"))
+            .put("tLastCycles", new MetricLabel("time to last delivery", "cycles"))
+            .put("tLastSeconds", new MetricLabel("time to last delivery", "s"))
+            .buildOrThrow();
+
+    /** The label of a metric. */
+    public static MetricLabel of(Metric metric) {
+        MetricLabel irregular = IRREGULAR.get(metric.name());
+        if (irregular != null) {
+            return irregular;
+        }
+        List<String> words = new ArrayList<>(
+                WORDS.splitToStream(metric.name()).map(MetricLabel::lowerCase).toList());
+        moveStatisticFirst(words);
+        String unit = extractUnit(words, metric.unit());
+        words.replaceAll(MetricLabel::spelled);
+        return new MetricLabel(words.isEmpty() ? metric.name() : String.join(" ", words), unit);
+    }
+
+    /**
+     * The label of a metric in a registry. If an earlier metric has the same label, the name is used, so that labels stay distinct.
+     *
+     * @param name a name or alias; one that is not registered is described by its words alone
+     */
+    public static MetricLabel of(MetricRegistry registry, String name) {
+        Metric metric = registry.find(name)
+                .orElseGet(() -> registry.withReported(List.of(name)).require(name));
+        MetricLabel label = of(metric);
+        boolean isTaken = registry.all().stream()
+                .takeWhile(other -> !other.equals(metric))
+                .anyMatch(other -> of(other).equals(label));
+        return isTaken ? new MetricLabel(metric.name(), label.unit()) : label;
+    }
+
+    /** The text with its unit, such as {@code p99 latency (ms)}. */
+    public String title() {
+        return unit.isEmpty() ? text : text + " (" + unit + ")";
+    }
+
+    /** Acronyms keep their case. */
+    private static String lowerCase(String word) {
+        return word.matches("\\p{Lu}{2,}") ? word : word.toLowerCase(Locale.ROOT);
+    }
+
+    /** Names have the statistic last, or just before the unit: {@code electionSecondsP50}, {@code latencyP50Millis}. */
+    private static void moveStatisticFirst(List<String> words) {
+        int last = words.size() - 1;
+        boolean endsInUnit = last > 0
+                && (words.get(last).matches("millis|seconds|share|bytes") || OTHER_UNITS.containsKey(words.get(last)));
+        int at = endsInUnit ? last - 1 : last;
+        if (at > 0 && STATISTIC.matcher(words.get(at)).matches()) {
+            words.add(0, words.remove(at));
+        }
+    }
+
+    /** The symbol of the unit. Removes the word that states it. */
+    private static String extractUnit(List<String> words, Metric.Unit unit) {
+        return switch (unit) {
+            case MILLIS -> extractTime(words, "millis", "ms");
+            case SECONDS -> extractTime(words, "seconds", "s");
+            case FRACTION, RATIO -> {
+                String symbol = unit.name().toLowerCase(Locale.ROOT);
+                words.remove("share");
+                yield words.contains("ratio") || words.contains(symbol) ? "" : symbol;
+            }
+            case BYTES -> words.contains("bytes") ? "" : "bytes";
+            case PER_SECOND -> words.contains("second") ? "" : "per second";
+            case COUNT, NUMBER -> {
+                for (Map.Entry<String, String> other : OTHER_UNITS.entrySet()) {
+                    if (words.remove(other.getKey())) {
+                        yield other.getValue();
+                    }
+                }
+                yield "";
+            }
+        };
+    }
+
+    /** {@code election seconds} becomes {@code election time}, and {@code latency millis} becomes {@code latency}. */
+    private static String extractTime(List<String> words, String word, String symbol) {
+        if (words.stream().anyMatch(NOUN_OF_TIME.asMatchPredicate())) {
+            words.remove(word);
+        } else {
+            words.replaceAll(one -> one.equals(word) ? "time" : one);
+        }
+        return symbol;
+    }
+
+    private static String spelled(String word) {
+        if (word.matches("p99\\d+")) {
+            return "p99." + word.substring(3);
+        }
+        return word.matches("cpu|nic|rtt|gc|jvm|rpc") ? word.toUpperCase(Locale.ROOT) : word;
+    }
+}
