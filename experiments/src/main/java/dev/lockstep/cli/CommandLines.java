@@ -24,8 +24,7 @@ public final class CommandLines {
     /** The command that tells what led to the failure of a capsule, and draws it beside the capsule. */
     @Internal
     public static String explain(Path capsule) {
-        String picture = capsule.toString().replaceFirst("\\.json$", "") + ".html";
-        return withProtocols(List.of("explain", capsule.toString(), "--picture", picture));
+        return withProtocols(CommandForm.explainArguments(capsule));
     }
 
     /** The command that replays a capsule whose protocol is on the class path of the tests only. */
@@ -54,7 +53,7 @@ public final class CommandLines {
         return CommandForm.current().mention(words);
     }
 
-    private static String withProtocols(List<String> words) {
+    static String withProtocols(List<String> words) {
         List<String> all = new ArrayList<>();
         AddedProtocols.inUse().forEach(place -> all.addAll(List.of(AddedProtocols.OPTION, place)));
         all.addAll(words);

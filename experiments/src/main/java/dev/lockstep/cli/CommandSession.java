@@ -9,6 +9,8 @@ import dev.lockstep.page.PageFile;
 import dev.lockstep.recording.HistoryFiles;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.recording.SessionPlan;
+import dev.lockstep.report.Origin;
+import dev.lockstep.report.SweepLines;
 import dev.lockstep.scenario.Scenario;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -44,9 +46,6 @@ public final class CommandSession {
 
     private static final String REPORT_OPTION = "--report";
     private static final long SHUTDOWN_TIMEOUT_SECONDS = 30;
-
-    /** Each cell of a sweep can have notes of its own. */
-    private static final int MAX_NOTES = 10;
 
     private final Terminal terminal;
     private final JsonOption json = new JsonOption();
@@ -136,12 +135,7 @@ public final class CommandSession {
 
     /** Prints the distinct notes of the scenarios. */
     public void notes(List<Scenario> scenarios) {
-        Set<String> notes = new LinkedHashSet<>();
-        scenarios.forEach(scenario -> notes.addAll(scenario.notes()));
-        notes.stream().limit(MAX_NOTES).forEach(note -> messages().println("note: " + note));
-        if (notes.size() > MAX_NOTES) {
-            messages().println("note: " + (notes.size() - MAX_NOTES) + " more notes omitted");
-        }
+        SweepLines.notes(scenarios).forEach(messages()::println);
         messages().flush();
     }
 

@@ -5,6 +5,7 @@ import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.node.Internal;
+import dev.lockstep.report.SweepLines;
 import dev.lockstep.sweep.InvalidSweepException;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,10 +55,7 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
 
     /** The path of a capsule and the commands that explain and replay it. */
     public static List<String> replayLines(Path capsule) {
-        return List.of(
-                "capsule  " + capsule,
-                "explain  " + CommandLines.explain(capsule),
-                "replay   " + CommandLines.replay(capsule));
+        return SweepLines.replay(capsule, CommandLines::withProtocols);
     }
 
     private static String oneLine(String text) {

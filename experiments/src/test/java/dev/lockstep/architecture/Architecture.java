@@ -59,6 +59,7 @@ final class Architecture {
             "recorded",
             "history",
             "report",
+            "experiment",
             "serve",
             "tcp",
             "coding",

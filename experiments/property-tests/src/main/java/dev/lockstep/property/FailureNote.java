@@ -20,11 +20,8 @@ import net.jqwik.api.lifecycle.Store;
 /** What is said about a failed property when jqwik has said its part. */
 record FailureNote(List<String> lines) implements Store.CloseOnReset {
 
-    private static final String FOLDER_PROPERTY = "lockstep.capsules";
     /** Enough to see what it is about; the picture has all. */
     private static final int SENTENCES = 8;
-
-    private static final Path DEFAULT_FOLDER = Path.of("target", "lockstep-capsules");
 
     /**
      * Runs again what the shrunk property has run last, and keeps it.
@@ -38,7 +35,7 @@ record FailureNote(List<String> lines) implements Store.CloseOnReset {
         List<String> lines = new ArrayList<>(faults(last(original), last(shrunk)));
         for (int i = 0; i < shrunk.size(); i++) {
             String which = shrunk.size() == 1 ? "" : "run-" + (i + 1);
-            lines.addAll(kept(shrunk.get(i), folder().resolve(owner), which, failure));
+            lines.addAll(kept(shrunk.get(i), Capsule.defaultDirectory().resolve(owner), which, failure));
         }
         return new FailureNote(lines);
     }
@@ -93,14 +90,6 @@ record FailureNote(List<String> lines) implements Store.CloseOnReset {
                 + (shrunk.size() == original.size() ? "" : " of " + original.size() + " left after shrinking"));
         shrunk.faults().forEach(fault -> lines.add("         " + fault.text()));
         return lines;
-    }
-
-    /** Absolute, as builds run the tests of a module in its folder, and people paste the command elsewhere. */
-    private static Path folder() {
-        String configured = System.getProperty(FOLDER_PROPERTY);
-        return (configured == null ? DEFAULT_FOLDER : Path.of(configured))
-                .toAbsolutePath()
-                .normalize();
     }
 
     private static String replay(Path capsule, String protocol) {

@@ -9,20 +9,41 @@ import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.CheckText;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.store.CommandForm;
 import dev.lockstep.sweep.FailedRun;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.UndecidedRun;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 
 /** What every command that carries out a sweep says of it at the end, in the same words. */
 public final class SweepLines {
 
+    private static final int MAX_NOTES = 10;
+
     private SweepLines() {}
+
+    /** The distinct {@link Scenario#notes} of these scenarios, one per line. */
+    @Internal
+    public static List<String> notes(List<Scenario> scenarios) {
+        List<String> notes = scenarios.stream()
+                .flatMap(scenario -> scenario.notes().stream())
+                .distinct()
+                .toList();
+        List<String> lines = new ArrayList<>();
+        notes.stream().limit(MAX_NOTES).forEach(note -> lines.add("note: " + note));
+        if (notes.size() > MAX_NOTES) {
+            lines.add("note: " + (notes.size() - MAX_NOTES) + " more notes omitted");
+        }
+        return lines;
+    }
 
     /**
      * What a sweep took, and its fingerprint.
@@ -64,6 +85,19 @@ public final class SweepLines {
         if (verdict.tone() != Tone.GOOD) {
             out.println(verdict.text());
         }
+    }
+
+    /**
+     * The path of a capsule, and the commands that explain and replay it.
+     *
+     * @param command turns arguments into a command
+     */
+    @Internal
+    public static List<String> replay(Path capsule, Function<List<String>, String> command) {
+        return List.of(
+                "capsule  " + capsule,
+                "explain  " + command.apply(CommandForm.explainArguments(capsule)),
+                "replay   " + command.apply(List.of("replay", capsule.toString())));
     }
 
     /** The runs in which a check failed, as far as they are known one by one. */

@@ -13,6 +13,7 @@ import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Builds scenarios. See {@link Scenario} for the meaning of each part. */
@@ -91,6 +92,19 @@ public final class ScenarioBuilder {
     public ScenarioBuilder options(Record options) {
         this.options = options;
         return this;
+    }
+
+    /**
+     * Changes the current options: {@code options(RaftOptions.class, raft -> raft.withPipelineEntries(8))}.
+     *
+     * @throws IllegalArgumentException if the protocol has options of another type
+     */
+    public <O extends Record> ScenarioBuilder options(Class<O> type, UnaryOperator<O> change) {
+        if (!type.isInstance(options)) {
+            throw new IllegalArgumentException("type=" + type.getSimpleName() + " must be "
+                    + options.getClass().getSimpleName() + " for protocol=" + protocol);
+        }
+        return options(change.apply(type.cast(options)));
     }
 
     /** Number of replicas. */

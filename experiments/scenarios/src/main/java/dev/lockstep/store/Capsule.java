@@ -173,6 +173,17 @@ public record Capsule(
         return file;
     }
 
+    /**
+     * Where tests and Java experiments write capsules: the system property {@code lockstep.capsules}, or else {@code
+     * target/lockstep-capsules}. It is absolute, because a build runs tests in their module's directory.
+     */
+    @Internal
+    public static Path defaultDirectory() {
+        return Path.of(System.getProperty("lockstep.capsules", "target/lockstep-capsules"))
+                .toAbsolutePath()
+                .normalize();
+    }
+
     /** Where {@link #write(Path, String)} puts the capsule of a scenario of this name. */
     @Internal
     public static Path file(Path folder, String scenario, String which, long seed) {

@@ -157,6 +157,12 @@ public final class CommandForm {
         return current().loading(tests, arguments);
     }
 
+    /** The arguments that explain a capsule and draw its diagram next to it. */
+    public static List<String> explainArguments(Path capsule) {
+        String picture = capsule.toString().replaceFirst("\\.json$", "") + ".html";
+        return List.of("explain", capsule.toString(), "--picture", picture);
+    }
+
     private String loading(List<Path> locations, List<String> arguments) {
         if (kind != Kind.LAUNCHER && kind != Kind.AS_TYPED) {
             return command(arguments);

@@ -2,6 +2,7 @@ package dev.lockstep.cli.study;
 
 import dev.lockstep.analysis.Questions;
 import dev.lockstep.analysis.SweepAnalysis;
+import dev.lockstep.report.GridOutput;
 import dev.lockstep.sweep.Mistakes;
 import dev.lockstep.sweep.Sweep;
 import dev.lockstep.sweep.SweepExecution;
@@ -95,7 +96,11 @@ final class AnalysisOptions {
     GridOutput output(SweepExecution execution, List<String> measures) {
         SweepAnalysis answers = analysis(execution, measures);
         answers.precision().ifPresent(execution::stoppingCells);
-        return new GridOutput(execution, measures, answers, isParquet);
+        return new GridOutput(execution, measures, answers);
+    }
+
+    boolean isParquet() {
+        return isParquet;
     }
 
     private SweepAnalysis analysis(SweepExecution execution, List<String> measures) {

@@ -16,6 +16,7 @@ import dev.lockstep.page.Page;
 import dev.lockstep.report.BaselinePage;
 import dev.lockstep.report.BaselineReport;
 import dev.lockstep.report.SweepLines;
+import dev.lockstep.report.SweepOutput;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.Seeds;

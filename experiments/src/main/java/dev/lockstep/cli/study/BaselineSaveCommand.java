@@ -9,6 +9,7 @@ import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.page.Page;
+import dev.lockstep.report.SweepOutput;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.CellColumns;

@@ -13,6 +13,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.ShareText;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.page.Page;
+import dev.lockstep.report.ComparisonOutput;
 import dev.lockstep.report.ComparisonPage;
 import dev.lockstep.report.ComparisonReport;
 import dev.lockstep.report.FaultNotes;

@@ -11,6 +11,7 @@ import dev.lockstep.page.Page;
 import dev.lockstep.report.DiagnosisPage;
 import dev.lockstep.report.DiagnosisReport;
 import dev.lockstep.report.SweepLines;
+import dev.lockstep.report.SweepOutput;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepExecution;

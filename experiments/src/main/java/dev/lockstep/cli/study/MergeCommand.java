@@ -6,6 +6,7 @@ import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.ThresholdOption;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.report.GridOutput;
 import dev.lockstep.sweep.ShardedSweep;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFolder;

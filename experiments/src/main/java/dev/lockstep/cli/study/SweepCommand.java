@@ -153,6 +153,7 @@ public final class SweepCommand extends Subcommand {
                     Thresholds.parse(thresholds.texts(), execution.plan().metrics());
             return new SweepSession(session, execution, analysis.output(execution, measures), bounds, out)
                     .resuming(isResumed)
+                    .withParquet(analysis.isParquet())
                     .shrinking(shrink)
                     .run(execution.plan().name());
         } catch (SweepFailedException e) {

@@ -4,13 +4,13 @@ import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.ShrinkSession;
+import dev.lockstep.history.ParquetFile;
 import dev.lockstep.recording.Recorder;
-import dev.lockstep.report.FaultNotes;
-import dev.lockstep.report.SweepLines;
-import dev.lockstep.scenario.IneffectiveFaults;
+import dev.lockstep.report.SweepCollector;
+import dev.lockstep.report.SweepOutput;
 import dev.lockstep.scenario.ProgressListener;
-import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.RunColumns;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFolder;
 import dev.lockstep.sweep.SweepResult;
@@ -32,10 +32,10 @@ final class SweepSession {
     private final Thresholds thresholds;
 
     private final @Nullable Path folder;
-    private final IneffectiveFaults ineffectiveFaults = new IneffectiveFaults();
+    private final SweepCollector collector;
+    private boolean isParquet;
     private boolean shrink;
     private boolean isResumed;
-    private @Nullable Path firstCapsule;
     private long events;
 
     SweepSession(
@@ -48,13 +48,20 @@ final class SweepSession {
         this.execution = execution;
         this.output = output;
         this.thresholds = thresholds;
-
         this.folder = folder;
+        this.collector = new SweepCollector(
+                execution.plan(), output, folder == null ? Path.of("") : SweepFolder.capsules(folder));
     }
 
     /** Goes on with the sweep in the folder, if that is asked for and it has one. */
     SweepSession resuming(boolean isWanted) {
         isResumed = isWanted;
+        return this;
+    }
+
+    /** Also saves the runs as Parquet, if requested. */
+    SweepSession withParquet(boolean isWanted) {
+        isParquet = isWanted;
         return this;
     }
 
@@ -76,8 +83,8 @@ final class SweepSession {
         SweepResult result = execute(recorder);
         session.fingerprint(result.fingerprint());
         report(result, (System.nanoTime() - startNanos) / NANOS_PER_SECOND);
-        if (shrink && firstCapsule != null && !session.isInterrupted()) {
-            ShrinkSession.afterFailure(session, firstCapsule);
+        if (shrink && !session.isInterrupted()) {
+            collector.firstCapsule().ifPresent(capsule -> ShrinkSession.afterFailure(session, capsule));
         }
         return exitCode(result);
     }
@@ -120,6 +127,12 @@ final class SweepSession {
                 files.finish(result, output.columns());
                 execution.versionNotes().forEach(session.err()::println);
                 output.kept(folder);
+                if (isParquet) {
+                    ParquetFile.write(
+                            SweepFolder.runs(folder),
+                            column -> RunColumns.sqlType(execution.plan(), column),
+                            folder.resolve("runs.parquet"));
+                }
                 return result;
             }
         }
@@ -137,18 +150,7 @@ final class SweepSession {
         if (execution.isNew(run)) {
             recorder.completed(run);
         }
-        output.completed(run);
-        ineffectiveFaults.add(
-                execution.plan().axes().isEmpty() ? "" : run.cell().text(), run.result());
-        Capsule capsule = run.capsule();
-        if (capsule != null) {
-            Path file = capsule.write(
-                    folder == null ? Path.of("") : SweepFolder.capsules(folder),
-                    "cell-" + run.cell().index());
-            if (firstCapsule == null) {
-                firstCapsule = file;
-            }
-        }
+        collector.completed(run);
         thresholds.add(
                 run.result(), run.cell().text() + ", seed " + run.result().seed());
         events += run.result().events();
@@ -156,10 +158,7 @@ final class SweepSession {
     }
 
     private void report(SweepResult result, double wallSeconds) {
-        session.print(() -> FaultNotes.inJson(output.toJson(result, wallSeconds), ineffectiveFaults), out -> {
-            FaultNotes.of(ineffectiveFaults).forEach(out::println);
-            output.print(out, result, wallSeconds);
-        });
+        session.print(() -> collector.toJson(result, wallSeconds), out -> collector.print(out, result, wallSeconds));
         if (!result.isComplete()) {
             session.status(
                     "interrupted: " + result.runs() + " of " + execution.plan().runs() + " runs");
@@ -167,12 +166,9 @@ final class SweepSession {
         PrintStream stream = session.messages();
         thresholds.print(stream);
 
-        if (firstCapsule != null) {
-            session.printReplay(firstCapsule);
-        }
+        collector.firstCapsule().ifPresent(session::printReplay);
         output.write(result, stream);
-        session.writeReport(command -> SweepLines.withChecks(
-                FaultNotes.on(output.page(result, thresholds, wallSeconds, command), ineffectiveFaults), result));
+        session.writeReport(command -> collector.page(result, thresholds, wallSeconds, command));
     }
 
     /** Shows how many runs of a sweep have ended, and of runs that take place alone how far each has come, one after the other. */

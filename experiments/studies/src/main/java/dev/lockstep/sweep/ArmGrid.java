@@ -1,6 +1,7 @@
 package dev.lockstep.sweep;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -21,6 +22,7 @@ public final class ArmGrid {
     public static final String VARIANT = "variant";
 
     private final List<Axis> axes = new ArrayList<>();
+    private final List<ComputedAxis> computed = new ArrayList<>();
     private final List<Variant> variants = new ArrayList<>();
     private final Map<String, ScenarioTree> arms = new LinkedHashMap<>();
 
@@ -38,6 +40,14 @@ public final class ArmGrid {
                     "--set " + axis.path() + " must appear only once; separate its values with commas");
         }
         axes.add(axis);
+        return this;
+    }
+
+    /** Adds a parameter of the grid whose values are applied by Java code. */
+    @Internal
+    public ArmGrid axis(ComputedAxis axis) {
+        axis(axis.axis());
+        computed.add(axis);
         return this;
     }
 
@@ -121,7 +131,7 @@ public final class ArmGrid {
         String where = "arm " + arm + (variants.isEmpty() ? "" : ", variant " + variant.name()) + ": ";
         List<Cell> cells = new ArrayList<>();
         try {
-            for (Cell cell : GridCheck.cells(tree.with(variant.assignments()), axes)) {
+            for (Cell cell : GridCheck.cells(tree.with(variant.assignments()), axes, computed)) {
                 Map<String, String> parameters = new LinkedHashMap<>(cell.parameters());
                 if (!variants.isEmpty()) {
                     parameters.put(VARIANT, variant.name());

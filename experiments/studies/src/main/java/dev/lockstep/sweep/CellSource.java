@@ -22,7 +22,10 @@ final class CellSource {
     /** The scenario with all its defaults, by the assignment of a protocol. */
     private final Map<List<String>, ScenarioTree> whole = new HashMap<>();
 
-    CellSource(ScenarioTree base, @Nullable CatalogEntry experiment) {
+    private final List<ComputedAxis> computed;
+
+    CellSource(ScenarioTree base, @Nullable CatalogEntry experiment, List<ComputedAxis> computed) {
+        this.computed = List.copyOf(computed);
         this.base = base;
         this.experiment = experiment;
     }
@@ -33,7 +36,9 @@ final class CellSource {
      * @throws InvalidInputException if they cannot be used, those to parameters of the experiment included
      */
     Scenario bind(List<String> assignments) {
-        Scenario scenario = base.with(ofScenario(assignments)).bind();
+        Scenario scenario = ComputedAxis.apply(computed, base, assignments)
+                .with(ofScenario(assignments))
+                .bind();
         Record parameters = parameters(assignments);
         if (experiment != null && parameters != null) {
             ExperimentRun.requireOneRun(experiment, scenario, parameters);
@@ -87,10 +92,9 @@ final class CellSource {
     }
 
     private List<String> ofScenario(List<String> assignments) {
-        return experiment == null
-                ? assignments
-                : assignments.stream()
-                        .filter(assignment -> !ExperimentParameters.isAssignment(assignment))
-                        .toList();
+        return assignments.stream()
+                .filter(assignment -> experiment == null || !ExperimentParameters.isAssignment(assignment))
+                .filter(assignment -> computed.stream().noneMatch(axis -> axis.owns(assignment)))
+                .toList();
     }
 }

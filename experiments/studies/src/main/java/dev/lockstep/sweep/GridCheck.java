@@ -41,8 +41,8 @@ final class GridCheck {
      *
      * @throws InvalidSweepException naming every parameter that cannot be used
      */
-    static List<Cell> cells(ScenarioTree base, List<Axis> axes) {
-        CellSource source = new CellSource(base, null);
+    static List<Cell> cells(ScenarioTree base, List<Axis> axes, List<ComputedAxis> computed) {
+        CellSource source = new CellSource(base, null, computed);
         List<SweepParameter> parameters = axes.stream().map(SweepParameter::of).toList();
         return cells(source, new Combinations(source, parameters, List.of()).of(Design.GRID));
     }

@@ -20,6 +20,7 @@ public final class Sweep {
 
     private final ScenarioTree base;
     private final List<SweepParameter> parameters = new ArrayList<>();
+    private final List<ComputedAxis> computed = new ArrayList<>();
     private final List<String> constraints = new ArrayList<>();
     private Design design = Design.GRID;
     private @Nullable CatalogEntry experiment;
@@ -51,6 +52,13 @@ public final class Sweep {
     /** Adds a parameter; the one added last varies fastest. */
     public Sweep axis(Axis axis) {
         return parameter(SweepParameter.of(axis));
+    }
+
+    /** Adds a parameter whose values are applied by Java code. */
+    @Internal
+    public Sweep axis(ComputedAxis axis) {
+        computed.add(axis);
+        return axis(axis.axis());
     }
 
     /**
@@ -168,7 +176,7 @@ public final class Sweep {
             factors.put("cells", design.cells());
         }
         problems.addAll(sizeProblems(factors, seeds));
-        CellSource source = new CellSource(base, variedExperiment());
+        CellSource source = new CellSource(base, variedExperiment(), computed);
         List<Cell> cells = new ArrayList<>();
         boolean hasValues = !isGrid || distinct.stream().allMatch(parameter -> parameter.range() == null);
         if (hasValues && conditions.size() == constraints.size() && areCellsFew(factors)) {

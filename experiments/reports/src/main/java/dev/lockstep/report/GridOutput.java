@@ -1,25 +1,20 @@
-package dev.lockstep.cli.study;
+package dev.lockstep.report;
 
 import dev.lockstep.analysis.AnalysisColumns;
 import dev.lockstep.analysis.Questions;
 import dev.lockstep.analysis.SweepAnalysis;
-import dev.lockstep.history.ParquetFile;
+import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
-import dev.lockstep.report.SweepPage;
-import dev.lockstep.report.SweepReport;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.CellColumns;
-import dev.lockstep.sweep.RunColumns;
 import dev.lockstep.sweep.Shard;
 import dev.lockstep.sweep.SweepExecution;
-import dev.lockstep.sweep.SweepFolder;
 import dev.lockstep.sweep.SweepMeasures;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -28,14 +23,14 @@ import java.util.stream.Collectors;
  *
  * @param measures the columns that were asked for; empty for the usual ones
  * @param analysis what else was asked
- * @param isParquet whether the folder of the sweep has its runs as Parquet, too
  */
-record GridOutput(SweepExecution execution, List<String> measures, SweepAnalysis analysis, boolean isParquet)
+@Internal
+public record GridOutput(SweepExecution execution, List<String> measures, SweepAnalysis analysis)
         implements SweepOutput {
 
     /** Nothing but the table. */
-    GridOutput(SweepExecution execution, List<String> measures) {
-        this(execution, measures, new SweepAnalysis(execution.plan(), List.of(), Questions.NONE), false);
+    public GridOutput(SweepExecution execution, List<String> measures) {
+        this(execution, measures, new SweepAnalysis(execution.plan(), List.of(), Questions.NONE));
     }
 
     @Override
@@ -73,16 +68,6 @@ record GridOutput(SweepExecution execution, List<String> measures, SweepAnalysis
     @Override
     public CellColumns columns() {
         return new AnalysisColumns(execution.plan(), analysis);
-    }
-
-    @Override
-    public void kept(Path folder) {
-        if (isParquet) {
-            ParquetFile.write(
-                    SweepFolder.runs(folder),
-                    column -> RunColumns.sqlType(execution.plan(), column),
-                    folder.resolve("runs.parquet"));
-        }
     }
 
     @Override

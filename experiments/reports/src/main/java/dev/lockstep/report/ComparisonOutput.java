@@ -1,10 +1,9 @@
-package dev.lockstep.cli.study;
+package dev.lockstep.report;
 
+import dev.lockstep.comparison.ArmComparison;
 import dev.lockstep.comparison.PairedComparison;
+import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
-import dev.lockstep.report.ComparisonPage;
-import dev.lockstep.report.ComparisonReport;
-import dev.lockstep.report.SweepLines;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepMeasures;
@@ -19,7 +18,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /** How arms differ from the first one. */
-final class ComparisonOutput implements SweepOutput {
+@Internal
+public final class ComparisonOutput implements SweepOutput {
 
     private final SweepExecution execution;
     private final List<String> measures;
@@ -32,7 +32,7 @@ final class ComparisonOutput implements SweepOutput {
      * @param measures the figures that were asked for; empty for the usual ones
      * @param smallest size from which on a difference is a finding, as a part of the figure
      */
-    ComparisonOutput(SweepExecution execution, List<String> measures, double smallest) {
+    public ComparisonOutput(SweepExecution execution, List<String> measures, double smallest) {
         this.smallest = smallest;
         this.execution = execution;
         this.measures = List.copyOf(measures);
@@ -87,8 +87,12 @@ final class ComparisonOutput implements SweepOutput {
         return ComparisonPage.of(report(), result, command, cost(result, wallSeconds));
     }
 
+    /** The differences in all runs so far. */
+    public ArmComparison differences() {
+        return comparison.compare(SweepMeasures.compared(measures, comparison.measures()));
+    }
+
     private ComparisonReport report() {
-        return new ComparisonReport(
-                comparison.compare(SweepMeasures.compared(measures, comparison.measures())), smallest);
+        return new ComparisonReport(differences(), smallest);
     }
 }

@@ -1,5 +1,6 @@
-package dev.lockstep.cli.study;
+package dev.lockstep.report;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
 import dev.lockstep.sweep.CellColumns;
 import dev.lockstep.sweep.SweepResult;
@@ -9,7 +10,8 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 
 /** What a command that carries out a sweep shows of it. It is told of each run. */
-interface SweepOutput extends SweepSink {
+@Internal
+public interface SweepOutput extends SweepSink {
 
     /** Prints what will be run. */
     void printHeading(PrintStream out);

@@ -1,4 +1,4 @@
-package dev.lockstep.cli;
+package dev.lockstep.report;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
@@ -41,7 +41,7 @@ public final class Origin {
     }
 
     /** A page that says where its figures come from, at its end. */
-    static Page on(Page page) {
+    public static Page on(Page page) {
         List<Section> sections = new ArrayList<>(page.sections());
         sections.add(Section.of("Environment", new Preformatted("", String.join("\n", lines()))));
         return new Page(page.title(), page.subtitle(), sections);

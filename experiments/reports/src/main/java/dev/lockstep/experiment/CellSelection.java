@@ -1,0 +1,172 @@
+package dev.lockstep.experiment;
+
+import dev.lockstep.comparison.ArmComparison;
+import dev.lockstep.comparison.ControlComparison;
+import dev.lockstep.comparison.Difference;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.ArmGrid;
+import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.CellResult;
+import dev.lockstep.sweep.Estimate;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NoSuchElementException;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * One or more cells of an experiment. Narrow it down to one cell to read values:
+ *
+ * <pre>{@code
+ * double p99 = result.where("nodes", 5).where("network.loss", 0.01).estimate(Metrics.LATENCY_P99).mean();
+ * }</pre>
+ *
+ * <p>Reading throws an {@link IllegalStateException} if several cells are selected. It throws an {@link AssertionError} if a
+ * check failed in the cell, because a mean over the remaining runs would hide the failure.
+ */
+public final class CellSelection {
+
+    private final ExperimentResult result;
+    private final List<CellResult> selected;
+
+    CellSelection(ExperimentResult result, List<CellResult> selected) {
+        this.result = result;
+        this.selected = selected;
+    }
+
+    /**
+     * Selects the cells in which a parameter has this value, given as in {@link Experiment#vary}.
+     *
+     * @throws IllegalArgumentException if there is none
+     */
+    public CellSelection where(String parameter, Object value) {
+        Map<String, String> parameters = selected.get(0).cell().parameters();
+        if (!parameters.containsKey(parameter)) {
+            throw new IllegalArgumentException("parameter=" + parameter + " must be one of " + parameters.keySet());
+        }
+        String text = Parameter.text(value);
+        List<CellResult> matching = selected.stream()
+                .filter(cell -> text.equals(cell.cell().parameters().get(parameter)))
+                .toList();
+        if (matching.isEmpty()) {
+            throw new IllegalArgumentException(parameter + "=" + text + " must be one of " + values(parameter));
+        }
+        return new CellSelection(result, matching);
+    }
+
+    /** Selects the cells of an arm. */
+    public CellSelection arm(String name) {
+        return where(ArmGrid.ARM, name);
+    }
+
+    /** Each of the selected cells, in grid order. */
+    public List<CellSelection> cells() {
+        return selected.stream()
+                .map(cell -> new CellSelection(result, List.of(cell)))
+                .toList();
+    }
+
+    /** The scenario of the cell. {@code Runner.run(cell.scenario(), seed)} repeats one of its runs. */
+    public Scenario scenario() {
+        return single().cell().scenario();
+    }
+
+    /**
+     * The mean over seeds with its 95% confidence interval, in the metric's unit. {@link Estimate#runs} counts the runs that
+     * have a value.
+     *
+     * @throws NoSuchElementException if no run has a value
+     */
+    public Estimate estimate(Metric metric) {
+        return findEstimate(metric)
+                .orElseThrow(() -> new NoSuchElementException(metric + " was not measured in " + this
+                        + (metric.absence().isEmpty() ? "" : ": it is absent when " + metric.absence())));
+    }
+
+    /**
+     * Like {@link #estimate}, but empty if no run has a value.
+     *
+     * @throws IllegalArgumentException if no protocol of the experiment has the metric
+     */
+    public Optional<Estimate> findEstimate(Metric metric) {
+        CellResult cell = passed(single());
+        return Optional.ofNullable(cell.measures().get(resolve(metric)));
+    }
+
+    /**
+     * The difference from the first arm or from the control cell, paired by seed.
+     *
+     * @throws IllegalStateException if the experiment has neither arms nor a control, or this cell is the reference
+     * @throws NoSuchElementException if the metric was not compared
+     */
+    public Difference difference(Metric metric) {
+        ArmComparison comparison = result.comparison();
+        Cell cell = passed(single()).cell();
+        String arm = armOf(cell);
+        if (arm.equals(comparison.first())) {
+            throw new IllegalStateException(
+                    this + " is the reference: select another cell for its difference from this one");
+        }
+        result.sweep().cells().stream()
+                .filter(other -> armOf(other.cell()).equals(comparison.first())
+                        && placeOf(other.cell()).equals(placeOf(cell)))
+                .forEach(this::passed);
+        String name = resolve(metric);
+        return comparison.differences().stream()
+                .filter(difference -> difference.measure().equals(name)
+                        && difference.arm().equals(arm)
+                        && difference.cell().equals(placeOf(cell)))
+                .findFirst()
+                .orElseThrow(() -> new NoSuchElementException(metric + " was not compared in " + this
+                        + ": it must be passed to measure(), and have a value in at least two pairs of runs"));
+    }
+
+    /** The parameters of the selected cells, such as {@code nodes=5, network.loss=0.01}. */
+    @Override
+    public String toString() {
+        String text = selected.get(0).cell().parameters().keySet().stream()
+                .map(parameter -> parameter + "=" + String.join("|", values(parameter)))
+                .collect(Collectors.joining(", "));
+        return text.isEmpty() ? result.sweep().plan().name() : text;
+    }
+
+    /** The name of a cell's arm. Against a control, each cell is an arm. */
+    private String armOf(Cell cell) {
+        String arm = cell.parameters().get(ArmGrid.ARM);
+        return arm != null ? arm : ControlComparison.name(result.sweep().plan(), cell);
+    }
+
+    /** The parameters that a cell shares with its reference. */
+    private static Map<String, String> placeOf(Cell cell) {
+        Map<String, String> place = new LinkedHashMap<>(cell.parameters());
+        return place.remove(ArmGrid.ARM) != null ? place : Map.of();
+    }
+
+    private String resolve(Metric metric) {
+        return result.sweep().metrics().require(metric.name()).name();
+    }
+
+    private List<String> values(String parameter) {
+        return selected.stream()
+                .map(cell -> String.valueOf(cell.cell().parameters().get(parameter)))
+                .distinct()
+                .toList();
+    }
+
+    private CellResult single() {
+        if (selected.size() > 1) {
+            throw new IllegalStateException(
+                    selected.size() + " cells are selected (" + this + "): choose one with where or arm");
+        }
+        return selected.get(0);
+    }
+
+    private CellResult passed(CellResult cell) {
+        if (cell.violations() > 0) {
+            throw new AssertionError(cell.cell().text() + " has no valid metrics: " + result.findings());
+        }
+        return cell;
+    }
+}

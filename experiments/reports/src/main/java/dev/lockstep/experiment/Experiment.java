@@ -1,0 +1,189 @@
+package dev.lockstep.experiment;
+
+import dev.lockstep.analysis.Questions;
+import dev.lockstep.analysis.SweepAnalysis;
+import dev.lockstep.comparison.ArmComparison;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.report.ComparisonOutput;
+import dev.lockstep.report.GridOutput;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.sweep.Seeds;
+import dev.lockstep.sweep.Sweep;
+import dev.lockstep.sweep.SweepExecution;
+import dev.lockstep.sweep.SweepMeasures;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs a scenario over a grid of parameters and seeds, as {@code lockstep sweep} does. With {@link #compareWith} it compares
+ * scenarios in each cell of the grid, as {@code lockstep compare} does.
+ *
+ * <pre>{@code
+ * Experiment.of(scenario)
+ *         .vary("nodes", 3, 5, 7)
+ *         .vary("network.loss", 0, 0.01)
+ *         .seeds(1, 10)
+ *         .measure(Metrics.LATENCY_P99)
+ *         .run()
+ *         .print()
+ *         .report("loss.html")
+ *         .assertPassed();
+ * }</pre>
+ *
+ * <p>Instances are immutable: each method returns a copy. Bad arguments cause an {@link IllegalArgumentException}, at the
+ * latest in {@link #run} before the first simulation starts.
+ */
+public final class Experiment {
+
+    private final Grid grid;
+    private final Seeds seeds;
+    private final List<String> metrics;
+    private final List<String> control;
+    private final int workers;
+    private final @Nullable Path directory;
+
+    private Experiment(
+            Grid grid, Seeds seeds, List<String> metrics, List<String> control, int workers, @Nullable Path directory) {
+        this.grid = grid;
+        this.seeds = seeds;
+        this.metrics = metrics;
+        this.control = control;
+        this.workers = workers;
+        this.directory = directory;
+    }
+
+    /** An experiment on this scenario, with seeds 1 to 10 and all cores. */
+    public static Experiment of(Scenario scenario) {
+        Grid grid = new Grid(scenario, List.of(), List.of());
+        return new Experiment(
+                grid,
+                Seeds.range(1, 10),
+                List.of(),
+                List.of(),
+                Runtime.getRuntime().availableProcessors(),
+                null);
+    }
+
+    /** An experiment on a scenario that is built in place: {@code Experiment.of("raft", scenario -> scenario.nodes(3))}. */
+    public static Experiment of(String protocol, UnaryOperator<ScenarioBuilder> setup) {
+        return of(setup.apply(Scenario.builder(protocol).name(protocol)).build());
+    }
+
+    /**
+     * Varies a field of the scenario. The parameter that is added last varies fastest.
+     *
+     * @param path the field, as in {@code --set}: {@code network.loss}, {@code options.heartbeatInterval}
+     * @param values numbers, booleans, durations, enum constants, records such as workloads, or strings of YAML. A single value
+     *     applies to all cells
+     */
+    public Experiment vary(String path, Object... values) {
+        return with(grid.with(Parameter.ofField(path, Arrays.asList(values))));
+    }
+
+    /**
+     * Varies the scenario with a function that the compiler checks: {@code vary("rate", List.of(100, 200), (scenario, rate) ->
+     * scenario.workload(Workloads.openLoop(rate)))}. Functions are applied in order, before any field that is varied by path.
+     *
+     * @param label the name of the parameter in tables and charts
+     */
+    public <T> Experiment vary(
+            String label, List<T> values, BiFunction<ScenarioBuilder, ? super T, ScenarioBuilder> change) {
+        return with(grid.with(Parameter.ofFunction(label, values, change)));
+    }
+
+    /** Adds an arm to compare with the first scenario. It is named after its scenario, or else after its protocol. */
+    public Experiment compareWith(Scenario other) {
+        return compareWith(Grid.nameOf(other), other);
+    }
+
+    /** Adds an arm with this name to compare with the first scenario. */
+    public Experiment compareWith(String arm, Scenario other) {
+        return with(grid.with(
+                new Grid.Arm(arm, (base, fixed) -> ScenarioTree.of(other).with(fixed))));
+    }
+
+    /** Adds an arm that is the first scenario with a change. */
+    public Experiment compareWith(String arm, UnaryOperator<ScenarioBuilder> change) {
+        return with(grid.with(new Grid.Arm(
+                arm,
+                (base, fixed) -> ScenarioTree.of(
+                        change.apply(base.with(fixed).bind().toBuilder()).unvalidated()))));
+    }
+
+    /** Compares every cell with the control cell, which has this value. Call it once for each varied parameter. */
+    public Experiment control(String parameter, Object value) {
+        return new Experiment(
+                grid,
+                seeds,
+                metrics,
+                Grid.append(control, parameter + "=" + Parameter.text(value)),
+                workers,
+                directory);
+    }
+
+    /** Runs every cell with the seeds from {@code first} to {@code last}, inclusive. */
+    public Experiment seeds(long first, long last) {
+        if (first > last) {
+            throw new IllegalArgumentException("first=" + first + " must be at most last=" + last);
+        }
+        return new Experiment(grid, Seeds.range(first, last), metrics, control, workers, directory);
+    }
+
+    /** Adds metrics to print, chart and compare, which replace the defaults. Estimates are available for all metrics. */
+    public Experiment measure(Metric... more) {
+        List<String> all = Stream.concat(metrics.stream(), Stream.of(more).map(Metric::name))
+                .toList();
+        return new Experiment(grid, seeds, all, control, workers, directory);
+    }
+
+    /** Executes this many runs at a time. Results do not depend on it. */
+    public Experiment parallel(int count) {
+        return new Experiment(grid, seeds, metrics, control, Sweep.requireWorkers(count), directory);
+    }
+
+    /** Saves every run and capsule in a directory, as {@code --out} does. The directory must not already contain a sweep. */
+    public Experiment saveTo(Path out) {
+        return new Experiment(grid, seeds, metrics, control, workers, out);
+    }
+
+    /**
+     * Validates every cell, then executes all runs. A failed check does not stop the experiment: it is reported on standard
+     * error, its run is saved as a capsule, and {@link ExperimentResult#assertPassed} throws.
+     *
+     * @throws IllegalArgumentException if a cell, a metric or the control is invalid
+     */
+    public ExperimentResult run() {
+        if ((grid.isComparison() || !control.isEmpty()) && seeds.count() < 2) {
+            throw new IllegalArgumentException("seeds=" + seeds + " must be at least two seeds for a comparison");
+        }
+        if (grid.isComparison() && !control.isEmpty()) {
+            throw new IllegalArgumentException("control=" + control
+                    + " must not be combined with compareWith: arms are compared with the first scenario");
+        }
+        SweepExecution execution = grid.prepare(seeds, workers);
+        MetricRegistry known = execution.plan().metrics();
+        metrics.forEach(known::require);
+        if (grid.isComparison()) {
+            SweepMeasures.requireShared(metrics, execution.plan().cells());
+            ComparisonOutput output = new ComparisonOutput(execution, metrics, ArmComparison.SMALLEST);
+            return ExperimentResult.run(execution, output, () -> Optional.of(output.differences()), directory);
+        }
+        Questions questions = new Questions(false, List.of(), control, null, false, List.of());
+        SweepAnalysis analysis = new SweepAnalysis(execution.plan(), SweepMeasures.wanted(metrics), questions);
+        return ExperimentResult.run(
+                execution, new GridOutput(execution, metrics, analysis), analysis::differences, directory);
+    }
+
+    private Experiment with(Grid changed) {
+        return new Experiment(changed, seeds, metrics, control, workers, directory);
+    }
+}

@@ -1,0 +1,115 @@
+package dev.lockstep.experiment;
+
+import com.google.common.collect.ImmutableList;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.sweep.ArmGrid;
+import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.ComputedAxis;
+import dev.lockstep.sweep.Seeds;
+import dev.lockstep.sweep.Sweep;
+import dev.lockstep.sweep.SweepExecution;
+import java.util.List;
+import java.util.function.BiFunction;
+
+/** The scenarios of an experiment: a {@link Sweep}, or an {@link ArmGrid} if there are arms. */
+record Grid(Scenario base, List<Parameter> parameters, List<Arm> arms) {
+
+    /** An arm, made from the base scenario and the assignments that apply to all arms. */
+    record Arm(String name, BiFunction<ScenarioTree, List<String>, ScenarioTree> scenario) {}
+
+    Grid with(Parameter parameter) {
+        if (parameter.name().equals(ArmGrid.ARM) || parameter.name().equals(ArmGrid.VARIANT)) {
+            throw new IllegalArgumentException(
+                    "name=" + parameter.name() + " must be changed: it is reserved for comparisons");
+        }
+        if (parameters.stream().anyMatch(other -> other.name().equals(parameter.name()))) {
+            throw new IllegalArgumentException("name=" + parameter.name() + " must be varied only once");
+        }
+        return new Grid(base, append(parameters, parameter), arms);
+    }
+
+    Grid with(Arm arm) {
+        if (arm.name().isBlank()
+                || arm.name().equals(baseName())
+                || arms.stream().anyMatch(other -> other.name().equals(arm.name()))) {
+            throw new IllegalArgumentException("arm=" + arm.name() + " must be a non-blank name that no other arm has");
+        }
+        return new Grid(base, parameters, append(arms, arm));
+    }
+
+    static <T> List<T> append(List<T> list, T item) {
+        return ImmutableList.<T>builder().addAll(list).add(item).build();
+    }
+
+    boolean isComparison() {
+        return !arms.isEmpty();
+    }
+
+    /** Validates the scenario of every cell. */
+    SweepExecution prepare(Seeds seeds, int workers) {
+        return isComparison() ? comparison(seeds, workers) : sweep(seeds, workers);
+    }
+
+    private SweepExecution sweep(Seeds seeds, int workers) {
+        Sweep sweep = Sweep.of(ScenarioTree.of(base)).seeds(seeds).parallel(workers);
+        for (Parameter parameter : parameters) {
+            ComputedAxis computed = parameter.computed();
+            if (computed == null) {
+                sweep.axis(parameter.axis());
+            } else {
+                sweep.axis(computed);
+            }
+        }
+        return sweep.prepare();
+    }
+
+    private SweepExecution comparison(Seeds seeds, int workers) {
+        ArmGrid grid = new ArmGrid();
+        for (Parameter parameter : parameters) {
+            ComputedAxis computed = parameter.computed();
+            if (computed != null) {
+                grid.axis(computed);
+            } else if (!parameter.isFixedField()) {
+                grid.axis(parameter.axis());
+            }
+        }
+        List<String> fixed = parameters.stream()
+                .filter(Parameter::isFixedField)
+                .map(parameter ->
+                        parameter.name() + "=" + parameter.axis().values().get(0))
+                .toList();
+        ScenarioTree tree = ScenarioTree.of(base);
+        grid.arm(baseName(), tree.with(fixed));
+        arms.forEach(arm -> grid.arm(arm.name(), arm.scenario().apply(tree, fixed)));
+        SweepExecution execution = grid.prepare(seeds, workers);
+        requireDifferent(execution.plan().cells());
+        return execution;
+    }
+
+    /** An arm whose change a parameter overwrites would be reported as making no difference. */
+    private void requireDifferent(List<Cell> cells) {
+        int perCell = arms.size() + 1;
+        for (int arm = 1; arm < perCell; arm++) {
+            boolean differs = false;
+            for (int first = 0; first < cells.size(); first += perCell) {
+                differs |= !cells.get(first)
+                        .scenarioHash()
+                        .equals(cells.get(first + arm).scenarioHash());
+            }
+            if (!differs) {
+                throw new IllegalArgumentException("arm=" + arms.get(arm - 1).name() + " must differ from " + baseName()
+                        + ", but it changes nothing, or a varied parameter overwrites its change");
+            }
+        }
+    }
+
+    private String baseName() {
+        return nameOf(base);
+    }
+
+    /** The name of a scenario, or of its protocol if it has none. */
+    static String nameOf(Scenario scenario) {
+        return scenario.name().equals("unnamed") ? scenario.protocol() : scenario.name();
+    }
+}

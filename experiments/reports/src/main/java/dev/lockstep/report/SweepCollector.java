@@ -1,0 +1,71 @@
+package dev.lockstep.report;
+
+import dev.lockstep.node.Internal;
+import dev.lockstep.page.Page;
+import dev.lockstep.scenario.IneffectiveFaults;
+import dev.lockstep.store.Capsule;
+import dev.lockstep.sweep.SweepPlan;
+import dev.lockstep.sweep.SweepResult;
+import dev.lockstep.sweep.SweepRun;
+import dev.lockstep.sweep.SweepSink;
+import dev.lockstep.threshold.Thresholds;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Adds to a {@link SweepOutput} what every sweep has, on the command line and in Java: a capsule for each failed run, notes on
+ * faults that had no effect, and the table of checks on the page.
+ */
+@Internal
+public final class SweepCollector implements SweepSink {
+
+    private final SweepPlan plan;
+    private final SweepOutput output;
+    private final Path capsules;
+    private final IneffectiveFaults ineffectiveFaults = new IneffectiveFaults();
+    private @Nullable Path firstCapsule;
+
+    /** A collector that writes capsules to the directory {@code capsules}, which it creates at the first failure. */
+    public SweepCollector(SweepPlan plan, SweepOutput output, Path capsules) {
+        this.plan = plan;
+        this.output = output;
+        this.capsules = capsules;
+    }
+
+    @Override
+    public void completed(SweepRun run) {
+        output.completed(run);
+        ineffectiveFaults.add(plan.axes().isEmpty() ? "" : run.cell().text(), run.result());
+        Capsule capsule = run.capsule();
+        if (capsule != null) {
+            Path file = capsule.write(capsules, "cell-" + run.cell().index());
+            if (firstCapsule == null) {
+                firstCapsule = file;
+            }
+        }
+    }
+
+    /** The capsule of the first failed run in grid order. */
+    public Optional<Path> firstCapsule() {
+        return Optional.ofNullable(firstCapsule);
+    }
+
+    /** Prints the result. */
+    public void print(PrintStream out, SweepResult result, double wallSeconds) {
+        FaultNotes.of(ineffectiveFaults).forEach(out::println);
+        output.print(out, result, wallSeconds);
+    }
+
+    /** The result as a value for JSON. */
+    public Object toJson(SweepResult result, double wallSeconds) {
+        return FaultNotes.inJson(output.toJson(result, wallSeconds), ineffectiveFaults);
+    }
+
+    /** The result as a page; {@code command} reproduces it. */
+    public Page page(SweepResult result, Thresholds thresholds, double wallSeconds, String command) {
+        Page page = output.page(result, thresholds, wallSeconds, command);
+        return SweepLines.withChecks(FaultNotes.on(page, ineffectiveFaults), result);
+    }
+}

@@ -1,0 +1,106 @@
+package dev.lockstep.metric;
+
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.RunResult;
+import java.util.OptionalDouble;
+
+/**
+ * Typed metrics: constants for those that every protocol has, and {@link #of} for all others.
+ *
+ * <pre>{@code
+ * OptionalDouble p99 = Metrics.value(Runner.run(scenario, 1), Metrics.LATENCY_P99);
+ * }</pre>
+ */
+public final class Metrics {
+
+    /** Successful operations per second. */
+    public static final Metric THROUGHPUT = common("throughput");
+
+    /** Mean latency of successful operations, in milliseconds. */
+    public static final Metric LATENCY_MEAN = common("latency.mean");
+
+    /** Median latency, in milliseconds. */
+    public static final Metric LATENCY_P50 = common("latency.p50");
+
+    /** 90th percentile of latency, in milliseconds. */
+    public static final Metric LATENCY_P90 = common("latency.p90");
+
+    /** 95th percentile of latency, in milliseconds. */
+    public static final Metric LATENCY_P95 = common("latency.p95");
+
+    /** 99th percentile of latency, in milliseconds. */
+    public static final Metric LATENCY_P99 = common("latency.p99");
+
+    /** 99.9th percentile of latency, in milliseconds. */
+    public static final Metric LATENCY_P999 = common("latency.p99.9");
+
+    /** Highest latency, in milliseconds. */
+    public static final Metric LATENCY_MAX = common("latency.max");
+
+    /** Median latency after the warm-up, in milliseconds. */
+    public static final Metric STEADY_LATENCY_P50 = common("steady.p50");
+
+    /** 99th percentile of latency after the warm-up, in milliseconds. */
+    public static final Metric STEADY_LATENCY_P99 = common("steady.p99");
+
+    /** Number of successful operations. */
+    public static final Metric OPERATIONS_SUCCEEDED = common("operationsSucceeded");
+
+    /** Fraction of the invoked operations that succeeded. */
+    public static final Metric SUCCESS_RATIO = common("succeededShare");
+
+    /** Fraction of the time under load without an outage. */
+    public static final Metric AVAILABILITY = common("availability");
+
+    /** Total length of the outages that clients saw, in seconds. */
+    public static final Metric DOWNTIME = common("downtimeSeconds");
+
+    /** Longest outage that clients saw, in seconds. */
+    public static final Metric LONGEST_DOWNTIME = common("longestDowntimeSeconds");
+
+    /** Longest time from a fault until throughput recovered, in seconds. */
+    public static final Metric RECOVERY_TIME = common("recoveryMaxSeconds");
+
+    /** Number of messages sent. */
+    public static final Metric MESSAGES = common("messages");
+
+    /** Number of bytes sent. */
+    public static final Metric BYTES = common("bytes");
+
+    /** Messages sent per successful operation. */
+    public static final Metric MESSAGES_PER_OPERATION = common("messagesPerOperation");
+
+    /** Bytes sent per successful operation. */
+    public static final Metric BYTES_PER_OPERATION = common("bytesPerOperation");
+
+    /** CPU utilization of the busiest replica, from 0 to 1. */
+    public static final Metric CPU_UTILIZATION = common("cpuMaxShare");
+
+    /** NIC utilization of the busiest replica, from 0 to 1. */
+    public static final Metric NIC_UTILIZATION = common("networkCardMaxShare");
+
+    /** Disk utilization of the busiest replica, from 0 to 1. */
+    public static final Metric DISK_UTILIZATION = common("diskMaxShare");
+
+    private Metrics() {}
+
+    /**
+     * A metric of a built-in or third-party protocol, by a name or alias from {@code lockstep list metrics}.
+     *
+     * @throws IllegalArgumentException with the closest names, if the protocol or the metric is unknown
+     */
+    public static Metric of(String protocol, String name) {
+        return MetricRegistry.of(Protocols.named(protocol)).require(name);
+    }
+
+    /** The value of a metric in a run, in the metric's unit; empty if it was not measured, which is not the value zero. */
+    public static OptionalDouble value(RunResult result, Metric metric) {
+        Number value = MetricValues.of(result).get(metric.name());
+        return value == null ? OptionalDouble.empty() : OptionalDouble.of(value.doubleValue());
+    }
+
+    private static Metric common(String name) {
+        return MetricRegistry.common().require(name);
+    }
+}
