@@ -53,6 +53,21 @@ class LabPageTest {
         }
     }
 
+    @Test
+    void theFirstClickStartsARunWithLoad() throws Exception {
+        try (LabServer server = new LabServer(new LabServer.Settings("127.0.0.1", 0, null, 1, null), complaint -> {})) {
+            browser().open(URI.create("http://127.0.0.1:" + server.port() + "/#/start"), DESKTOP, false);
+            await("document.getElementById('field-nodes')");
+            press("Start");
+            look("first", "dd.good", "all checks held", DESKTOP);
+            assertThat(browser()
+                            .evaluate("parseFloat(document.querySelectorAll('dd')[1].textContent)")
+                            .doubleValue())
+                    .as("operations per second")
+                    .isPositive();
+        }
+    }
+
     private static void runThrough(URI address, int width, boolean isDark) throws Exception {
         Browser page = browser();
         page.open(address, width, isDark);

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.sun.net.httpserver.HttpServer;
+import dev.lockstep.cli.Lockstep;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.recording.HistoryFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
@@ -28,6 +31,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +85,39 @@ class LabServerTest {
                         .doubleValue())
                 .isGreaterThan(90);
         assertThat(get("/report?run=" + run).body()).contains("<h1>raft-quorums</h1>", "All runs", "Operations");
+    }
+
+    @Test
+    void thePreselectedScenarioHasLoadAndARunEndsWithItsTotals() throws Exception {
+        start(null);
+        JsonNode scenarios = json(get("/api/scenarios")).get("scenarios");
+        assertThat(scenarios.at("/0/hasLoad").booleanValue()).isTrue();
+        assertThat(scenarios.get(scenarios.size() - 1).get("hasLoad").booleanValue())
+                .isFalse();
+        JsonNode ended = ended(post("/api/start", QUORUMS.formatted("", "")));
+        assertThat(ended.at("/total/operationsPerSecond").doubleValue()).isGreaterThan(90);
+        assertThat(get("/report?run=" + ended.get("session").textValue() + "/0").statusCode())
+                .isEqualTo(200);
+    }
+
+    @Test
+    @Tag("slow")
+    void aRunOnRealThreadsHasAReport() throws Exception {
+        String[] real = {
+            "real",
+            "raft-quorums",
+            "--duration",
+            "2s",
+            "--history",
+            folder.resolve("history.duckdb").toString()
+        };
+        PrintStream ignored = new PrintStream(OutputStream.nullOutputStream(), true, StandardCharsets.UTF_8);
+        Lockstep.execute(real, ignored, ignored);
+        start(null);
+        String session = json(get("/api/sessions")).at("/sessions/0/session").textValue();
+        assertThat(get("/report?run=" + session + "/1").body())
+                .contains("<h1>raft-quorums on real threads</h1>", "p99 latency (ms)", "JVM total", "raft-safety")
+                .contains("lockstep real raft-quorums --duration 2s");
     }
 
     @Test

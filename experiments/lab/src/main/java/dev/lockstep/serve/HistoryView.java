@@ -9,10 +9,15 @@ import dev.lockstep.history.HistoryStore;
 import dev.lockstep.history.RunRow;
 import dev.lockstep.history.SessionRow;
 import dev.lockstep.history.StoredRunResult;
+import dev.lockstep.metric.MetricLabel;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.page.Page;
 import dev.lockstep.recording.HistoryFiles;
+import dev.lockstep.report.RealPage;
 import dev.lockstep.report.RunPage;
+import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.threshold.Thresholds;
 import java.lang.reflect.RecordComponent;
@@ -65,33 +70,42 @@ final class HistoryView {
         answer.put("succeededPerSecond", stored.result().path("succeededPerSecond"));
         answer.put("latency", stored.result().path("latency"));
         answer.put("scenario", stored.scenario());
+        answer.put("labels", labels(stored));
         return answer;
     }
 
-    /** The report of a run in virtual time. */
+    private static Map<String, String> labels(StoredRunResult stored) {
+        MetricRegistry metrics = MetricRegistry.ofStored(stored.scenario());
+        Map<String, String> labels = new LinkedHashMap<>();
+        stored.run()
+                .figures()
+                .keySet()
+                .forEach(name -> labels.put(name, MetricLabel.of(metrics, name).title()));
+        return labels;
+    }
+
+    /** The report of a run, simulated or on real threads. */
     Page report(String id) {
         StoredRunResult stored = stored(id);
         RunRow run = stored.run();
-        if (!run.clock().equals("virtual")) {
-            throw new Refusal(
-                    UNKNOWN, "run=" + id + " ran on real threads; reports are available for simulated runs only");
-        }
         try {
-            RunResult result = LockstepMapper.json().bind(whole(stored.result()), RunResult.class);
-            return RunPage.of(
-                    ScenarioTree.of(stored.scenario()).bind(),
-                    result,
-                    Thresholds.none(),
-                    "lockstep run " + run.scenario() + " --seed " + run.seed());
+            Scenario scenario = ScenarioTree.of(stored.scenario()).bind();
+            if (run.clock().equals("virtual")) {
+                String command = "lockstep run " + run.scenario() + " --seed " + run.seed();
+                return RunPage.of(scenario, bind(stored.result(), RunResult.class), Thresholds.none(), command);
+            }
+            SessionRow session = ask(store -> store.session(id.substring(0, id.lastIndexOf('/'))));
+            return RealPage.ofStored(
+                    scenario, bind(stored.result(), RealResult.class), "lockstep " + session.command());
         } catch (IllegalArgumentException e) {
             throw new Refusal(UNKNOWN, "run=" + id + " cannot be shown by this version: " + e.getMessage());
         }
     }
 
     /** A result with empty collections where its version had none, and where the history has left out what is long. */
-    private static JsonNode whole(JsonNode result) {
+    private static <R extends Record> R bind(JsonNode result, Class<R> type) {
         ObjectNode whole = result.deepCopy();
-        for (RecordComponent component : RunResult.class.getRecordComponents()) {
+        for (RecordComponent component : type.getRecordComponents()) {
             if (whole.path(component.getName()).isMissingNode()) {
                 if (List.class.isAssignableFrom(component.getType())) {
                     whole.putArray(component.getName());
@@ -100,7 +114,7 @@ final class HistoryView {
                 }
             }
         }
-        return whole;
+        return LockstepMapper.json().bind(whole, type);
     }
 
     private StoredRunResult stored(String id) {

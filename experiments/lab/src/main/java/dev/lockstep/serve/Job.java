@@ -38,6 +38,7 @@ final class Job implements ProgressListener {
     private List<String> messages = List.of();
     private List<CheckResult> checks = List.of();
     private List<ThresholdOutcome> crossed = List.of();
+    private LiveMeasure.@Nullable Stretch total;
 
     /** Where a run is. {@code HELD} means that nothing failed; {@link View#status} says whether anything was decided. */
     enum State {
@@ -59,6 +60,8 @@ final class Job implements ProgressListener {
      * @param status the verdict over the checks; null until there is a result
      * @param verdict the same in words
      * @param checks the outcome of each check
+     * @param hasLoad whether the scenario has clients
+     * @param total what clients got in the whole run; null until there is a result
      */
     record View(
             String id,
@@ -74,7 +77,9 @@ final class Job implements ProgressListener {
             List<String> alerts,
             @Nullable CheckStatus status,
             @Nullable String verdict,
-            List<CheckResult> checks) {}
+            List<CheckResult> checks,
+            boolean hasLoad,
+            LiveMeasure.@Nullable Stretch total) {}
 
     /**
      * A run that waits for its turn.
@@ -122,6 +127,7 @@ final class Job implements ProgressListener {
         result.undecided().forEach(part -> findings.add(part.check() + " is " + part.text()));
         synchronized (this) {
             checks = result.checks();
+            total = LiveMeasure.total(result);
             end(isGood ? State.HELD : State.FAILED, findings);
         }
     }
@@ -191,7 +197,9 @@ final class Job implements ProgressListener {
                 crossed.stream().map(one -> one.threshold() + " " + one.text()).toList(),
                 checks.isEmpty() ? null : CheckStatus.of(checks),
                 checks.isEmpty() ? null : CheckText.verdict(checks),
-                checks);
+                checks,
+                ScenarioForm.hasLoad(scenario),
+                total);
     }
 
     /** The last stretch; null before the first. */

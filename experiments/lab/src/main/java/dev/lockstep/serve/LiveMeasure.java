@@ -4,6 +4,7 @@ import dev.lockstep.host.Observer;
 import dev.lockstep.measure.PendingOperations;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.scenario.RunResult;
 import java.util.List;
 import org.HdrHistogram.Histogram;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,17 @@ final class LiveMeasure implements Observer {
                 unsuccessful++;
             }
         }
+    }
+
+    /** A finished run as one stretch. */
+    static Stretch total(RunResult result) {
+        boolean hasLatency = result.latency().count() > 0;
+        return new Stretch(
+                result.virtualSeconds(),
+                result.operationsPerSecond(),
+                hasLatency ? result.latency().p50Millis() : null,
+                hasLatency ? result.latency().p99Millis() : null,
+                result.operations().failed() + result.operations().abandoned());
     }
 
     /** What there was since the last call. */

@@ -22,6 +22,9 @@ final class ScenarioForm {
     static final String SEED = "seed";
     static final String THRESHOLDS = "thresholds";
 
+    /** It has load and faults, so its charts show something, and it takes a few seconds. */
+    private static final String PRESELECTED = "raft-across-regions";
+
     /** A list that is longer, such as a trace, is nothing to edit in fields. */
     private static final int MOST_ITEMS = 20;
 
@@ -69,11 +72,20 @@ final class ScenarioForm {
     /** A wish that can be fulfilled, or what is wrong with it. */
     record Checked(@Nullable Scenario scenario, long seed, Thresholds thresholds, List<Mistake> mistakes) {}
 
-    /** The scenarios that there are. */
-    static List<Map<String, String>> scenarios() {
+    /** An entry of the catalog. Without client load, a run has no throughput or latency to chart. */
+    record Choice(String name, String description, boolean hasLoad) {}
+
+    /** The scenarios of the catalog, the one that the form preselects first. */
+    static List<Choice> scenarios() {
         return Catalog.all().stream()
-                .map(entry -> Map.of("name", entry.name(), "description", entry.description()))
+                .map(entry -> new Choice(entry.name(), entry.description(), hasLoad(entry.scenario())))
+                .sorted(Comparator.comparing((Choice choice) -> !choice.name().equals(PRESELECTED))
+                        .thenComparing(choice -> !choice.hasLoad()))
                 .toList();
+    }
+
+    static boolean hasLoad(Scenario scenario) {
+        return scenario.clients() > 0;
     }
 
     /** The fields of a scenario, by path. */

@@ -41,6 +41,7 @@ const stateText = job => job.state === "HELD" ? "no check failed" : job.state.to
 const minute = time => time.slice(0, 16).replace("T", " ");
 const link = (href, text) => h("a", {href}, text);
 const sessionLink = id => "#/session/" + encodeURIComponent(id);
+const reportLink = run => "/report?run=" + encodeURIComponent(run);
 
 function table(columns, rows) {
   const cells = (row, tag) => row.map((cell, index) => h(tag, {
@@ -158,9 +159,9 @@ async function runs() {
       && (!failed.value || session.exitCode !== 0)
       && (session.subject + " " + session.command + " " + session.session).toLowerCase().includes(wanted));
     list.replaceChildren(found.length === 0
-      ? h("p", {}, sessions.length === 0 ? "No runs yet. Start one here or from the command line." : "No runs match the filter.")
+      ? h("p", {}, sessions.length === 0 ? ["No runs yet. ", link("#/start", "Start one here"), " or from the command line."] : "No runs match the filter.")
       : table([{name: ""}, {name: "subject"}, {name: "command"}, {name: "started, UTC", optional: true}, {name: "runs", figure: true, optional: true},
-          {name: "outcome"}, {name: "op/s", figure: true, optional: true}, {name: "p99, ms", figure: true, optional: true}, {name: "commit", optional: true}],
+          {name: "outcome"}, {name: "op/s", figure: true, optional: true}, {name: "p99 (ms)", figure: true, optional: true}, {name: "commit", optional: true}],
         found.map(session => [
           session.runs === 1 ? choice("s:" + session.session, session.subject + " of " + minute(session.startedAt)) : "",
           link(sessionLink(session.session), session.subject), session.kind, minute(session.startedAt),
@@ -175,7 +176,7 @@ async function runs() {
 
 const setting = (row, isShown = () => true) => Object.entries(row.parameters).filter(([name]) => isShown(name))
   .map(([name, value]) => name === "arm" ? value : name + "=" + value).join(" ");
-const figureColumns = [{name: "op/s", figure: true}, {name: "p50, ms", figure: true, optional: true}, {name: "p99, ms", figure: true}];
+const figureColumns = [{name: "op/s", figure: true}, {name: "p50 (ms)", figure: true, optional: true}, {name: "p99 (ms)", figure: true}];
 const figureCells = figures => [figures.operationsPerSecond, figures.latencyP50Millis, figures.latencyP99Millis].map(value => number(value));
 const firstOf = (listed, all) => listed < all ? h("p", {}, "The first " + number(listed) + " of " + number(all) + " runs.") : null;
 
@@ -191,7 +192,7 @@ function settingsOf(one, settings) {
 function runsOf(all) {
   return table([{name: ""}, {name: "run"}, {name: "seed", figure: true}, {name: "checks"}, ...figureColumns],
     all.map(run => [choice("r:" + run.run, run.scenario + " " + setting(run) + " seed " + run.seed),
-      run.clock === "virtual" ? link("/report?run=" + encodeURIComponent(run.run), "report") : "real threads", String(run.seed),
+      link(reportLink(run.run), run.clock === "virtual" ? "report" : "report (real threads)"), String(run.seed),
       runOutcome(run), ...figureCells(run.figures)]));
 }
 
@@ -224,6 +225,7 @@ async function compare(first, second) {
   const sides = [await resolved(first), await resolved(second)];
   const names = ["A", "B"];
   const figures = [...new Set(sides.flatMap(side => Object.keys(side.run.figures)))];
+  const labels = Object.assign({}, ...sides.map(side => side.labels));
   const fields = sides.map(side => leaves(side.scenario));
   const different = [...new Set(fields.flatMap(Object.keys))].filter(name => fields[0][name] !== fields[1][name] && name !== "description");
   const change = (a, b) => {
@@ -235,7 +237,7 @@ async function compare(first, second) {
   requestAnimationFrame(() => {
     const drawn = charts(plots);
     leave = drawn.close;
-    const throughput = drawn.add("Throughput over virtual time", "op/s", {name: "seconds"});
+    const throughput = drawn.add("Throughput over time", "op/s", {name: "seconds"});
     throughput.series = sides.map((side, index) => ({name: names[index], data: side.succeededPerSecond.map((value, second) => [second + 0.5, value])}));
     throughput.draw();
     const percentiles = ["p50", "p75", "p90", "p95", "p99", "p999", "p9999", "max"];
@@ -247,14 +249,14 @@ async function compare(first, second) {
   });
   return [h("h1", {}, "Two runs"),
     sides.map((side, index) => h("p", {}, h("strong", {}, names[index] + "  "),
-      link("/report?run=" + encodeURIComponent(side.run.run), side.run.scenario), ", seed " + side.run.seed + ", " + minute(side.run.finishedAt) + ", ",
+      link(reportLink(side.run.run), side.run.scenario), ", seed " + side.run.seed + ", " + minute(side.run.finishedAt) + ", ",
       runOutcome(side.run))),
     plots, h("h2", {}, "Scenario differences"),
     different.length === 0 ? h("p", {}, "The scenarios are the same.")
       : table([{name: "field"}, {name: "A"}, {name: "B"}], different.slice(0, 100).map(name => [name, fields[0][name] || "", fields[1][name] || ""])),
     h("h2", {}, "Metrics"),
     table([{name: "metric"}, {name: "A", figure: true}, {name: "B", figure: true}, {name: "change", figure: true}],
-      figures.map(name => { const [a, b] = sides.map(side => side.run.figures[name]); return [name, number(a, 4), number(b, 4), change(a, b)]; }))];
+      figures.map(name => { const [a, b] = sides.map(side => side.run.figures[name]); return [labels[name], number(a, 4), number(b, 4), change(a, b)]; }))];
 }
 
 async function start(wanted) {
@@ -262,7 +264,8 @@ async function start(wanted) {
   const form = h("div", {});
   const about = h("p", {});
   const message = h("p", {class: "mistake", role: "alert"});
-  const select = h("select", {id: "scenario", onchange: () => load()}, scenarios.map(one => h("option", {value: one.name}, one.name)));
+  const group = (label, hasLoad) => h("optgroup", {label}, scenarios.filter(one => one.hasLoad === hasLoad).map(one => h("option", {value: one.name}, one.name)));
+  const select = h("select", {id: "scenario", onchange: () => load()}, group("With client load", true), group("Without client load", false));
   if (scenarios.some(one => one.name === wanted)) select.value = wanted;
   const go = h("button", {class: "main", onclick: () => send("/api/start")}, "Start");
   let inputs = new Map();
@@ -329,10 +332,10 @@ async function watch(id) {
   const first = await ask("/api/job?id=" + encodeURIComponent(id));
   const state = h("dd", {"aria-live": "polite"});
   const bar = h("progress", {max: 1, "aria-label": "Progress"});
-  const values = {"op/s": h("dd", {}), "p99, ms": h("dd", {}), "not successful": h("dd", {}), events: h("dd", {})};
+  const values = {"op/s": h("dd", {}), "p99 (ms)": h("dd", {}), "not successful": h("dd", {}), events: h("dd", {})};
   const stop = h("button", {onclick: async () => { stop.disabled = true; await ask("/api/stop", {id}); }}, "Stop");
   const end = h("div", {});
-  const plots = h("div", {});
+  const plots = h("div", {hidden: !first.hasLoad});
   const all = [];
   let timer = 0;
   let isLeft = false;
@@ -342,13 +345,13 @@ async function watch(id) {
   let latency;
   function show(job) {
     job.stretches.forEach(stretch => { all.push(stretch); unsuccessful += stretch.unsuccessful; });
-    const last = all[all.length - 1] || {};
+    const last = job.total || all[all.length - 1] || {};
     const isOpen = job.state === "HELD" && job.status !== "PASSED";
-    state.textContent = isOpen ? job.verdict : stateText(job);
+    state.textContent = job.state === "HELD" ? job.verdict : stateText(job);
     state.className = isOpen ? "warning" : {HELD: "good", FAILED: "bad", STOPPED: "warning"}[job.state] || "";
     bar.value = job.progress;
     values["op/s"].textContent = number(last.operationsPerSecond);
-    values["p99, ms"].textContent = number(last.p99Millis);
+    values["p99 (ms)"].textContent = number(last.p99Millis);
     values["not successful"].textContent = number(unsuccessful);
     values.events.textContent = number(job.events);
     throughput.series = [{name: "successful", data: all.map(one => [one.untilSeconds, one.operationsPerSecond])}];
@@ -360,7 +363,7 @@ async function watch(id) {
     if (isOver) end.replaceChildren(...[...job.messages, ...job.alerts].map(text => h("p", {class: isOpen ? "verdict warning" : "verdict bad"}, text)),
       h("ul", {}, job.checks.map(check => h("li", {}, check.name + ": " + check.status.toLowerCase().replace("_", " ")
         + " (" + (check.reason || check.unit + ": " + number(check.examined)) + ")"))),
-      h("p", {}, job.session && job.state !== "STOPPED" ? link(sessionLink(job.session), "Open the report") : "", "  ", link("#/start/" + encodeURIComponent(job.scenario), "Start another")));
+      h("p", {}, job.session && job.total ? link(reportLink(job.session + "/0"), "Open the report") : "", "  ", link("#/start/" + encodeURIComponent(job.scenario), "Start another")));
     return isOver;
   }
   async function follow() {
@@ -381,7 +384,9 @@ async function watch(id) {
   });
   return [h("h1", {}, first.scenario), h("p", {}, "seed " + first.seed), bar,
     h("dl", {class: "facts"}, h("div", {}, h("dt", {}, "state"), state),
-      Object.entries(values).map(([name, value]) => h("div", {}, h("dt", {}, name), value))), stop, end, plots];
+      Object.entries(values).filter(([name]) => first.hasLoad || name === "events").map(([name, value]) => h("div", {}, h("dt", {}, name), value))),
+    stop, first.hasLoad ? null : h("p", {}, "This scenario has no clients, so there is no throughput or latency to chart. The report has the protocol's metrics."),
+    end, plots];
 }
 
 const pages = {"": runs, session, compare, start, watch: id => id ? watch(id) : jobs()};

@@ -1,7 +1,9 @@
 package dev.lockstep.report;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
 import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.threshold.Thresholds;
 
@@ -12,10 +14,20 @@ public final class RealPage {
 
     /** The page of a run; {@code command} reproduces it. */
     public static Page of(Scenario scenario, Comparison comparison, Thresholds thresholds, String command) {
-        String subtitle = scenario.description() + "\nseed " + comparison.real().seed();
-        return RealReport.content(comparison)
-                .thresholds(thresholds)
-                .scenario(RealReport.NOT_REPRODUCIBLE, scenario)
-                .page(scenario.name() + " on real threads", subtitle, command);
+        return page(RealReport.content(comparison).thresholds(thresholds), scenario, comparison.real(), command);
+    }
+
+    /** The page of a stored run, without its simulation. */
+    @Internal
+    public static Page ofStored(Scenario scenario, RealResult result, String command) {
+        return page(RealReport.content(result), scenario, result, command);
+    }
+
+    private static Page page(Report report, Scenario scenario, RealResult result, String command) {
+        return report.scenario(RealReport.NOT_REPRODUCIBLE, scenario)
+                .page(
+                        scenario.name() + " on real threads",
+                        scenario.description() + "\nseed " + result.seed(),
+                        command);
     }
 }

@@ -2,6 +2,8 @@ package dev.lockstep.report;
 
 import dev.lockstep.host.DropReason;
 import dev.lockstep.measure.LatencyHistogram;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.MetricValues;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
@@ -14,6 +16,7 @@ import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Violation;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -39,6 +42,15 @@ public final class RealReport {
     /** More replicas than these are added up. */
     private static final int MOST_ROWS = 16;
 
+    private static final List<String> SUMMARY = List.of(
+            "operationsPerSecond",
+            "latencyP50Millis",
+            "latencyP99Millis",
+            "latencyMaxMillis",
+            "operationsSucceeded",
+            "operationsFailed",
+            "operationsAbandoned");
+
     private RealReport() {}
 
     /** Prints both sides and what differs. */
@@ -56,14 +68,41 @@ public final class RealReport {
         }
         report.section("Administration").table(RunReport.administration(real.administration()));
         report.section(Report.RESULT).table(figures.rows());
+        addResources(report, real, comparison.virtual().result());
+        addChecks(report.gap().findings(figures.differences()).gap(), comparison);
+        return report;
+    }
+
+    /** A run on its own, as the run database stores it. */
+    static Report content(RealResult real) {
+        Report report = new Report(Report.RESULT).banner(Verdicts.of(real.checks()));
+        report.findings(
+                real.violations().stream().map(Violation::textOnRealThreads).toList());
+        report.findings(real.undecided().stream().map(UndecidedText::of).toList());
+        report.findings(FaultNotes.of(real.faults())).table(summary(real)).checks(CheckSummary.of(real.checks()));
+        addCharts(report, real, null);
+        addResources(report, real, null);
+        return report.section("Administration").table(RunReport.administration(real.administration()));
+    }
+
+    private static TextTable summary(RealResult real) {
+        Map<String, Number> values = MetricValues.of(real.asRunResult());
+        MetricLabels labels = new MetricLabels(MetricRegistry.common());
+        TextTable table = new TextTable().text("metric").figures("value");
+        for (String name : SUMMARY) {
+            Number value = values.get(name);
+            table.row(labels.title(name), value == null ? Figures.NONE : Figures.of(value));
+        }
+        return table;
+    }
+
+    private static void addResources(Report report, RealResult real, @Nullable RunResult virtual) {
         ResourceUse use = real.resources();
         if (use == null) {
             report.gap().prose("the run ended before the measurement started");
         } else {
-            report.table(threads(use)).gap().aligned(machine(comparison, use.garbage()));
+            report.table(threads(use)).gap().aligned(machine(real, use.garbage(), virtual));
         }
-        addChecks(report.gap().findings(figures.differences()).gap(), comparison);
-        return report;
     }
 
     private static void addChecks(Report report, Comparison comparison) {
@@ -85,10 +124,13 @@ public final class RealReport {
 
     /** Adds sections on latency, throughput and resources, where they were measured. */
     static void addCharts(Report report, Comparison comparison) {
-        RealResult real = comparison.real();
+        addCharts(report, comparison.real(), comparison.virtual().result());
+    }
+
+    private static void addCharts(Report report, RealResult real, @Nullable RunResult virtual) {
         Supplier<TimeCharts> time = () -> new TimeCharts(real.asRunResult(), "time");
-        if (real.latency().count() > 0) {
-            report.section("Latency").charts(() -> latencyCharts(comparison));
+        if (real.latency().count() > 0 && !real.latencyHistogram().isEmpty()) {
+            report.section("Latency").charts(() -> latencyCharts(real, virtual));
             report.section("Over time").charts(() -> time.get().throughputAndLatency());
         }
         report.section("Resources").charts(() -> time.get().resources(real.samples(), real.measuredFromSeconds()));
@@ -153,16 +195,12 @@ public final class RealReport {
                 callbacks);
     }
 
-    /** What the run had and how the machine bore it, in lines. */
-    private static List<String> machine(Comparison comparison, GarbageUse garbage) {
-        RealResult real = comparison.real();
+    /** Threads, heap and scheduling delays. A run without its simulation is a stored one, possibly from another machine. */
+    private static List<String> machine(RealResult real, GarbageUse garbage, @Nullable RunResult virtual) {
         Lateness late = real.lateness();
         List<String> lines = new ArrayList<>();
-        lines.add(String.format(
-                Locale.ROOT,
-                "threads      %s, on %d cores",
-                real.threads(),
-                Runtime.getRuntime().availableProcessors()));
+        String cores = ", on " + Runtime.getRuntime().availableProcessors() + " cores";
+        lines.add("threads      " + real.threads() + (virtual == null ? "" : cores));
         lines.add("heap         " + collections(garbage));
         HeapUse heap = real.heap();
         if (heap != null) {
@@ -182,10 +220,10 @@ public final class RealReport {
         }
         lines.add(String.format(
                 Locale.ROOT,
-                "time         %.1f s, measured from %.1f s; the simulation took %.2f s",
+                "time         %.1f s, measured from %.1f s%s",
                 real.seconds(),
                 real.measuredFromSeconds(),
-                comparison.virtual().result().wallSeconds()));
+                virtual == null ? "" : "; the simulation took " + Figures.hundredths(virtual.wallSeconds()) + " s"));
         return lines;
     }
 
@@ -225,11 +263,10 @@ public final class RealReport {
     }
 
     /** Both distributions in one picture. */
-    private static List<Chart> latencyCharts(Comparison comparison) {
+    private static List<Chart> latencyCharts(RealResult real, @Nullable RunResult virtual) {
         Map<String, LatencyHistogram> both = new LinkedHashMap<>();
-        both.put("real threads", LatencyHistogram.parse(comparison.real().latencyHistogram()));
-        RunResult virtual = comparison.virtual().result();
-        if (virtual.latency().count() > 0) {
+        both.put("real threads", LatencyHistogram.parse(real.latencyHistogram()));
+        if (virtual != null && virtual.latency().count() > 0) {
             both.put("virtual time", LatencyHistogram.parse(virtual.latencyHistogram()));
         }
         return List.of(RunCharts.percentiles(both, Map.of()), RunCharts.cumulative(both));

@@ -169,6 +169,21 @@ class CompareCommandTest {
         assertThat(output.err).contains(message);
     }
 
+    @Test
+    void pagesOpenWithChartsThatHaveLabelsAndTicksAtTheSweptValues() throws IOException {
+        Path page = folder.resolve("page.html");
+        for (String command : List.of("compare echo-test --arm " + SLOWER, "sweep echo-test")) {
+            String options = " --set nodes=3,7 --seeds 1..2 --measure latency.p99 --report";
+            Output output = run(Stream.concat(Stream.of((command + options).split(" ")), Stream.of(page.toString()))
+                    .toArray(String[]::new));
+            assertThat(output.out).contains("latencyP99Millis");
+            String html = Files.readString(page);
+            assertThat(html.substring(html.indexOf("<main>"), html.indexOf("<table>")))
+                    .contains("<figcaption>p99 latency (ms) by nodes</figcaption>");
+            assertThat(html).containsPattern("\"categories\":\\[\"3.0\",\"7.0\"]");
+        }
+    }
+
     private static Output compare(String... args) {
         return run(Stream.concat(Stream.of("compare", "echo-test"), Stream.of(args))
                 .toArray(String[]::new));
