@@ -13,7 +13,7 @@
 
   <artifactId>property-tests</artifactId>
   <name>Lockstep property tests</name>
-  <description>Scenarios and fault plans for property tests with jqwik.</description>
+  <description>Step tests with JUnit, and property tests with jqwik.</description>
 
   <properties>
     <fixtures.phase>generate-test-sources</fixtures.phase>
@@ -32,10 +32,16 @@
       <scope>provided</scope>
     </dependency>
     <dependency>
-      <!-- Runs properties that are meant to fail, in tests of what they print. -->
+      <!-- Likewise for step tests. -->
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter-api</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <!-- The build tool or IDE that runs the tests brings it along. -->
       <groupId>org.junit.platform</groupId>
       <artifactId>junit-platform-launcher</artifactId>
-      <scope>test</scope>
+      <scope>provided</scope>
     </dependency>
   </dependencies>
 

@@ -67,6 +67,7 @@ final class Architecture {
             "cli",
             "catalog",
             "property",
+            "cluster",
             "architecture");
 
     private final String base;

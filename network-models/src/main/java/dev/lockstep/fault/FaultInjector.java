@@ -1,6 +1,8 @@
 package dev.lockstep.fault;
 
+import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.host.Host;
+import dev.lockstep.host.HostAction;
 import dev.lockstep.network.ActiveRule;
 import dev.lockstep.network.LinkRule;
 import dev.lockstep.network.ModeledNetwork;
@@ -46,7 +48,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FaultInjector {
 
-    private final FaultPlan plan;
+    private static final Supplier<@Nullable String> NOT_BEGUN = () -> "the run ended before it";
+
+    private FaultPlan plan;
     private final Cluster cluster;
     private final Roles roles;
     private final ModeledNetwork network;
@@ -54,7 +58,8 @@ public final class FaultInjector {
     private final NodeEffects nodeEffects;
     private final ByzantineEffects byzantineEffects;
     private final List<Fault> resolved;
-    private final int[] ranks;
+    private int[] ranks;
+    private final Behaviours behaviours;
     private final OpenWindows open = new OpenWindows();
 
     /** By position in the plan: why the fault has had no effect, or null if it has had one. */
@@ -75,9 +80,10 @@ public final class FaultInjector {
         this.host = host;
         this.nodeEffects = new NodeEffects(host, open, hindrances);
         this.byzantineEffects = new ByzantineEffects(host, adversary);
+        this.behaviours = adversary.behaviours();
         this.resolved = new ArrayList<>(plan.faults());
         this.ranks = ranks(plan.faults());
-        this.outcomes = new ArrayList<>(Collections.nCopies(plan.size(), () -> "the run ended before it"));
+        this.outcomes = new ArrayList<>(Collections.nCopies(plan.size(), NOT_BEGUN));
     }
 
     /**
@@ -122,6 +128,35 @@ public final class FaultInjector {
             host.schedule(plan.faults().get(i).at().toNanos(), at -> injector.begin(index));
         }
         return injector;
+    }
+
+    /**
+     * Appends a fault to the plan of a run that is in progress, and whose nodes all have the wrappers that it needs.
+     *
+     * @return the action that begins the fault, which the caller runs at the fault's time
+     * @throws IllegalArgumentException if the fault does not fit the cluster or its roles
+     */
+    @Internal
+    public HostAction add(Fault fault) {
+        FaultPlan.of(fault).validate(cluster, roles.names(), behaviours);
+        int index = plan.size();
+        plan = plan.with(fault);
+        ranks = ranks(plan.faults());
+        resolved.add(fault);
+        outcomes.add(NOT_BEGUN);
+        return at -> begin(index);
+    }
+
+    /** The plan as it was installed, followed by the faults that were added. */
+    @Internal
+    public FaultPlan plan() {
+        return plan;
+    }
+
+    /** The faults that have begun and are not over, with their roles resolved. */
+    @Internal
+    public List<Fault> activeFaults() {
+        return open.all().stream().map(ActiveFault::fault).toList();
     }
 
     /**

@@ -29,6 +29,13 @@ public final class Hindrances implements Observer {
         nodes.stream().forEach(node -> byNode.put(node, new Hindrance()));
     }
 
+    /** For all nodes, in a run whose faults are not known in advance. */
+    public Hindrances(Cluster cluster) {
+        for (int node = 0; node < cluster.size(); node++) {
+            byNode.put(node, new Hindrance());
+        }
+    }
+
     /** What builds a node, in place of its own factory. */
     public NodeFactory over(int node, NodeFactory factory) {
         Hindrance hindrance = byNode.get(node);

@@ -10,6 +10,7 @@ import dev.lockstep.node.Node;
 import dev.lockstep.node.Timer;
 import dev.lockstep.trace.Dispatch;
 import dev.lockstep.trace.DispatchListener;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,10 @@ final class Processor {
     private final NodeWatch watch;
     private @Nullable DispatchListener listener;
     private @Nullable Scheduler scheduler;
+    private @Nullable IntPredicate interceptor;
+
+    /** Whether there is a listener or an interceptor: a run with neither tests one flag per arrival. */
+    private boolean isObserved;
 
     Processor(
             NodeTable nodes,
@@ -58,6 +63,13 @@ final class Processor {
     void listen(@Nullable DispatchListener listener) {
         this.listener = listener;
         sender.listen(listener);
+        isObserved = listener != null || interceptor != null;
+    }
+
+    /** Offers each entry that arrives from the network to a predicate, which returns whether it takes the entry over. */
+    void intercept(IntPredicate interceptor) {
+        this.interceptor = interceptor;
+        isObserved = true;
     }
 
     void shareCores(Scheduler scheduler) {
@@ -66,23 +78,56 @@ final class Processor {
 
     /** A message arrives at its node. */
     void arrive(int entry, long nowNanos) {
-        int to = slab.to(entry);
-        int from = slab.from(entry);
-        boolean gone = !nodes.isUp(to) || (from == to && slab.next(entry) != nodes.incarnation(to));
-        if (gone) {
-            if (from >= 0 && from != to) {
-                sender.traffic().dropped(DropReason.RECEIVER_DOWN);
-                if (listener != null) {
-                    listener.lost(
-                            nowNanos, from, to, slab.heldMessage(entry), DropReason.RECEIVER_DOWN, slab.cause(entry));
-                }
+        if (isObserved) {
+            if (!isIntercepted(entry)) {
+                deliver(entry, nowNanos);
             }
-            slab.release(entry);
+        } else if (isGone(entry)) {
+            drop(entry, nowNanos, DropReason.RECEIVER_DOWN);
+        } else {
+            accept(entry, nowNanos);
+        }
+    }
+
+    /** A message arrives without passing the interceptor. */
+    void deliver(int entry, long nowNanos) {
+        if (isGone(entry)) {
+            drop(entry, nowNanos, DropReason.RECEIVER_DOWN);
             return;
         }
         if (listener != null) {
-            listener.arrived(nowNanos, from, to, slab.heldMessage(entry));
+            listener.arrived(nowNanos, slab.from(entry), slab.to(entry), slab.heldMessage(entry));
         }
+        accept(entry, nowNanos);
+    }
+
+    /** A message is lost at its receiver. */
+    void drop(int entry, long nowNanos, DropReason reason) {
+        if (isFromNetwork(entry)) {
+            sender.traffic().dropped(reason);
+            if (listener != null) {
+                listener.lost(
+                        nowNanos, slab.from(entry), slab.to(entry), slab.heldMessage(entry), reason, slab.cause(entry));
+            }
+        }
+        slab.release(entry);
+    }
+
+    private boolean isIntercepted(int entry) {
+        return interceptor != null && isFromNetwork(entry) && interceptor.test(entry);
+    }
+
+    private boolean isFromNetwork(int entry) {
+        return slab.from(entry) >= 0 && slab.from(entry) != slab.to(entry);
+    }
+
+    private boolean isGone(int entry) {
+        int to = slab.to(entry);
+        return !nodes.isUp(to) || (slab.from(entry) == to && slab.next(entry) != nodes.incarnation(to));
+    }
+
+    private void accept(int entry, long nowNanos) {
+        int to = slab.to(entry);
         if (isFree(to, nowNanos)) {
             handleMessage(to, entry, nowNanos);
         } else {

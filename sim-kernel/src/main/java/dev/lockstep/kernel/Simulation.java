@@ -16,10 +16,12 @@ import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.Storage;
 import dev.lockstep.node.Timer;
 import dev.lockstep.trace.DispatchListener;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -147,6 +149,46 @@ public final class Simulation implements Host {
             endedAt(agenda.nextNanos());
         }
         return more;
+    }
+
+    /**
+     * Dispatches the next event if it is due by this time. Otherwise it is that time afterwards, and the result is false.
+     * Unlike {@link #step()}, it does not end a run that has no events left, because the caller may add some.
+     */
+    @Internal
+    public boolean stepUntil(long timeNanos) {
+        requireNotPast(timeNanos);
+        beginDispatching();
+        boolean dispatched = advance(timeNanos);
+        dispatching = false;
+        if (!dispatched) {
+            runUntil(timeNanos);
+        }
+        return dispatched;
+    }
+
+    /** Dispatches an action now, before other events of this instant. */
+    @Internal
+    public void perform(HostAction action) {
+        beginDispatching();
+        dispatch(action);
+        dispatching = false;
+    }
+
+    /**
+     * Offers each message that arrives from another node to an interceptor. If that returns true, it has taken the message
+     * over, and delivers or drops it when it wants.
+     */
+    @Internal
+    public void intercept(Predicate<Arrival> interceptor) {
+        processor.intercept(entry -> interceptor.test(new Arrival(entry, slab, processor, this::nowNanos)));
+    }
+
+    /** The storage of a node, whether it is up or down. */
+    @Internal
+    public Storage storage(int node) {
+        nodes.require(node);
+        return callback.storageOf(node);
     }
 
     /** Ends the run after the current event. */
@@ -407,12 +449,7 @@ public final class Simulation implements Host {
             }
             case Agenda.ARRIVAL -> processor.arrive(about, next);
             case Agenda.COMPLETION -> processor.complete(about, next);
-            case Agenda.ACTION -> {
-                HostAction action = actions.take(about);
-                processor.countAction(next, action);
-                action.run(this);
-                observers.breach().surface();
-            }
+            case Agenda.ACTION -> dispatch(actions.take(about));
             case Agenda.START -> processor.boot(about, next);
             case Agenda.NETWORK -> sender.act(about, this);
             case Agenda.RESTART -> {
@@ -423,6 +460,12 @@ public final class Simulation implements Host {
             default -> throw new IllegalStateException("unknown kind of event: " + Agenda.kind(event));
         }
         return true;
+    }
+
+    private void dispatch(HostAction action) {
+        processor.countAction(nowNanos, action);
+        action.run(this);
+        observers.breach().surface();
     }
 
     private boolean isStuck(long nextNanos) {

@@ -46,7 +46,7 @@ public record GroupIds(int groups, Cluster all, Cluster one) {
     }
 
     /** The node of the run that a group knows under this number; what is no node of the group is none of the run. */
-    int inRun(int group, int node) {
+    public int inRun(int group, int node) {
         if (node < 0) {
             return node;
         }

@@ -28,6 +28,10 @@ final class GroupNode implements Node {
         this.node = factory.create(translated);
     }
 
+    Node inner() {
+        return node;
+    }
+
     @Override
     public void start(NodeContext context) {
         node.start(translated.with(context));

@@ -53,6 +53,12 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
         return groups;
     }
 
+    /** The protocol's own node object, without the wrapper that it has in a group. */
+    @Internal
+    public static Node unwrapped(Node node) {
+        return node instanceof GroupNode member ? member.inner() : node;
+    }
+
     private GroupIds ids(Cluster cluster) {
         return GroupIds.of(groups, cluster);
     }

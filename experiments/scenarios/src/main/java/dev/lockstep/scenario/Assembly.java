@@ -29,6 +29,7 @@ import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.workload.Administrator;
+import dev.lockstep.workload.ManualOperations;
 import dev.lockstep.workload.Peak;
 import dev.lockstep.workload.Stairs;
 import dev.lockstep.workload.WorkloadDriver;
@@ -38,6 +39,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +74,14 @@ final class Assembly {
     private final Hindrances hindrances;
     private final @Nullable SharedCores cores;
     private @Nullable FaultInjector injector;
+    private @Nullable Administrator administrator;
+    private @Nullable Roles targets;
+
+    /** Only in a {@link SteppedRun}. */
+    private final @Nullable ManualOperations manualOperations;
+
+    /** Whether a caller adds faults and operations during the run, so that any node may need any wrapper. */
+    private final boolean isStepped;
 
     /** Takes on one replica, which gets the next id. */
     interface ReplicaAdder {
@@ -85,6 +95,11 @@ final class Assembly {
      * @param measureFrom operations that were invoked before this time are not measured
      */
     Assembly(Scenario scenario, long seed, Duration measureFrom) {
+        this(scenario, seed, measureFrom, false);
+    }
+
+    Assembly(Scenario scenario, long seed, Duration measureFrom, boolean isStepped) {
+        this.isStepped = isStepped;
         this.scenario = scenario;
         this.seed = seed;
         this.cluster = scenario.cluster();
@@ -95,12 +110,13 @@ final class Assembly {
         this.adversary = Adversary.of(deployment.behaviours(), cluster);
         this.plannedFaults =
                 FaultSetup.plan(scenario, roles.names(), adversary.behaviours(), deployment.survivedByzantine(), seed);
-        this.hindrances = new Hindrances(plannedFaults, cluster);
+        this.hindrances = isStepped ? new Hindrances(cluster) : new Hindrances(plannedFaults, cluster);
         this.administration = AdministrationSetup.plan(scenario, deployment, seed);
         this.workload = new WorkloadDriver(scenario.workload(), cluster, scenario.groups(), seed, scenario.duration());
+        this.manualOperations = isStepped ? new ManualOperations(workload) : null;
         this.milestones = cluster.clients() == 0 ? null : deployment.milestones();
         this.clientMeasure = new ClientMeasure(cluster, measureFrom, loadEnd(), milestones);
-        this.successes = plannedFaults.faults().isEmpty() ? null : new SuccessTimeline();
+        this.successes = plannedFaults.faults().isEmpty() && !isStepped ? null : new SuccessTimeline();
         List<Long> steps = Stairs.bounds(scenario.workload(), scenario.duration());
         this.stairs = steps.isEmpty() || cluster.clients() == 0 ? null : new StairsMeasure(steps);
         this.availability = new Availability(cluster, scenario.groups(), this::regionOf, measureFrom);
@@ -204,7 +220,7 @@ final class Assembly {
             underTest.accept(succession);
             underTest.accept(roleTimeline);
         }
-        own.accept(workload);
+        own.accept(manualOperations == null ? workload : manualOperations);
         if (milestones != null) {
             underTest.accept(milestones);
         }
@@ -222,12 +238,18 @@ final class Assembly {
 
     /** Why {@link #healed} is empty. */
     String whyNotHealed() {
+        if (isStepped) {
+            return "a step test has no fault plan from which the healing time could be derived";
+        }
         boolean isQuorumKnown = administration.isEmpty() && scenario.groups() == 1;
         return FaultTimes.whyNotHealed(plannedFaults, cluster, isQuorumKnown ? deployment.quorum() : 0);
     }
 
     /** When all faults are over and nothing waits any longer because of one; empty if one never ends. */
     Optional<Duration> healed() {
+        if (isStepped) {
+            return Optional.empty();
+        }
         Duration settled = FaultTimes.settled(plannedFaults, network::settling);
         return FaultTimes.healed(
                         plannedFaults,
@@ -245,31 +267,66 @@ final class Assembly {
      *     state machine that is not deterministic would not show
      */
     void addNodes(boolean isOneThread, ReplicaAdder replicas, Consumer<NodeFactory> clients) {
+        addNodes(isOneThread, (node, factory) -> factory, replicas, clients);
+    }
+
+    /**
+     * Adds all nodes with a decorator around the protocol's own factories.
+     *
+     * @param innermost is given the id and factory of each node, before any wrapper for faults is added
+     */
+    void addNodes(
+            boolean isOneThread,
+            BiFunction<Integer, NodeFactory, NodeFactory> innermost,
+            ReplicaAdder replicas,
+            Consumer<NodeFactory> clients) {
         boolean areSharing = isOneThread && !scenario.checks().linearizability();
         NodeFactory replicaFactory = areSharing ? deployment.replicasOfOneRun() : deployment.replica();
         DiskModel disk = scenario.disk().model();
         BitSet culprits = plannedFaults.nodesNeeding(FaultType.Wrapper.BYZANTINE, cluster);
         for (int replica = 0; replica < cluster.replicas(); replica++) {
-            replicas.add(
-                    hindrances.over(replica, asPlanned(culprits.get(replica), replicaFactory)), scenario.costs(), disk);
+            NodeFactory factory = asPlanned(culprits.get(replica), innermost.apply(replica, replicaFactory));
+            replicas.add(hindrances.over(replica, factory), scenario.costs(), disk);
         }
         for (int client = cluster.replicas(); client < cluster.size(); client++) {
-            clients.accept(hindrances.over(client, asPlanned(culprits.get(client), deployment.client())));
+            NodeFactory factory = asPlanned(culprits.get(client), innermost.apply(client, deployment.client()));
+            clients.accept(hindrances.over(client, factory));
         }
     }
 
     /** A node that may become Byzantine passes its messages on to who would do so; others pay nothing for it. */
     private NodeFactory asPlanned(boolean isCulprit, NodeFactory factory) {
-        return isCulprit ? adversary.compromises().over(factory) : factory;
+        return isCulprit || isStepped ? adversary.compromises().over(factory) : factory;
     }
 
     /** Schedules faults, workload and administration on a host that has all nodes. Called once, before the run begins. */
     void installOn(Host host) {
-        Roles targets = new CommonRoles(succession, cluster.replicas() / scenario.groups(), host);
+        targets = new CommonRoles(succession, cluster.replicas() / scenario.groups(), host);
         injector = FaultInjector.install(plannedFaults, cluster, targets, adversary, hindrances, network, host);
         workload.start(host);
-        Administrator administrator = new Administrator(cluster, host);
-        administration.forEach(action -> administrator.schedule(action.at(), action.action()));
+        administrator = new Administrator(cluster, host);
+        administration.forEach(action -> administrator().schedule(action.at(), action.action()));
+    }
+
+    FaultInjector injector() {
+        return Objects.requireNonNull(injector);
+    }
+
+    Administrator administrator() {
+        return Objects.requireNonNull(administrator);
+    }
+
+    ManualOperations manualOperations() {
+        return Objects.requireNonNull(manualOperations);
+    }
+
+    boolean isStepped() {
+        return isStepped;
+    }
+
+    /** The roles that faults can target. */
+    Roles targets() {
+        return Objects.requireNonNull(targets);
     }
 
     /** The administrative actions of this run: those of the scenario and those drawn from the seed. */
@@ -287,6 +344,6 @@ final class Assembly {
 
     /** What became of each fault in a run that ended at this time. */
     FaultOutcomes faultOutcomes(long endNanos) {
-        return FaultOutcomes.of(scenario, plannedFaults, Objects.requireNonNull(injector), endNanos);
+        return FaultOutcomes.of(scenario, injector().plan(), injector(), endNanos);
     }
 }

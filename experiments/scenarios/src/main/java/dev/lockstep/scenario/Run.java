@@ -15,6 +15,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /** One run: a simulation with everything that the scenario says wired into it. It can be executed once. */
@@ -47,11 +49,25 @@ public final class Run {
      * @param around is given each node when it is built, and returns what takes its place
      */
     Run(Scenario scenario, long seed, List<Observer> observers, Duration measureFrom, UnaryOperator<Node> around) {
-        this.assembly = new Assembly(scenario, seed, measureFrom);
+        this(new Assembly(scenario, seed, measureFrom), observers, around, (node, factory) -> factory);
+    }
+
+    /**
+     * A run of these parts.
+     *
+     * @param innermost as in {@link Assembly#addNodes(boolean, BiFunction, Assembly.ReplicaAdder, java.util.function.Consumer)}
+     */
+    Run(
+            Assembly assembly,
+            List<Observer> observers,
+            UnaryOperator<Node> around,
+            BiFunction<Integer, NodeFactory, NodeFactory> innermost) {
+        this.assembly = assembly;
         this.checks = new RunChecks(assembly, false);
         this.simulation = simulation(observers);
         assembly.addNodes(
-                true,
+                !assembly.isStepped(),
+                innermost,
                 (factory, costs, disk) -> simulation.addNode(with(factory, around), costs, disk),
                 factory -> simulation.addNode(with(factory, around)));
         checks.monitor().ifPresent(monitor -> monitor.watch(simulation));
@@ -125,8 +141,13 @@ public final class Run {
      * @throws LinkageError if the protocol was compiled for other versions of its libraries than those that are there
      */
     public RunResult execute(ProgressListener progress) {
+        return executeBy(() -> advance(progress));
+    }
+
+    /** Runs {@code rest}, which ends the simulation, and collects the result. */
+    RunResult executeBy(Supplier<StopReason> rest) {
         StopWatch watch = StopWatch.start();
-        Ending ending = end(progress);
+        Ending ending = end(rest);
         return new ResultCollector(assembly, simulation.traffic(), simulation.nowNanos())
                 .virtual(
                         simulation,
@@ -155,7 +176,7 @@ public final class Run {
     /** Runs as {@link #findViolation} does, and also returns the outcome of each check. */
     @Internal
     public Checked check(ProgressListener progress) {
-        CheckLedger ledger = end(progress).ledger;
+        CheckLedger ledger = end(() -> advance(progress)).ledger;
         return new Checked(
                 ledger.checks(), Violation.listOf(ledger.violation()).stream().findFirst());
     }
@@ -169,11 +190,11 @@ public final class Run {
     /** How the run ended, and what the protocol's measures say. */
     private record Ending(String stopped, CheckLedger ledger, MeasuredFigures measured) {}
 
-    private Ending end(ProgressListener progress) {
+    private Ending end(Supplier<StopReason> rest) {
         String stopped = "VIOLATION";
         CheckLedger ledger;
         try {
-            String reason = advanceWatched(progress).name();
+            String reason = watched(rest).name();
             ledger = checks.completed(simulation.checkActivity(), this::atEnd);
             stopped = ledger.violation() == null ? reason : stopped;
         } catch (InvariantViolation e) {
@@ -197,14 +218,14 @@ public final class Run {
         return violation.at(seed(), simulation.nowNanos(), simulation.events(), -1);
     }
 
-    /** Advances to the end, and notices what becomes of threads: of this one, and of those that nodes start. */
-    private StopReason advanceWatched(ProgressListener progress) {
+    /** Dispatches events, and notices what becomes of threads: of this one, and of those that nodes start. */
+    <T> T watched(Supplier<T> dispatching) {
         CallbackWatch watch = CallbackWatch.begin(simulation, callbackBudget, this::lose);
         StartedThreads threads = StartedThreads.notice();
         try {
-            StopReason reason = advance(progress);
+            T result = dispatching.get();
             threads.undecided().ifPresent(checks::undecided);
-            return reason;
+            return result;
         } catch (Error e) {
             InvariantViolation violation = watch.violation();
             if (violation == null) {
@@ -248,13 +269,17 @@ public final class Run {
             progress.reached(simulation.nowNanos(), endNanos, simulation.events());
         }
         StopReason reason = simulation.run();
-        if (reason == StopReason.EVENT_LIMIT) {
+        requireWithinEventLimit();
+        return reason;
+    }
+
+    void requireWithinEventLimit() {
+        if (simulation.stopReason() == StopReason.EVENT_LIMIT) {
             throw atEnd(new InvariantViolation(
                             "event-limit",
                             "the run was stopped after eventLimit=" + scenario().eventLimit() + " events")
                     .rule("limit-reached"));
         }
-        return reason;
     }
 
     private Simulation simulation(List<Observer> observers) {
@@ -262,11 +287,13 @@ public final class Run {
         SimulationBuilder builder = Simulation.builder()
                 .seed(assembly.seed())
                 .network(assembly.network())
-                .timeLimit(scenario.duration())
                 .eventLimit(scenario.eventLimit())
                 .shuffleTies(scenario.shuffleTies())
                 .checkpointEvery(CHECKPOINT_EVERY)
                 .nodeFailures(scenario.checks().meaningOfNodeFailures());
+        if (!assembly.isStepped()) {
+            builder.timeLimit(scenario.duration());
+        }
         Duration restart = scenario.checks().restartFailedAfter();
         if (restart != null) {
             builder.restartFailedAfter(restart);

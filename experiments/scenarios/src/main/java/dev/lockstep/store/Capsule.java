@@ -51,7 +51,10 @@ public record Capsule(
         implements RecordedRun {
 
     private static final FileFormat FORMAT = new FileFormat("lockstep-capsule", 1);
-    private static final String ASSERTION = "assertion of a test";
+    /** The name of the check that stands for a failed assertion. */
+    @Internal
+    public static final String ASSERTION = "assertion of a test";
+
     private static final Pattern SAYS_CAPSULE = Pattern.compile("\"format\"\\s*:\\s*\"" + FORMAT.name() + "\"");
 
     /** A capsule without anchors. */

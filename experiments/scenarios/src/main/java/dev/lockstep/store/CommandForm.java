@@ -163,6 +163,38 @@ public final class CommandForm {
         return List.of("explain", capsule.toString(), "--picture", picture);
     }
 
+    /**
+     * The Maven command that runs one test method with a system property; empty if Maven did not compile the test.
+     *
+     * @param property as {@code name=value}
+     */
+    public static Optional<String> forTestMethod(Class<?> testClass, String method, String property) {
+        return forTestMethod(
+                Installation.locationOf(testClass),
+                testClass.getName() + "#" + method,
+                property,
+                Installation.current(),
+                System.getProperties());
+    }
+
+    static Optional<String> forTestMethod(
+            Path testClasses, String test, String property, Installation installation, Properties system) {
+        Path module = testClasses.resolve("../..").normalize();
+        if (!testClasses.endsWith("target/" + TEST_CLASSES) || !Files.isRegularFile(module.resolve("pom.xml"))) {
+            return Optional.empty();
+        }
+        Path root = installation.checkout().filter(module::startsWith).orElse(module);
+        List<String> words = new ArrayList<>(
+                List.of("mvn", "-q", "-f", root.resolve("pom.xml").toString()));
+        if (!root.equals(module)) {
+            words.addAll(List.of(
+                    "-pl", root.relativize(module).toString(), "-am", "-Dsurefire.failIfNoSpecifiedTests=false"));
+        }
+        repeat("maven.repo.local", system, words);
+        words.addAll(List.of("test", "-Dtest=" + test, "-D" + property));
+        return Optional.of(ShellWords.join(words));
+    }
+
     private String loading(List<Path> locations, List<String> arguments) {
         if (kind != Kind.LAUNCHER && kind != Kind.AS_TYPED) {
             return command(arguments);

@@ -33,7 +33,7 @@ public final class Recording {
     private final Tape tape;
     private final @Nullable Violation violation;
 
-    private Recording(Run run, RunResult result, Tape tape, @Nullable Violation violation) {
+    Recording(Run run, RunResult result, Tape tape, @Nullable Violation violation) {
         this.run = run;
         this.result = result;
         this.tape = tape;

@@ -2,6 +2,7 @@ package dev.lockstep.workload;
 
 import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Administer;
 import dev.lockstep.protocol.AdministrationEvent;
 import dev.lockstep.protocol.AdministrativeAction;
@@ -23,7 +24,19 @@ public final class Administrator {
 
     /** Has an action asked for; called before the run begins, in the order of the scenario. */
     public void schedule(Duration at, AdministrativeAction action) {
-        host.schedule(at.toNanos(), new Request(new Administer(requests++, action)));
+        host.schedule(at.toNanos(), request(action));
+    }
+
+    /** The id that the next request gets. */
+    @Internal
+    public int nextId() {
+        return requests;
+    }
+
+    /** The host action that submits a request through the first client that is up. */
+    @Internal
+    public HostAction request(AdministrativeAction action) {
+        return new Request(new Administer(requests++, action));
     }
 
     private final class Request implements HostAction {

@@ -4,6 +4,7 @@ import dev.lockstep.host.Host;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Invoke;
+import dev.lockstep.protocol.Operation;
 
 /** Numbers operations, tells observers of them and gives them to their clients. Clients are counted from 0 here. */
 final class Invoker {
@@ -31,10 +32,15 @@ final class Invoker {
         if (!host.isUp(node)) {
             return false;
         }
-        Invoke invoke = new Invoke(nextId++, source.operation(client, nextIndex[client]++, row));
+        invoke(host, node, source.operation(client, nextIndex[client]++, row));
+        return true;
+    }
+
+    /** Invokes an operation on the client with this node id. */
+    void invoke(Host host, int node, Operation operation) {
+        Invoke invoke = new Invoke(nextId++, operation);
         host.publish(node, new ClientEvent.Invoked(invoke.operationId(), invoke.operation()));
         host.input(node, invoke);
-        return true;
     }
 
     long invoked() {

@@ -77,6 +77,10 @@ public final class WorkloadDriver implements Observer {
         }
     }
 
+    Invoker invoker() {
+        return invoker;
+    }
+
     /** Number of operations invoked so far. */
     public long invoked() {
         return invoker.invoked();

@@ -1,0 +1,190 @@
+package dev.lockstep.cluster;
+
+import dev.lockstep.store.CommandForm;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ConditionEvaluationResult;
+import org.junit.jupiter.api.extension.ExecutionCondition;
+import org.junit.jupiter.api.extension.Extension;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
+import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.opentest4j.TestAbortedException;
+
+/** Runs a {@link ClusterTest} once per seed. */
+final class ClusterExtension implements TestTemplateInvocationContextProvider {
+
+    private static final String SEEDS_PROPERTY = "lockstep.seeds";
+
+    @Override
+    public boolean supportsTestTemplate(ExtensionContext context) {
+        return AnnotationSupport.isAnnotated(context.getTestMethod(), ClusterTest.class);
+    }
+
+    @Override
+    public Stream<TestTemplateInvocationContext> provideTestTemplateInvocationContexts(ExtensionContext context) {
+        ClusterTest test = AnnotationSupport.findAnnotation(context.getTestMethod(), ClusterTest.class)
+                .orElseThrow();
+        Series series = new Series(
+                test,
+                context.getRequiredTestClass().getSimpleName() + "."
+                        + context.getRequiredTestMethod().getName());
+        context.getStore(ExtensionContext.Namespace.create(ClusterExtension.class))
+                .put(Series.class, series);
+        return seeds(test, context).mapToObj(seed -> new Repetition(series, seed));
+    }
+
+    private static LongStream seeds(ClusterTest test, ExtensionContext context) {
+        Optional<Long> only = number(ClusterScope.SEED_PROPERTY, context);
+        Optional<Long> count = number(SEEDS_PROPERTY, context);
+        if (only.isPresent()) {
+            return LongStream.of(only.get());
+        }
+        if (count.isEmpty() && test.seed().length > 0) {
+            return LongStream.of(test.seed());
+        }
+        long seeds = count.orElse((long) test.seeds());
+        if (seeds < 1) {
+            throw new IllegalArgumentException("seeds=" + seeds + " must be at least 1");
+        }
+        return LongStream.rangeClosed(1, seeds);
+    }
+
+    private static Optional<Long> number(String property, ExtensionContext context) {
+        return context.getConfigurationParameter(property).map(value -> ClusterScope.parse(property, value));
+    }
+
+    /** What the repetitions of one method share. JUnit closes it after the last; before 5.13, only as a CloseableResource. */
+    @SuppressWarnings("deprecation")
+    private static final class Series implements AutoCloseable, ExtensionContext.Store.CloseableResource {
+
+        private final ClusterTest test;
+        private final String name;
+        private final Map<String, Integer> warnings = new LinkedHashMap<>();
+        private int passed;
+        private volatile @Nullable Long failedSeed;
+
+        Series(ClusterTest test, String name) {
+            this.test = test;
+            this.name = name;
+        }
+
+        synchronized void passed(List<TestCluster> clusters) {
+            passed++;
+            clusters.stream()
+                    .flatMap(cluster -> ClusterReport.warnings(cluster).stream())
+                    .distinct()
+                    .forEach(warning -> warnings.merge(warning, 1, Integer::sum));
+        }
+
+        @Override
+        public synchronized void close() {
+            warnings.forEach((warning, seeds) ->
+                    System.out.println(name + ", " + seeds + " of " + passed + " seeds: " + warning));
+        }
+    }
+
+    /** The test with one seed. */
+    private static final class Repetition
+            implements TestTemplateInvocationContext,
+                    ExecutionCondition,
+                    BeforeEachCallback,
+                    ParameterResolver,
+                    AfterEachCallback {
+
+        private final Series series;
+        private final long seed;
+        private @Nullable ClusterScope scope;
+        private @Nullable TestCluster cluster;
+
+        Repetition(Series series, long seed) {
+            this.series = series;
+            this.seed = seed;
+        }
+
+        @Override
+        public String getDisplayName(int invocationIndex) {
+            return "seed " + seed;
+        }
+
+        @Override
+        public List<Extension> getAdditionalExtensions() {
+            return List.of(this);
+        }
+
+        @Override
+        public ConditionEvaluationResult evaluateExecutionCondition(ExtensionContext context) {
+            Long failed = series.failedSeed;
+            return failed == null
+                    ? ConditionEvaluationResult.enabled("no seed has failed")
+                    : ConditionEvaluationResult.disabled("seed " + failed + " has already failed");
+        }
+
+        @Override
+        public void beforeEach(ExtensionContext context) {
+            scope = ClusterScope.open(seed);
+        }
+
+        @Override
+        public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+            return parameter.getParameter().getType() == TestCluster.class && scope != null;
+        }
+
+        @Override
+        public TestCluster resolveParameter(ParameterContext parameter, ExtensionContext context) {
+            if (cluster == null) {
+                cluster = TestCluster.start(AnnotatedScenario.of(series.test, context.getRequiredTestClass()), seed);
+            }
+            return cluster;
+        }
+
+        @Override
+        public void afterEach(ExtensionContext context) {
+            if (scope == null) {
+                return;
+            }
+            scope.leave();
+            Optional<Throwable> thrown = context.getExecutionException();
+            Optional<AssertionError> violation = scope.failure();
+            Optional<Throwable> failure = thrown.filter(exception -> !(exception instanceof TestAbortedException))
+                    .or(() -> violation);
+            if (failure.isEmpty()) {
+                series.passed(scope.clusters());
+                return;
+            }
+            series.failedSeed = seed;
+            if (!scope.isEmpty()) {
+                System.out.println(note(scope, failure.get(), context));
+            }
+            String reported = thrown.map(Throwable::getMessage).orElse("");
+            if (violation.isPresent() && !reported.equals(violation.get().getMessage())) {
+                throw violation.get();
+            }
+        }
+
+        private String note(ClusterScope ended, Throwable failure, ExtensionContext context) {
+            String property = ClusterScope.SEED_PROPERTY + "=" + seed;
+            List<String> lines = new ArrayList<>(List.of(series.name + " failed with seed " + seed));
+            lines.addAll(ended.explain(series.name, failure));
+            CommandForm.forTestMethod(
+                            context.getRequiredTestClass(),
+                            context.getRequiredTestMethod().getName(),
+                            property)
+                    .ifPresent(command -> lines.add("rerun    " + command));
+            lines.add("in IDE   add seed = " + seed + (seed == (int) seed ? "" : "L")
+                    + " to @ClusterTest, or the VM option -D" + property);
+            return String.join(System.lineSeparator(), lines);
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package dev.lockstep.cluster;
+
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.measure.LinearizableClients;
+import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Violation;
+import dev.lockstep.store.Capsule;
+import dev.lockstep.story.Recording;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What is printed about finished clusters. */
+final class ClusterReport {
+
+    private static final int SENTENCES = 12;
+
+    private ClusterReport() {}
+
+    /** The causal trace of each cluster and the path of its diagram, which this writes. */
+    static List<String> failure(String test, List<TestCluster> clusters, Throwable failure) {
+        List<String> lines = new ArrayList<>();
+        for (int i = 0; i < clusters.size(); i++) {
+            TestCluster cluster = clusters.get(i);
+            Recording recording = cluster.recording(violation(cluster, failure));
+            lines.addAll(recording.story(SENTENCES).text().lines().toList());
+            Path file = Capsule.defaultDirectory()
+                    .resolve(test)
+                    .resolve("seed-" + cluster.seed() + (clusters.size() == 1 ? "" : "-cluster-" + (i + 1)) + ".html");
+            try {
+                recording.write(file, Recording.USUAL_EVENTS);
+                lines.add("diagram  " + file);
+            } catch (InvalidInputException e) {
+                lines.add("no diagram: " + e.getMessage());
+            }
+        }
+        return lines;
+    }
+
+    private static Violation violation(TestCluster cluster, Throwable failure) {
+        RunResult result = cluster.result();
+        if (!result.held()) {
+            return result.violations().get(0);
+        }
+        String message = failure.getMessage() == null ? failure.toString() : failure.getMessage();
+        String summary = message.replace(cluster.toString(), "").strip().replaceAll("\\s+", " ");
+        return new Violation(
+                Capsule.ASSERTION, summary, result.events(), cluster.now().toNanos(), -1);
+    }
+
+    /** What weakens a pass: undecided checks, and faults and rules without effect. */
+    static List<String> warnings(TestCluster cluster) {
+        RunResult result = cluster.result();
+        List<String> lines = new ArrayList<>();
+        for (CheckResult check : result.checks()) {
+            boolean hasNoHistory = check.name().equals(LinearizableClients.NAME)
+                    && result.operations().invoked() == 0;
+            if (check.status() == CheckStatus.UNDECIDED && !hasNoHistory) {
+                lines.add(check.name() + " is undecided: " + check.reason());
+            }
+        }
+        if (result.status() == CheckStatus.NOT_RUN) {
+            lines.add("no check of the protocol examined anything");
+        }
+        for (FaultWindow fault : result.faults()) {
+            FaultWindow.NoEffect noEffect = fault.noEffect();
+            if (noEffect != null) {
+                lines.add("no effect: " + noEffect.planned().replaceFirst(" at \\d[^ ,]*", "") + ": "
+                        + noEffect.reason());
+            }
+        }
+        cluster.rules().unused().forEach(rule -> lines.add("no effect: " + rule + ": no message matched"));
+        return lines;
+    }
+}

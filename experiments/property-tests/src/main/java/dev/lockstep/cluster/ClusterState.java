@@ -1,0 +1,85 @@
+package dev.lockstep.cluster;
+
+import dev.lockstep.data.DurationText;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.kernel.Arrival;
+import dev.lockstep.kernel.Simulation;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.SteppedRun;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+
+/** Describes the state of a cluster for failure messages. */
+final class ClusterState {
+
+    private static final int MOST_ROWS = 12;
+    private static final int LABEL_WIDTH = 9;
+
+    private final List<String> lines = new ArrayList<>();
+
+    private ClusterState() {}
+
+    static String of(SteppedRun stepped, List<String> roles, MessageRules rules, Requests requests) {
+        Run run = stepped.run();
+        Simulation simulation = run.simulation();
+        Cluster cluster = run.scenario().cluster();
+        ClusterState state = new ClusterState();
+        state.lines.add(run.scenario().protocol() + " cluster at " + DurationText.formatNanos(simulation.nowNanos())
+                + ", seed " + run.seed());
+        state.add("nodes", List.of(upAndDown(simulation, 0, cluster.replicas())));
+        if (cluster.clients() > 0) {
+            state.add("clients", List.of(upAndDown(simulation, cluster.replicas(), cluster.size())));
+        }
+        state.add("roles", roles);
+        state.add("faults", stepped.activeFaults().stream().map(Fault::text).toList());
+        state.add(
+                "rules",
+                rules.active().stream()
+                        .map(rule -> rule + " (" + rule.matched() + " matched)")
+                        .toList());
+        state.add("held", counted(rules.held()));
+        state.add("pending", requests.pending().stream().map(Object::toString).toList());
+        return String.join("\n", state.lines);
+    }
+
+    private static String upAndDown(Simulation simulation, int from, int until) {
+        List<Integer> up =
+                IntStream.range(from, until).filter(simulation::isUp).boxed().toList();
+        List<Integer> down = IntStream.range(from, until)
+                .filter(node -> !simulation.isUp(node))
+                .boxed()
+                .toList();
+        return "up " + shortened(up) + (down.isEmpty() ? "" : ", down " + shortened(down));
+    }
+
+    private static String shortened(List<Integer> nodes) {
+        return nodes.size() <= MOST_ROWS
+                ? nodes.toString()
+                : nodes.subList(0, MOST_ROWS) + " and " + (nodes.size() - MOST_ROWS) + " more";
+    }
+
+    private static List<String> counted(List<Arrival> held) {
+        Map<String, Integer> counts = new LinkedHashMap<>();
+        held.forEach(arrival -> counts.merge(
+                arrival.message().kindName() + " from " + arrival.from() + " to " + arrival.to(), 1, Integer::sum));
+        return counts.entrySet().stream()
+                .map(count -> count.getValue() + " " + count.getKey())
+                .toList();
+    }
+
+    private void add(String label, List<String> rows) {
+        List<String> shown = new ArrayList<>(rows.isEmpty() ? List.of("none") : rows);
+        if (shown.size() > MOST_ROWS) {
+            shown.subList(MOST_ROWS, shown.size()).clear();
+            shown.add("and " + (rows.size() - MOST_ROWS) + " more");
+        }
+        for (int i = 0; i < shown.size(); i++) {
+            String head = i == 0 ? label : "";
+            lines.add("  " + head + " ".repeat(LABEL_WIDTH - head.length()) + shown.get(i));
+        }
+    }
+}

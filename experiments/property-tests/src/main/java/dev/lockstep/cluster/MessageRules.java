@@ -1,0 +1,140 @@
+package dev.lockstep.cluster;
+
+import dev.lockstep.kernel.Arrival;
+import dev.lockstep.node.Message;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.stream.Stream;
+
+/** The hold and drop rules of a cluster, and the messages that they hold. */
+final class MessageRules {
+
+    private final BiConsumer<String, Runnable> perform;
+    private final List<MessageRule> all = new ArrayList<>();
+    private final List<MessageRule> active = new ArrayList<>();
+    private final Set<Arrival> held = new LinkedHashSet<>();
+    private final SortedSet<String> seenKinds = new TreeSet<>();
+    private final Set<Class<?>> seenTypes = new LinkedHashSet<>();
+
+    /** Rules whose changes are events: {@code perform} runs a described action as the next one. */
+    MessageRules(BiConsumer<String, Runnable> perform) {
+        this.perform = perform;
+    }
+
+    /** Applies the rules to a message that arrives, and returns whether they dropped or held it. */
+    boolean intercept(Arrival arrival) {
+        if (seenKinds.add(arrival.message().kindName())) {
+            seenTypes.add(Messages.payload(arrival.message()).getClass());
+        }
+        if (take(arrival, true)) {
+            arrival.drop();
+            return true;
+        }
+        return take(arrival, false) && held.add(arrival);
+    }
+
+    private boolean take(Arrival arrival, boolean drops) {
+        boolean isTaken = false;
+        for (MessageRule rule : active) {
+            isTaken |= rule.drops() == drops && rule.take(arrival);
+        }
+        return isTaken;
+    }
+
+    MessageRule add(MessageRule rule) {
+        perform.accept(rule.toString(), () -> {
+            all.add(rule);
+            active.add(rule);
+            for (Arrival arrival : List.copyOf(held)) {
+                if (rule.take(arrival) && rule.drops()) {
+                    held.remove(arrival);
+                    arrival.drop();
+                }
+            }
+        });
+        return rule;
+    }
+
+    /** Ends rules, and delivers what the remaining ones do not hold. */
+    void remove(List<MessageRule> rules) {
+        if (active.removeAll(rules)) {
+            deliver(held.stream()
+                    .filter(arrival ->
+                            active.stream().noneMatch(rule -> rule.selection().matches(arrival)))
+                    .toList());
+        }
+    }
+
+    void deliver(List<Arrival> arrivals) {
+        if (!arrivals.isEmpty()) {
+            perform.accept("release of held messages", () -> {
+                for (Arrival arrival : arrivals) {
+                    held.remove(arrival);
+                    arrival.deliver();
+                }
+            });
+        }
+    }
+
+    List<MessageRule> active() {
+        return List.copyOf(active);
+    }
+
+    List<Arrival> held() {
+        return List.copyOf(held);
+    }
+
+    List<Arrival> held(Messages selection) {
+        return held.stream().filter(selection::matches).toList();
+    }
+
+    /** The rules that have never matched a message. */
+    List<MessageRule> unused() {
+        return all.stream().filter(rule -> rule.matched() == 0).toList();
+    }
+
+    /** An error if a rule names an unknown kind: a misspelled name would disable the rule and let the test pass. */
+    Optional<String> unknownKind() {
+        SortedSet<String> known = knownKinds();
+        return all.stream()
+                .flatMap(rule -> rule.selection().kinds().stream())
+                .filter(kind -> !known.contains(kind))
+                .findFirst()
+                .map(kind -> "kind=" + kind + " must be a message kind of the protocol: "
+                        + (known.isEmpty() ? "no message arrived in this run" : String.join(", ", known))
+                        + ". To match a kind that this run may never send, use ofType or where");
+    }
+
+    /** The kinds that arrived, and those declared with them: in the same sealed hierarchy or enclosing type. */
+    private SortedSet<String> knownKinds() {
+        SortedSet<String> known = new TreeSet<>(seenKinds);
+        Set<Class<?>> visited = new LinkedHashSet<>();
+        Deque<Class<?>> open = new ArrayDeque<>(seenTypes);
+        while (!open.isEmpty()) {
+            Class<?> type = open.remove();
+            if (!visited.add(type)) {
+                continue;
+            }
+            if (type.isSealed()) {
+                open.addAll(List.of(type.getPermittedSubclasses()));
+            } else if (!type.isInterface()) {
+                known.add(type.getSimpleName());
+            }
+            Stream.of(type.getInterfaces()).filter(Class::isSealed).forEach(open::add);
+            if (seenTypes.contains(type) && type.getDeclaringClass() != null) {
+                Stream.of(type.getDeclaringClass().getDeclaredClasses())
+                        .filter(Message.class::isAssignableFrom)
+                        .forEach(open::add);
+            }
+        }
+        return known;
+    }
+}

@@ -1,0 +1,481 @@
+package dev.lockstep.cluster;
+
+import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.Faults;
+import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.host.DiskFate;
+import dev.lockstep.kernel.Simulation;
+import dev.lockstep.node.Node;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.Storage;
+import dev.lockstep.protocol.AdministrativeAction;
+import dev.lockstep.protocol.Operation;
+import dev.lockstep.protocol.Outcome;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.SteppedRun;
+import dev.lockstep.scenario.Violation;
+import dev.lockstep.story.LiveRecording;
+import dev.lockstep.story.Recording;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A simulated cluster that a test drives step by step. Virtual time passes only inside the methods that wait.
+ *
+ * <pre>{@code
+ * @ClusterTest(protocol = "raft", nodes = 3, seeds = 20)
+ * void aWriteSurvivesItsLeader(TestCluster cluster) {
+ *     cluster.put("x", "1");
+ *     cluster.crash(cluster.awaitLeader());
+ *     assertEquals("1", cluster.get("x"));
+ * }
+ * }</pre>
+ *
+ * <p>Replicas have the node ids from 0, and clients follow. The protocol's invariants are checked after every event, and
+ * {@link #close} runs the end-of-run checks, including linearizability if the protocol claims it. A violation is thrown as an
+ * {@link AssertionError}, and again by each later step and by {@code close}. Instances are not thread-safe.
+ */
+public final class TestCluster implements KeyValueClient, AutoCloseable {
+
+    /** Many election timeouts and retransmission backoffs of the built-in protocols, and milliseconds of wall-clock time. */
+    private static final Duration DEFAULT_TIME_LIMIT = Duration.ofSeconds(60);
+
+    private final Scenario scenario;
+    private final SteppedRun run;
+    private final Simulation simulation;
+    private final Requests requests;
+    private final ClusterRoles roles;
+    private final EventLog events = new EventLog();
+    private final MessageRules rules = new MessageRules(this::perform);
+    private final LiveRecording recording = new LiveRecording();
+    private Duration timeLimit = DEFAULT_TIME_LIMIT;
+    private @Nullable RunResult result;
+    private boolean isClosed;
+
+    private TestCluster(Scenario given, long seed) {
+        scenario = StepScenario.of(given);
+        requests = new Requests(scenario);
+        roles = new ClusterRoles(scenario);
+        run = new SteppedRun(scenario, seed, List.of(requests, roles, events, recording.observer()));
+        simulation = run.run().simulation();
+        simulation.intercept(rules::intercept);
+        recording.attach(run.run());
+    }
+
+    /** Starts a protocol with the defaults of a scenario: five replicas and five clients. */
+    public static TestCluster start(String protocol) {
+        return start(Scenario.builder(protocol).build());
+    }
+
+    /** Starts a protocol with this many replicas. */
+    public static TestCluster start(String protocol, int nodes) {
+        return start(Scenario.builder(protocol).nodes(nodes).build());
+    }
+
+    /**
+     * Starts a scenario with the seed of the current {@link ClusterTest}. Elsewhere the seed is the system property
+     * {@code lockstep.seed}, by default 1.
+     */
+    public static TestCluster start(Scenario scenario) {
+        return start(scenario, ClusterScope.currentSeed());
+    }
+
+    /**
+     * Starts a scenario. Its faults and actions occur at their times, and its workload runs unless it is the default one. The
+     * cluster runs until it is closed, even beyond the scenario's duration.
+     */
+    public static TestCluster start(Scenario scenario, long seed) {
+        TestCluster cluster = new TestCluster(scenario, seed);
+        ClusterScope.register(cluster);
+        try {
+            cluster.run.runUntil(() -> false, 0);
+        } catch (InvariantViolation atBoot) {
+            // the first step or close throws it again, as a failure of the test and not of its setup
+        }
+        return cluster;
+    }
+
+    // Time
+
+    /** The virtual time since the start. */
+    public Duration now() {
+        return Duration.ofNanos(simulation.nowNanos());
+    }
+
+    /** Sets the virtual time after which a blocking call fails. The default is 60 s. */
+    public TestCluster timeLimit(Duration limit) {
+        timeLimit = requireNotNegative(limit);
+        return this;
+    }
+
+    /** Advances virtual time. */
+    public void runFor(Duration time) {
+        advance(() -> false, time);
+    }
+
+    /**
+     * Advances virtual time to the first event after which the condition holds. The condition may call blocking operations.
+     *
+     * @throws AssertionError with the cluster's state, if it does not hold within the {@linkplain #timeLimit time limit}
+     */
+    public void runUntil(BooleanSupplier condition) {
+        await("the condition did not become true", condition);
+    }
+
+    /** Like {@link #runUntil(BooleanSupplier)}, with a name for the failure message. */
+    public void runUntil(String name, BooleanSupplier condition) {
+        await("the condition \"" + name + "\" did not become true", condition);
+    }
+
+    // Roles
+
+    /**
+     * Waits until there is a leader, and returns its id. An isolated leader counts until it steps down or is replaced: see
+     * {@link #awaitLeaderOtherThan}. With several groups, it is the leader of the first.
+     *
+     * @throws IllegalArgumentException if the protocol has no leader
+     */
+    public int awaitLeader() {
+        return awaitLeaderOfGroup(0);
+    }
+
+    /** Waits until this group has a leader, and returns its id. */
+    public int awaitLeaderOfGroup(int group) {
+        await("no leader was elected", () -> roles.leader(group) >= 0);
+        return roles.leader(group);
+    }
+
+    /** Waits until another replica leads the group of this one, and returns its id. */
+    public int awaitLeaderOtherThan(int node) {
+        int group = roles.groupOf(requireNode(node));
+        await("no leader other than node " + node + " was elected", () -> {
+            int leader = roles.leader(group);
+            return leader >= 0 && leader != node;
+        });
+        return roles.leader(group);
+    }
+
+    /**
+     * The node that has a role now, as a fault would resolve it: {@code leader}, {@code follower}, {@code any} or one
+     * of the protocol's own. Empty if no node has it.
+     *
+     * @throws IllegalArgumentException if the protocol has no such role
+     */
+    public OptionalInt nodeIn(String role) {
+        List<String> known = run.targets().names();
+        if (!known.contains(role)) {
+            throw new IllegalArgumentException("role=" + role + " must be one of: " + String.join(", ", known));
+        }
+        int node = run.targets().nodeIn(role);
+        return node < 0 ? OptionalInt.empty() : OptionalInt.of(node);
+    }
+
+    // Clients
+
+    /** Invokes an operation on the first client that is up. With several groups, the key selects the group. */
+    @Override
+    public ClusterFuture<Outcome> invoke(Operation operation) {
+        return submit(() -> requests.invoke(run, operation));
+    }
+
+    /** The operations of one client. Clients are counted from 0 here; {@link #clients} has their node ids. */
+    public KeyValueClient client(int index) {
+        if (index < 0 || index >= scenario.clients()) {
+            throw new IllegalArgumentException(
+                    "index=" + index + " must be at least 0 and below clients=" + scenario.clients());
+        }
+        return operation -> submit(() -> requests.invoke(run, scenario.nodes() + index, operation));
+    }
+
+    /**
+     * Requests one of the protocol's administrative actions, and waits until it is in effect.
+     *
+     * @throws AssertionError if it is rejected, or exceeds the time limit
+     */
+    public void administer(AdministrativeAction action) {
+        administerAsync(action).await();
+    }
+
+    /** Requests an administrative action without advancing time. */
+    public ClusterFuture<Outcome> administerAsync(AdministrativeAction action) {
+        return submit(() -> requests.administer(run, action));
+    }
+
+    // Faults
+
+    /** Crashes a node. Its disk keeps everything that was written. */
+    public void crash(int node) {
+        crash(node, DiskFate.KEEP);
+    }
+
+    /** Crashes a node and leaves its disk in the given state. */
+    public void crash(int node, DiskFate disk) {
+        inject(now -> now.node(requireNode(node)).crash().withDisk(disk));
+    }
+
+    /** Restarts a node that is down, from its storage. */
+    public void restart(int node) {
+        inject(now -> now.node(requireNode(node)).restart());
+    }
+
+    /** Partitions a node from all other replicas. Clients still reach it. */
+    public void isolate(int node) {
+        inject(now -> now.node(requireNode(node)).isolate());
+    }
+
+    /** Partitions these nodes from all other replicas. Clients that are not listed reach both sides. */
+    public void partition(int... side) {
+        List<Integer> nodes = requireNodes(side);
+        List<Integer> others =
+                replicas().stream().filter(node -> !nodes.contains(node)).toList();
+        if (others.isEmpty()) {
+            throw new IllegalArgumentException("side=" + nodes + " must leave a replica on the other side");
+        }
+        partition(nodes, others);
+    }
+
+    /** Partitions two sets of nodes from each other. A node in neither reaches both. */
+    public void partition(List<Integer> side, List<Integer> otherSide) {
+        inject(now -> now.nodes(ids(side)).partitionFrom(ids(otherSide)));
+    }
+
+    /**
+     * Ends all faults except Byzantine behaviour, and all message rules: links work, crashed nodes restart and held messages
+     * are delivered.
+     */
+    public void heal() {
+        inject(Faults::heal);
+        rules.remove(rules.active());
+    }
+
+    /** Injects any fault now: {@code cluster.inject(now -> now.leader().pause(Duration.ofSeconds(3)))}. */
+    public void inject(Function<Faults, ? extends Fault> fault) {
+        inject(fault.apply(Faults.at(now())));
+    }
+
+    /**
+     * Injects a fault at its own time, which is measured from the start of the cluster.
+     *
+     * @throws IllegalArgumentException if that time has passed, or the fault does not fit the cluster
+     * @throws AssertionError if the fault begins now and targets a role that no node has
+     */
+    public void inject(Fault fault) {
+        if (fault.at().compareTo(now()) < 0) {
+            throw new IllegalArgumentException("at=" + DurationText.format(fault.at())
+                    + " must not be before the current time, " + DurationText.format(now())
+                    + "; use inject(now -> ...) to begin a fault now");
+        }
+        for (NodeTarget target : fault.targets()) {
+            String role = target.role();
+            if (role != null && fault.at().equals(now()) && nodeIn(role).isEmpty()) {
+                throw error("no node has the role " + role + ", so this cannot be injected: " + fault.text());
+            }
+        }
+        step(() -> {
+            run.inject(fault);
+            return fault;
+        });
+    }
+
+    /** Selects all messages between nodes, to be narrowed down and then held, dropped or released. */
+    public Messages messages() {
+        return new Messages(this);
+    }
+
+    // Inspection
+
+    /** The scenario as it runs, with the checks of a step test. */
+    public Scenario scenario() {
+        return scenario;
+    }
+
+    /** The seed of the run. */
+    public long seed() {
+        return simulation.seed();
+    }
+
+    /** The ids of all replicas. */
+    public List<Integer> replicas() {
+        return IntStream.range(0, scenario.nodes()).boxed().toList();
+    }
+
+    /** The node ids of all clients. */
+    public List<Integer> clients() {
+        return IntStream.range(scenario.nodes(), simulation.nodeCount()).boxed().toList();
+    }
+
+    /** Whether a node is running. */
+    public boolean isUp(int node) {
+        return simulation.isUp(requireNode(node));
+    }
+
+    /**
+     * The protocol's object of a node. A restart creates a new one.
+     *
+     * @throws AssertionError if the node is down
+     */
+    public Node node(int id) {
+        Node node = run.node(requireNode(id));
+        if (node == null) {
+            throw error("node " + id + " is down, so it has no state in memory");
+        }
+        return node;
+    }
+
+    /** The protocol's object of a node, as its own class. */
+    public <N extends Node> N node(int id, Class<N> type) {
+        return type.cast(node(id));
+    }
+
+    /** The storage of a node, for reading. It includes unsynced writes, and is available while the node is down. */
+    public Storage storage(int node) {
+        return simulation.storage(requireNode(node));
+    }
+
+    /** The events of this type so far, oldest first. */
+    public <E extends ProtocolEvent> List<E> events(Class<E> type) {
+        return events.of(type);
+    }
+
+    /** The events of this type from one node so far, oldest first. */
+    public <E extends ProtocolEvent> List<E> events(int node, Class<E> type) {
+        return events.of(requireNode(node), type);
+    }
+
+    /** The state of the cluster: nodes, roles, faults, rules, held messages and pending operations. */
+    @Override
+    public String toString() {
+        return ClusterState.of(run, roles.describe(), rules, requests);
+    }
+
+    // The end
+
+    /**
+     * Closes the cluster and returns the outcome of each check, and the metrics.
+     *
+     * @throws AssertionError as {@link #close} does
+     */
+    public RunResult finish() {
+        isClosed = true;
+        Optional<AssertionError> failure = failure();
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+        return result();
+    }
+
+    /**
+     * Ends the run and runs the end-of-run checks. A {@link ClusterTest} or a jqwik property does this for its clusters.
+     *
+     * @throws AssertionError if a check has failed, now or earlier
+     */
+    @Override
+    public void close() {
+        finish();
+    }
+
+    /** Whether the test has closed the cluster itself, and so has seen any failure. */
+    boolean isClosed() {
+        return isClosed;
+    }
+
+    /** Ends the run if it has not ended. */
+    RunResult result() {
+        if (result == null) {
+            result = run.finish();
+        }
+        return result;
+    }
+
+    /** Ends the run, and returns why the test must fail. */
+    Optional<AssertionError> failure() {
+        if (result().held()) {
+            return rules.unknownKind().map(this::error);
+        }
+        InvariantViolation thrown = run.violation();
+        Violation violation = result().violations().get(0);
+        return Optional.of(
+                new AssertionError(violation.text() + "\n" + this, thrown == null ? null : thrown.getCause()));
+    }
+
+    Recording recording(Violation failure) {
+        return recording.finish(run.run(), result(), failure);
+    }
+
+    MessageRules rules() {
+        return rules;
+    }
+
+    void await(String problem, BooleanSupplier condition) {
+        if (!advance(condition, timeLimit)) {
+            throw error(problem + " within " + DurationText.format(timeLimit) + " of virtual time");
+        }
+    }
+
+    boolean advance(BooleanSupplier condition, Duration limit) {
+        long deadlineNanos = now().plus(requireNotNegative(limit)).toNanos();
+        return step(() -> run.runUntil(condition, deadlineNanos));
+    }
+
+    AssertionError error(String problem) {
+        return new AssertionError(problem + "\n" + this);
+    }
+
+    List<Integer> requireNodes(int... nodes) {
+        if (nodes.length == 0) {
+            throw new IllegalArgumentException("nodes=[] must contain at least one node");
+        }
+        return IntStream.of(nodes).map(this::requireNode).boxed().toList();
+    }
+
+    private int requireNode(int node) {
+        if (node < 0 || node >= simulation.nodeCount()) {
+            throw new IllegalArgumentException(
+                    "node=" + node + " must be a node id from 0 to " + (simulation.nodeCount() - 1));
+        }
+        return node;
+    }
+
+    private int[] ids(List<Integer> nodes) {
+        return nodes.stream().mapToInt(this::requireNode).toArray();
+    }
+
+    private static Duration requireNotNegative(Duration time) {
+        if (time.isNegative()) {
+            throw new IllegalArgumentException("time=" + DurationText.format(time) + " must not be negative");
+        }
+        return time;
+    }
+
+    private ClusterFuture<Outcome> submit(Supplier<Requests.Request> request) {
+        return new ClusterFuture<>(this, step(request), outcome -> outcome);
+    }
+
+    private void perform(String description, Runnable action) {
+        step(() -> {
+            run.perform(description, host -> action.run());
+            return action;
+        });
+    }
+
+    private <T> T step(Supplier<T> step) {
+        if (result != null) {
+            throw failure().orElseThrow(() -> new IllegalStateException("the cluster is closed"));
+        }
+        try {
+            return step.get();
+        } catch (InvariantViolation violation) {
+            throw failure().orElseThrow(() -> violation);
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package dev.lockstep.workload;
+
+import dev.lockstep.host.Host;
+import dev.lockstep.host.Observer;
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.Operation;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Invokes single operations in addition to those of a workload. It observes the run instead of the workload's driver, so that
+ * a closed loop does not take their completions for its own.
+ */
+@Internal
+public final class ManualOperations implements Observer {
+
+    private final WorkloadDriver workload;
+    private final Set<Long> ids = new TreeSet<>();
+
+    public ManualOperations(WorkloadDriver workload) {
+        this.workload = workload;
+    }
+
+    /** The id that the next operation gets. */
+    public long nextId() {
+        return workload.invoker().nextId();
+    }
+
+    /** Invokes an operation on the client with this node id. */
+    public void invoke(Host host, int node, Operation operation) {
+        ids.add(nextId());
+        workload.invoker().invoke(host, node, operation);
+    }
+
+    @Override
+    public List<Class<? extends ProtocolEvent>> interests() {
+        return workload.interests();
+    }
+
+    @Override
+    public void observe(long timeNanos, int node, ProtocolEvent event) {
+        if (!(event instanceof ClientEvent client && ids.contains(client.operationId()))) {
+            workload.observe(timeNanos, node, event);
+        }
+    }
+}

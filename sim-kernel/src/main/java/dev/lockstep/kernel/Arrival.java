@@ -1,0 +1,59 @@
+package dev.lockstep.kernel;
+
+import dev.lockstep.host.DropReason;
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.Message;
+import java.util.function.LongSupplier;
+
+/** A message that has crossed the network and was {@linkplain Simulation#intercept intercepted} before its receiver. */
+@Internal
+public final class Arrival {
+
+    private final int entry;
+    private final int from;
+    private final int to;
+    private final Message message;
+    private final Processor processor;
+    private final LongSupplier nowNanos;
+    private boolean isSettled;
+
+    Arrival(int entry, MessageSlab slab, Processor processor, LongSupplier nowNanos) {
+        this.entry = entry;
+        this.from = slab.from(entry);
+        this.to = slab.to(entry);
+        this.message = slab.heldMessage(entry);
+        this.processor = processor;
+        this.nowNanos = nowNanos;
+    }
+
+    public int from() {
+        return from;
+    }
+
+    public int to() {
+        return to;
+    }
+
+    public Message message() {
+        return message;
+    }
+
+    /** Passes the message to its receiver now. To be called from an action. */
+    public void deliver() {
+        settle();
+        processor.deliver(entry, nowNanos.getAsLong());
+    }
+
+    /** Counts the message as lost. */
+    public void drop() {
+        settle();
+        processor.drop(entry, nowNanos.getAsLong(), DropReason.LOSS);
+    }
+
+    private void settle() {
+        if (isSettled) {
+            throw new IllegalStateException("the message was already delivered or dropped");
+        }
+        isSettled = true;
+    }
+}
