@@ -17,6 +17,9 @@ import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
+import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
+import org.junit.jupiter.api.extension.TestInstancePostProcessor;
+import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContext;
 import org.junit.jupiter.api.extension.TestTemplateInvocationContextProvider;
 import org.junit.platform.commons.support.AnnotationSupport;
@@ -80,12 +83,9 @@ final class ClusterExtension implements TestTemplateInvocationContextProvider {
             this.name = name;
         }
 
-        synchronized void passed(List<TestCluster> clusters) {
+        synchronized void passed(List<String> found) {
             passed++;
-            clusters.stream()
-                    .flatMap(cluster -> ClusterReport.warnings(cluster).stream())
-                    .distinct()
-                    .forEach(warning -> warnings.merge(warning, 1, Integer::sum));
+            found.forEach(warning -> warnings.merge(warning, 1, Integer::sum));
         }
 
         @Override
@@ -99,18 +99,22 @@ final class ClusterExtension implements TestTemplateInvocationContextProvider {
     private static final class Repetition
             implements TestTemplateInvocationContext,
                     ExecutionCondition,
+                    TestInstancePreConstructCallback,
+                    TestInstancePostProcessor,
                     BeforeEachCallback,
                     ParameterResolver,
                     AfterEachCallback {
 
         private final Series series;
         private final long seed;
-        private @Nullable ClusterScope scope;
+        private final ClusterScope scope;
+        private boolean hasBegun;
         private @Nullable TestCluster cluster;
 
         Repetition(Series series, long seed) {
             this.series = series;
             this.seed = seed;
+            this.scope = new ClusterScope(seed);
         }
 
         @Override
@@ -131,14 +135,26 @@ final class ClusterExtension implements TestTemplateInvocationContextProvider {
                     : ConditionEvaluationResult.disabled("seed " + failed + " has already failed");
         }
 
+        /** A cluster that a field initializer starts belongs to the repetition, too. */
+        @Override
+        public void preConstructTestInstance(TestInstanceFactoryContext factory, ExtensionContext context) {
+            scope.enter();
+        }
+
+        @Override
+        public void postProcessTestInstance(Object instance, ExtensionContext context) {
+            scope.leave();
+        }
+
         @Override
         public void beforeEach(ExtensionContext context) {
-            scope = ClusterScope.open(seed);
+            scope.enter();
+            hasBegun = true;
         }
 
         @Override
         public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-            return parameter.getParameter().getType() == TestCluster.class && scope != null;
+            return parameter.getParameter().getType() == TestCluster.class;
         }
 
         @Override
@@ -151,7 +167,7 @@ final class ClusterExtension implements TestTemplateInvocationContextProvider {
 
         @Override
         public void afterEach(ExtensionContext context) {
-            if (scope == null) {
+            if (!hasBegun) {
                 return;
             }
             scope.leave();
@@ -160,12 +176,12 @@ final class ClusterExtension implements TestTemplateInvocationContextProvider {
             Optional<Throwable> failure = thrown.filter(exception -> !(exception instanceof TestAbortedException))
                     .or(() -> violation);
             if (failure.isEmpty()) {
-                series.passed(scope.clusters());
+                series.passed(scope.warnings());
                 return;
             }
             series.failedSeed = seed;
             if (!scope.isEmpty()) {
-                System.out.println(note(scope, failure.get(), context));
+                System.out.println(note(failure.get(), context));
             }
             String reported = thrown.map(Throwable::getMessage).orElse("");
             if (violation.isPresent() && !reported.equals(violation.get().getMessage())) {
@@ -173,10 +189,10 @@ final class ClusterExtension implements TestTemplateInvocationContextProvider {
             }
         }
 
-        private String note(ClusterScope ended, Throwable failure, ExtensionContext context) {
+        private String note(Throwable failure, ExtensionContext context) {
             String property = ClusterScope.SEED_PROPERTY + "=" + seed;
             List<String> lines = new ArrayList<>(List.of(series.name + " failed with seed " + seed));
-            lines.addAll(ended.explain(series.name, failure));
+            lines.addAll(scope.explain(series.name, failure));
             CommandForm.forTestMethod(
                             context.getRequiredTestClass(),
                             context.getRequiredTestMethod().getName(),

@@ -26,6 +26,9 @@ final class ClusterReport {
         for (int i = 0; i < clusters.size(); i++) {
             TestCluster cluster = clusters.get(i);
             Recording recording = cluster.recording(violation(cluster, failure));
+            if (clusters.size() > 1) {
+                lines.add("cluster " + (i + 1) + ", seed " + cluster.seed());
+            }
             lines.addAll(recording.story(SENTENCES).text().lines().toList());
             Path file = Capsule.defaultDirectory()
                     .resolve(test)
@@ -46,7 +49,7 @@ final class ClusterReport {
             return result.violations().get(0);
         }
         String message = failure.getMessage() == null ? failure.toString() : failure.getMessage();
-        String summary = message.replace(cluster.toString(), "").strip().replaceAll("\\s+", " ");
+        String summary = message.replace(cluster.describe(), "").strip().replaceAll("\\s+", " ");
         return new Violation(
                 Capsule.ASSERTION, summary, result.events(), cluster.now().toNanos(), -1);
     }

@@ -1,10 +1,14 @@
 package dev.lockstep.cluster;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Violation;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The clusters that one test starts. Their checks run when the scope ends, whatever the test did with their exceptions. */
@@ -13,32 +17,55 @@ public final class ClusterScope {
 
     static final String SEED_PROPERTY = "lockstep.seed";
 
+    /** A test that loops over thousands of seeds must not retain the recordings of all. */
+    private static final int MOST_RETAINED = 4;
+
     /** Inherited, because a test with a preemptive timeout runs on a thread of its own. */
     private static final ThreadLocal<@Nullable ClusterScope> CURRENT = new InheritableThreadLocal<>();
 
-    private final @Nullable ClusterScope outer = CURRENT.get();
+    private @Nullable ClusterScope outer;
     private final @Nullable Long seed;
     private final List<TestCluster> clusters = new CopyOnWriteArrayList<>();
 
-    private ClusterScope(@Nullable Long seed) {
+    /** Of the clusters that passed and were dropped from {@link #clusters}. */
+    private final List<RunResult> retired = new CopyOnWriteArrayList<>();
+
+    private final Set<String> retiredWarnings = new CopyOnWriteArraySet<>();
+
+    /** A scope whose clusters get this seed unless they are started with one; null for the default. */
+    ClusterScope(@Nullable Long seed) {
         this.seed = seed;
     }
 
-    /**
-     * Opens a scope on this thread.
-     *
-     * @param seed for clusters that are started without one; null for the default
-     */
-    public static ClusterScope open(@Nullable Long seed) {
-        ClusterScope scope = new ClusterScope(seed);
-        CURRENT.set(scope);
+    /** Enters a new scope on this thread. */
+    public static ClusterScope open() {
+        ClusterScope scope = new ClusterScope(null);
+        scope.enter();
         return scope;
+    }
+
+    void enter() {
+        outer = CURRENT.get();
+        CURRENT.set(this);
     }
 
     static void register(TestCluster cluster) {
         ClusterScope scope = CURRENT.get();
         if (scope != null) {
+            scope.retire();
             scope.clusters.add(cluster);
+        }
+    }
+
+    private synchronized void retire() {
+        for (TestCluster cluster : List.copyOf(clusters)) {
+            if (clusters.size() >= MOST_RETAINED
+                    && cluster.isClosed()
+                    && cluster.failure().isEmpty()) {
+                clusters.remove(cluster);
+                retired.add(cluster.result());
+                retiredWarnings.addAll(ClusterReport.warnings(cluster));
+            }
         }
     }
 
@@ -72,6 +99,20 @@ public final class ClusterScope {
         return clusters.stream().flatMap(cluster -> cluster.failure().stream()).findFirst();
     }
 
+    /** Ends all runs, and returns the first failure of a cluster that the test did not close. */
+    Optional<AssertionError> unseenFailure() {
+        return clusters.stream()
+                .filter(cluster -> !cluster.isClosed())
+                .flatMap(cluster -> cluster.failure().stream())
+                .findFirst();
+    }
+
+    /** Ends all runs, and returns their results. */
+    public List<RunResult> results() {
+        return Stream.concat(retired.stream(), clusters.stream().map(TestCluster::result))
+                .toList();
+    }
+
     /** The name of the first check that failed. */
     public Optional<String> failedCheck() {
         return clusters.stream()
@@ -85,7 +126,11 @@ public final class ClusterScope {
         return ClusterReport.failure(test, clusters, failure);
     }
 
-    List<TestCluster> clusters() {
-        return clusters;
+    /** The distinct warnings of the clusters that passed. */
+    List<String> warnings() {
+        Stream<String> current = clusters.stream()
+                .filter(cluster -> cluster.failure().isEmpty())
+                .flatMap(cluster -> ClusterReport.warnings(cluster).stream());
+        return Stream.concat(retiredWarnings.stream(), current).distinct().toList();
     }
 }

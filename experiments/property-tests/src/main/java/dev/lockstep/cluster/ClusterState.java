@@ -1,6 +1,5 @@
 package dev.lockstep.cluster;
 
-import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.kernel.Arrival;
 import dev.lockstep.kernel.Simulation;
@@ -28,8 +27,6 @@ final class ClusterState {
         Simulation simulation = run.simulation();
         Cluster cluster = run.scenario().cluster();
         ClusterState state = new ClusterState();
-        state.lines.add(run.scenario().protocol() + " cluster at " + DurationText.formatNanos(simulation.nowNanos())
-                + ", seed " + run.seed());
         state.add("nodes", List.of(upAndDown(simulation, 0, cluster.replicas())));
         if (cluster.clients() > 0) {
             state.add("clients", List.of(upAndDown(simulation, cluster.replicas(), cluster.size())));

@@ -353,9 +353,13 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
     }
 
     /** The state of the cluster: nodes, roles, faults, rules, held messages and pending operations. */
+    public String describe() {
+        return this + "\n" + ClusterState.of(run, roles.describe(), rules, requests);
+    }
+
     @Override
     public String toString() {
-        return ClusterState.of(run, roles.describe(), rules, requests);
+        return scenario.protocol() + " cluster at " + DurationText.format(now()) + ", seed " + seed();
     }
 
     // The end
@@ -405,7 +409,7 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
         InvariantViolation thrown = run.violation();
         Violation violation = result().violations().get(0);
         return Optional.of(
-                new AssertionError(violation.text() + "\n" + this, thrown == null ? null : thrown.getCause()));
+                new AssertionError(violation.text() + "\n" + describe(), thrown == null ? null : thrown.getCause()));
     }
 
     Recording recording(Violation failure) {
@@ -428,7 +432,7 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
     }
 
     AssertionError error(String problem) {
-        return new AssertionError(problem + "\n" + this);
+        return new AssertionError(problem + "\n" + describe());
     }
 
     List<Integer> requireNodes(int... nodes) {

@@ -21,6 +21,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.Workloads;
 import java.util.List;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -246,6 +247,18 @@ class TestClusterTest {
     @Test
     void theSameSeedAndStepsGiveTheSameRun() {
         assertThat(fingerprint(3)).isEqualTo(fingerprint(3)).isNotEqualTo(fingerprint(4));
+    }
+
+    @Nested
+    class WithAField {
+
+        private final TestCluster field = TestCluster.start("raft", 3);
+
+        @ClusterTest(seed = 7)
+        void theFieldGetsTheSeedOfTheRepetition() {
+            field.put("x", "1");
+            assertThat(field.seed()).isEqualTo(7);
+        }
     }
 
     private static String fingerprint(long seed) {

@@ -38,6 +38,17 @@ class CommandFormTest {
     }
 
     @Test
+    void aTestIsRerunByMavenOnlyIfMavenCompiledIt() throws IOException {
+        Installation installed = new Installation(LIBRARY, Optional.empty(), List.of(LIBRARY));
+        Path classes = root.resolve("target/test-classes");
+        assertThat(CommandForm.forTestMethod(classes, "a.B#c", "p=7", installed, system))
+                .isEmpty();
+        Files.writeString(root.resolve("pom.xml"), "");
+        assertThat(CommandForm.forTestMethod(classes, "a.B#c", "p=7", installed, system))
+                .contains("mvn -q -f " + root + "/pom.xml test '-Dtest=a.B#c' -Dp=7");
+    }
+
+    @Test
     void anIdeInTheCheckoutGetsTheLauncher() throws IOException {
         assertThat(replay(checkout())).isEqualTo(root + "/lockstep replay c.json");
     }

@@ -1,0 +1,119 @@
+package dev.lockstep.property;
+
+import dev.lockstep.cluster.ClusterScope;
+import dev.lockstep.node.Internal;
+import dev.lockstep.store.Capsule;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.WeakHashMap;
+import net.jqwik.api.lifecycle.AroundPropertyHook;
+import net.jqwik.api.lifecycle.AroundTryHook;
+import net.jqwik.api.lifecycle.Lifespan;
+import net.jqwik.api.lifecycle.PropagationMode;
+import net.jqwik.api.lifecycle.PropertyExecutionResult;
+import net.jqwik.api.lifecycle.PropertyExecutor;
+import net.jqwik.api.lifecycle.PropertyLifecycleContext;
+import net.jqwik.api.lifecycle.Store;
+import net.jqwik.api.lifecycle.TryExecutionResult;
+import net.jqwik.api.lifecycle.TryExecutor;
+import net.jqwik.api.lifecycle.TryLifecycleContext;
+import net.jqwik.api.state.ActionChain;
+
+/**
+ * Closes the test clusters of each try, so that their end-of-run checks can falsify it. After a failed property it prints the
+ * shrunk steps, the causal trace and the path of a diagram. jqwik finds it by {@link java.util.ServiceLoader}.
+ */
+@Internal
+public final class ClusterHook implements AroundPropertyHook, AroundTryHook {
+
+    /** Outside {@code @BeforeTry} and {@code @AfterTry} methods, which have -10. */
+    private static final int PROXIMITY = -50;
+
+    private record FailedTry(ClusterScope scope, List<String> steps) {}
+
+    /** For {@link java.util.ServiceLoader}. */
+    public ClusterHook() {}
+
+    @Override
+    public PropagationMode propagateTo() {
+        return PropagationMode.ALL_DESCENDANTS;
+    }
+
+    @Override
+    public int aroundTryProximity() {
+        return PROXIMITY;
+    }
+
+    @Override
+    public int aroundPropertyProximity() {
+        return Integer.MIN_VALUE;
+    }
+
+    @Override
+    public TryExecutionResult aroundTry(TryLifecycleContext context, TryExecutor attempt, List<Object> parameters) {
+        ClusterScope scope = ClusterScope.open();
+        TryExecutionResult result;
+        try {
+            result = attempt.execute(parameters);
+        } finally {
+            scope.leave();
+        }
+        if (scope.isEmpty()) {
+            return result;
+        }
+        Optional<AssertionError> violation = scope.failure();
+        Store<Optional<String>> firstFailure = Store.getOrCreate(ClusterHook.class, Lifespan.PROPERTY, Optional::empty);
+        if (violation.isEmpty() && !result.isFalsified()) {
+            if (firstFailure.get().isEmpty()) {
+                scope.results().forEach(PropertyChecks::add);
+            }
+            return result;
+        }
+        String check = scope.failedCheck().orElse(Capsule.ASSERTION);
+        firstFailure.update(first -> first.or(() -> Optional.of(check)));
+        if (!firstFailure.get().equals(Optional.of(check))) {
+            // shrinking must not move on to a failure of another check
+            return TryExecutionResult.satisfied();
+        }
+        TryExecutionResult failed = result.isFalsified() ? result : TryExecutionResult.falsified(violation.get());
+        failed.throwable().ifPresent(failure -> failures().put(failure, new FailedTry(scope, steps(parameters))));
+        return failed;
+    }
+
+    @Override
+    public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
+        PropertyExecutionResult result = property.execute();
+        result.throwable().ifPresent(failure -> {
+            FailedTry shrunk = failures().get(failure);
+            if (shrunk != null) {
+                String name = context.containerClass().getSimpleName() + "."
+                        + context.targetMethod().getName();
+                List<String> lines = new ArrayList<>(shrunk.steps);
+                lines.addAll(shrunk.scope.explain(name, failure));
+                // printed when the property's stores are closed, after the report of jqwik
+                Store.create(FailedTry.class, Lifespan.RUN, () -> new FailureNote(lines))
+                        .get();
+            }
+        });
+        return result;
+    }
+
+    private static List<String> steps(List<Object> parameters) {
+        List<String> lines = new ArrayList<>();
+        for (Object parameter : parameters) {
+            if (parameter instanceof ActionChain<?> chain) {
+                chain.transformations()
+                        .forEach(step -> lines.add((lines.isEmpty() ? "steps    " : " ".repeat(9)) + step));
+            }
+        }
+        return lines;
+    }
+
+    /** Weak, so that the clusters of the shrinking attempts that jqwik discards are freed. */
+    private static Map<Throwable, FailedTry> failures() {
+        return Store.getOrCreate(WeakHashMap.class, Lifespan.PROPERTY, WeakHashMap<Throwable, FailedTry>::new)
+                .get();
+    }
+}
