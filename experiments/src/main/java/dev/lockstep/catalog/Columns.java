@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 
 /**
- * The columns of a table, each with what it says of a row.
+ * The columns of a table, each with a function that formats its cell.
  *
  * @param <R> a row
  */
@@ -28,12 +28,12 @@ final class Columns<R> {
         return this;
     }
 
-    /** A figure with two digits behind the point. */
+    /** A number with two decimals. */
     Columns<R> number(String header, ToDoubleFunction<R> cell) {
         return figure(header, row -> TrialMeans.text(cell.applyAsDouble(row)));
     }
 
-    /** The table. To be asked for once. */
+    /** The table. Call this only once. */
     TextTable of(List<R> rows) {
         rows.forEach(
                 row -> table.row(cells.stream().map(cell -> cell.apply(row)).toArray(String[]::new)));

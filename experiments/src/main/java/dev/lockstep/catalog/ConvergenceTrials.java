@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.TreeMap;
 
-/** Trials with random faults, and how long after these had healed it took until all was as it should be. */
+/** Runs trials with random faults, and measures the time from healing to convergence. */
 final class ConvergenceTrials {
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -49,11 +49,11 @@ final class ConvergenceTrials {
     }
 
     /**
-     * Runs the trials and prints what they gave.
+     * Runs the trials and prints their results.
      *
-     * @param measure until when something was wrong, in seconds of virtual time
+     * @param measure the metric with the last virtual time, in seconds, at which the system had not converged
      * @param bound that runs are checked against
-     * @param what becomes right
+     * @param what describes the converged state
      */
     static void run(ExperimentSession session, String measure, Duration bound, String what) {
         Scenario scenario = session.scenario();

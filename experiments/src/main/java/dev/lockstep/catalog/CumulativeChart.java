@@ -13,7 +13,7 @@ import org.knowm.xchart.BitmapEncoder.BitmapFormat;
 import org.knowm.xchart.XYChart;
 import org.knowm.xchart.XYSeries;
 
-/** Which share of trials took at most so long, in percent over milliseconds, as the Raft paper draws it. */
+/** The cumulative distribution of trial times, in percent over milliseconds, as in the Raft paper. */
 final class CumulativeChart {
 
     private final XYChart chart;
@@ -48,7 +48,7 @@ final class CumulativeChart {
         series.setLineColor(ChartStyle.color(chart.getSeriesCollection().size() - 1));
     }
 
-    /** The chart as it stands. */
+    /** The chart with the lines added so far. */
     XYChart chart() {
         return chart;
     }

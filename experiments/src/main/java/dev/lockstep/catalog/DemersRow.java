@@ -14,9 +14,9 @@ import java.util.List;
  * @param response feedback or blind
  * @param removal counter or coin
  * @param k as in the table
- * @param residue share of nodes that never hear of it
+ * @param residue fraction of nodes that never receive it
  * @param traffic copies sent, per node
- * @param tAve cycles until a node hears of it, in the mean
+ * @param tAve mean cycles until a node receives it
  * @param tLast cycles until the last one does
  */
 public record DemersRow(

@@ -1,21 +1,25 @@
 package dev.lockstep.catalog;
 
+import dev.lockstep.data.RecordCopy;
+
 /**
- * How the trials of an election experiment begin and what is measured in them; with the scenario (servers, timeouts,
- * network, disk) that is all there is to such an experiment.
+ * How the trials of an election experiment start and what they measure. The scenario defines the servers, timeouts,
+ * network and disk.
  *
- * @param start what the election follows on
- * @param logs whether all servers can be elected
- * @param isolated number of further servers that are cut off from all others for the whole trial; they take no part, but
- *     count for the majority
- * @param measured when the time that is measured ends
- * @param stableHeartbeats with {@code STABLE_LEADER}: for so many heartbeat intervals a leader must stay to be one
+ * @param start the event that triggers the election
+ * @param logs whether all servers are electable
+ * @param isolated number of additional servers that are isolated for the whole trial; they still count toward the
+ *     majority
+ * @param measured when the measurement ends
+ * @param stableHeartbeats with {@code STABLE_LEADER}: the number of heartbeat intervals for which a leader must last
  */
 public record ElectionSetup(Start start, Logs logs, int isolated, Measured measured, int stableHeartbeats) {
 
+    private static final int NONE_ISOLATED = 0;
+
     /** The set-up of the Raft paper's §9.3. */
     public static final ElectionSetup DEFAULTS =
-            new ElectionSetup(Start.LEADER_CRASH, Logs.DIFFERENT, 0, Measured.LAST_HEARTBEAT, 2);
+            new ElectionSetup(Start.LEADER_CRASH, Logs.DIFFERENT, NONE_ISOLATED, Measured.LAST_HEARTBEAT, 2);
 
     /** Checks the numbers. */
     public ElectionSetup {
@@ -27,7 +31,7 @@ public record ElectionSetup(Start start, Logs logs, int isolated, Measured measu
         }
     }
 
-    /** This set-up with another beginning. */
+    /** This set-up with another start. */
     public ElectionSetup withStart(Start other) {
         return new ElectionSetup(other, logs, isolated, measured, stableHeartbeats);
     }
@@ -42,7 +46,7 @@ public record ElectionSetup(Start start, Logs logs, int isolated, Measured measu
         return new ElectionSetup(start, logs, other, measured, stableHeartbeats);
     }
 
-    /** This set-up with another end of what is measured. */
+    /** This set-up with another end of the measurement. */
     public ElectionSetup withMeasured(Measured other) {
         return new ElectionSetup(start, logs, isolated, other, stableHeartbeats);
     }
@@ -51,7 +55,7 @@ public record ElectionSetup(Start start, Logs logs, int isolated, Measured measu
      * Checks that a leader can be elected at all.
      *
      * @param servers size of the cluster
-     * @throws IllegalArgumentException if those that are left are no majority
+     * @throws IllegalArgumentException if the remaining servers are not a majority
      */
     void requireMajority(int servers) {
         int allowed = servers - (servers / 2 + 1) - crashed();
@@ -65,15 +69,20 @@ public record ElectionSetup(Start start, Logs logs, int isolated, Measured measu
         }
     }
 
+    /** This set-up, measured until the first server is elected, however briefly. */
+    ElectionSetup untilFirstLeader() {
+        return RecordCopy.with(withMeasured(Measured.STABLE_LEADER), "stableHeartbeats", 0);
+    }
+
     /** Number of servers that crash. */
     int crashed() {
         return start == Start.LEADER_CRASH ? 1 : 0;
     }
 
-    /** What the election follows on. Time is measured from then on. */
+    /** The event that triggers the election and starts the measurement. */
     public enum Start {
         /**
-         * The leader has sent a heartbeat to all servers at the same time, and crashes at a time drawn uniformly from the
+         * The leader has sent a heartbeat to all servers at the same time, and crashes at a uniformly random time in the
          * heartbeat interval that follows. Servers wait for their election timeouts from when that heartbeat reaches them.
          */
         LEADER_CRASH,
@@ -83,20 +92,20 @@ public record ElectionSetup(Start start, Logs logs, int isolated, Measured measu
 
     /** What the servers have in their logs. */
     public enum Logs {
-        /** All have the same log: anyone can be elected. */
+        /** All have the same log: any server is electable. */
         EQUAL,
         /**
-         * No two have a log of the same length, and who has which is drawn for each trial; a crashed leader had the
+         * No two have a log of the same length, and they are assigned at random in each trial; a crashed leader had the
          * longest. A server gets votes only from those whose logs are shorter than its own (§5.4.1).
          */
         DIFFERENT
     }
 
-    /** When the time that is measured ends. */
+    /** When the measurement ends. */
     public enum Measured {
         /**
          * Every server that is neither crashed nor isolated is a new leader, or a first AppendEntries of one has arrived
-         * there. A server that is in a higher term by then refuses it, and there will be another election.
+         * there. A server that is in a higher term by then rejects it, and there will be another election.
          */
         LAST_HEARTBEAT,
         /** A server became leader that then stays leader of the newest term for a number of heartbeat intervals. */

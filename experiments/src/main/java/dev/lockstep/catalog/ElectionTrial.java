@@ -4,9 +4,7 @@ import dev.lockstep.catalog.ElectionSetup.Logs;
 import dev.lockstep.catalog.ElectionSetup.Start;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
-import dev.lockstep.fault.LinkFault;
-import dev.lockstep.fault.NodeFault;
-import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.fault.Faults;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.raft.InitialState;
@@ -21,19 +19,22 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One trial of an election experiment: a scenario with the beginning that the set-up asks for, and what was measured in
- * it. What differs between trials is drawn from the seed: the moment of the crash, and who has which log.
+ * One trial of an election experiment: its scenario and its measurement. The seed determines the time of the crash and
+ * the assignment of logs to servers.
  *
- * <p>A run with a crash begins with the last heartbeat, which the leader sends to all through the network of the
- * scenario. Nothing reaches the leader any more, or it would mend the logs of the others before it crashes.
+ * <p>A trial with a crash starts with the leader's last heartbeat. Messages to the leader are dropped, because it would
+ * otherwise repair the followers' logs before it crashes.
  */
 final class ElectionTrial {
 
-    /** The leader that crashes; servers are all alike, so that any will do. */
+    /** The leader that crashes; all servers are equivalent. */
     static final int OLD_LEADER = 0;
 
     /** Term of the old leader and of all entries. */
     static final long INITIAL_TERM = 1;
+
+    /** Fills the parts of a random key that a purpose does not need. */
+    private static final long UNUSED = 0;
 
     private static final long CRASH_PURPOSE = ContentHash.hash("election.crash");
     private static final long LOGS_PURPOSE = ContentHash.hash("election.logs");
@@ -47,8 +48,8 @@ final class ElectionTrial {
     /**
      * A trial.
      *
-     * @param base what the cluster and its surroundings are like; its own faults take place, too
-     * @throws IllegalArgumentException if it is no scenario of Raft, or the set-up leaves no majority
+     * @param base the cluster and its environment; its faults are also injected
+     * @throws IllegalArgumentException if the protocol is not Raft, or the set-up leaves no majority
      */
     ElectionTrial(Scenario base, ElectionSetup setup, long seed) {
         if (!(base.options() instanceof RaftOptions raft)) {
@@ -82,31 +83,33 @@ final class ElectionTrial {
         return scenario;
     }
 
-    /** The time that was asked for in milliseconds, if there was a leader before the run ended. */
+    /** The measured time in milliseconds, if there was a leader before the run ended. */
     Optional<Double> millis() {
         return watch.millis();
     }
 
-    /** Whether the first term in which a server asked for votes had a leader. */
+    /** Whether the first term in which a server requested votes had a leader. */
     boolean isFirstElectionWon() {
         return watch.firstElectedTerm() == INITIAL_TERM + 1;
     }
 
     /** When the leader crashes: uniformly distributed over the interval that follows its heartbeat. */
     private long crashNanos() {
-        long bits = Mix.key(seed, CRASH_PURPOSE, 0, 0, 0);
+        long bits = Mix.key(seed, CRASH_PURPOSE, UNUSED, UNUSED, UNUSED);
         return Draws.below(bits, options.heartbeatInterval().toNanos());
     }
 
     private FaultPlan faults(FaultPlan others) {
         List<Fault> faults = new ArrayList<>();
         if (setup.start() == Start.LEADER_CRASH) {
-            NodeTarget leader = NodeTarget.node(OLD_LEADER);
-            faults.add(new LinkFault.OneWay(Duration.ZERO, null, List.of(), List.of(leader)));
-            faults.add(new NodeFault.Crash(leader, Duration.ofNanos(crashNanos()), null, DiskFate.LOSE_UNSYNCED));
+            faults.add(Faults.atStart().node(OLD_LEADER).dropIncoming());
+            faults.add(Faults.at(Duration.ofNanos(crashNanos()))
+                    .node(OLD_LEADER)
+                    .crash()
+                    .withDisk(DiskFate.LOSE_UNSYNCED));
         }
         for (int i = 0; i < setup.isolated(); i++) {
-            faults.add(new LinkFault.Isolate(NodeTarget.node(setup.crashed() + i), Duration.ZERO, null));
+            faults.add(Faults.atStart().node(setup.crashed() + i).isolate());
         }
         faults.addAll(others.faults());
         return new FaultPlan(faults);
@@ -124,7 +127,7 @@ final class ElectionTrial {
             lengths.add(servers - 1 - length);
         }
         for (int i = setup.crashed(); i < servers; i++) {
-            int other = i + (int) Draws.below(Mix.key(seed, LOGS_PURPOSE, i, 0, 0), servers - i);
+            int other = i + (int) Draws.below(Mix.key(seed, LOGS_PURPOSE, i, UNUSED, UNUSED), servers - i);
             int length = lengths.get(i);
             lengths.set(i, lengths.get(other));
             lengths.set(other, length);

@@ -9,19 +9,19 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a number of trials of one set-up gave.
+ * The results of the trials of one set-up.
  *
  * @param results of all trials
- * @param millis the times that were asked for, of those trials that had a leader before they ended
+ * @param millis the measured times of the trials that elected a leader
  * @param firstElectionsWon number of trials whose first election had a winner
- * @param wallSeconds time on the wall that all of them took together
+ * @param wallSeconds wall-clock time of all trials
  */
 record ElectionTrials(List<RunResult> results, double[] millis, int firstElectionsWon, double wallSeconds) {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
     /**
-     * Runs trials with the seeds from that of the session on.
+     * Runs trials with consecutive seeds, starting at the session's.
      *
      * @throws InvalidInputException if the set-up cannot work with the scenario
      */
@@ -43,7 +43,7 @@ record ElectionTrials(List<RunResult> results, double[] millis, int firstElectio
         return new ElectionTrials(results, millis, won, (System.nanoTime() - beganNanos) / NANOS_PER_SECOND);
     }
 
-    /** The times of a trial are drawn from its seed, so that a scenario may be too short for one and not for another. */
+    /** A trial's times depend on its seed, so a scenario may be too short for only some trials. */
     private static ElectionTrial trial(Scenario scenario, ElectionSetup setup, long seed) {
         try {
             return new ElectionTrial(scenario, setup, seed);

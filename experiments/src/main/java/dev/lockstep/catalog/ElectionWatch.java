@@ -13,7 +13,7 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.Optional;
 
-/** Follows one trial until there is a leader in the sense of its set-up, and tells how long that took. */
+/** Observes one trial and measures the time until it has a leader, as its set-up defines that. */
 final class ElectionWatch implements Observer, DispatchListener {
 
     private static final double NANOS_PER_MILLI = 1e6;
@@ -34,7 +34,7 @@ final class ElectionWatch implements Observer, DispatchListener {
     /**
      * Watches a trial.
      *
-     * @param startNanos when the time that is measured begins
+     * @param startNanos when the measurement starts
      */
     ElectionWatch(ElectionSetup setup, int servers, Duration heartbeatInterval, long startNanos) {
         this.setup = setup;
@@ -50,7 +50,7 @@ final class ElectionWatch implements Observer, DispatchListener {
             return;
         }
         if (event instanceof RaftEvent.LeaderElected elected) {
-            // a leader that was followed by another one before it had been there for long enough was none
+            // a leader that was replaced too early does not count
             if (!isDecided(timeNanos)) {
                 elected(timeNanos, node, elected.term());
             }

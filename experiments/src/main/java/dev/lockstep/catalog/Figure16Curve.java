@@ -1,13 +1,14 @@
 package dev.lockstep.catalog;
 
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.RecordCopy;
 import dev.lockstep.raft.RaftOptions;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One line of Figure 16 in the Raft paper, and what its authors publish of it in numbers (Ongaro and Ousterhout, §9.3 and
- * the caption). Where they give none there is null.
+ * One curve of Figure 16 in the Raft paper, with its published values (Ongaro and Ousterhout, §9.3 and the caption).
+ * An unpublished value is null.
  *
  * @param graph which of the two graphs it belongs to
  * @param electionTimeoutMin shortest election timeout
@@ -33,17 +34,26 @@ public record Figure16Curve(
     }
 
     static Figure16Curve of(Graph graph, int minMillis, int maxMillis) {
-        return of(graph, minMillis, maxMillis, null, null, null);
+        Double unpublished = null;
+        return new Figure16Curve(
+                graph,
+                Duration.ofMillis(minMillis),
+                Duration.ofMillis(maxMillis),
+                unpublished,
+                unpublished,
+                unpublished);
     }
 
-    static Figure16Curve of(
-            Graph graph,
-            int minMillis,
-            int maxMillis,
-            @Nullable Double p50,
-            @Nullable Double mean,
-            @Nullable Double max) {
-        return new Figure16Curve(graph, Duration.ofMillis(minMillis), Duration.ofMillis(maxMillis), p50, mean, max);
+    Figure16Curve withMedian(double millis) {
+        return RecordCopy.with(this, "publishedP50Millis", millis);
+    }
+
+    Figure16Curve withMean(double millis) {
+        return RecordCopy.with(this, "publishedMeanMillis", millis);
+    }
+
+    Figure16Curve withMax(double millis) {
+        return RecordCopy.with(this, "publishedMaxMillis", millis);
     }
 
     /** The name in the legend. */
@@ -51,12 +61,12 @@ public record Figure16Curve(
         return electionTimeoutMin.toMillis() + "-" + DurationText.format(electionTimeoutMax);
     }
 
-    /** Whether all servers wait for equally long, so that they split the votes time and again. */
+    /** Whether all servers have the same timeout, so that every election is a split vote. */
     boolean isWithoutRandomness() {
         return electionTimeoutMin.equals(electionTimeoutMax);
     }
 
-    /** These options with the timeouts of this line; the heartbeat interval was half the shortest timeout for all. */
+    /** These options with the timeouts of this curve. The heartbeat interval is half the minimum timeout. */
     RaftOptions applyTo(RaftOptions options) {
         return options.withTimeouts(electionTimeoutMin, electionTimeoutMax, electionTimeoutMin.dividedBy(2));
     }

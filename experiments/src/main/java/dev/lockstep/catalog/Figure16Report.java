@@ -25,12 +25,12 @@ public record Figure16Report(String scenario, ElectionSetup experiment, long see
     /**
      * One line.
      *
-     * @param curve which, with what was published
+     * @param curve the curve and its published values
      * @param trials number of trials
      * @param withoutLeader number of those that ended without a leader
      * @param millis how long the others took; null if there was none
      * @param medianStandardError standard error of the median in milliseconds; null if there was none
-     * @param wallSeconds time that the trials took on the wall
+     * @param wallSeconds wall-clock time of the trials
      */
     public record Line(
             Figure16Curve curve,
@@ -90,7 +90,7 @@ public record Figure16Report(String scenario, ElectionSetup experiment, long see
         return value == null ? "" : FigureText.fixed(value, 1);
     }
 
-    /** A published value, and by how much what was measured lies above it. */
+    /** A published value, and how far the measured value is above it. */
     private static String beside(@Nullable Double measured, @Nullable Double published) {
         if (published == null) {
             return "";

@@ -10,9 +10,7 @@ import dev.lockstep.gossip.rumor.RumorOptions.Exchange;
 import dev.lockstep.gossip.theory.Epidemics;
 import dev.lockstep.gossip.theory.RoundsToAll;
 import dev.lockstep.host.CostModel;
-import dev.lockstep.network.LinkOrdering;
-import dev.lockstep.network.NetworkConfig;
-import dev.lockstep.network.Topology;
+import dev.lockstep.network.Networks;
 import dev.lockstep.report.TextTable;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.ExperimentSession;
@@ -24,12 +22,12 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A hundred replicas of a map of ten thousand keys, of which the first replica has some newer: how long push, pull and both
- * take until all maps are equal, and what that costs, for differences of none to all keys.
+ * Anti-entropy among 100 replicas of a map with 10,000 keys, some of which are newer on the first replica. Measures the
+ * convergence time and cost of push, pull and push-pull, with zero to all keys differing.
  *
- * <p>What to expect: what is moved grows with the number of keys that differ and hardly with those that do not; an exchange
- * of equal maps is one message with one hash. The time is that of a simple epidemic, push slower than pull, both together
- * fastest.
+ * <p>What to expect: traffic grows with the number of differing keys and barely with the others; an exchange between
+ * equal maps is one message with one hash. Convergence time is that of a simple epidemic: push is slower than pull, and
+ * push-pull is fastest.
  */
 public final class GossipAntiEntropy implements CatalogEntry {
 
@@ -59,9 +57,7 @@ public final class GossipAntiEntropy implements CatalogEntry {
                 .nodes(100)
                 .clients(0)
                 .options(AntiEntropyOptions.DEFAULTS.with(Direction.PUSH_PULL, new Seeding(10_000, 100, 100)))
-                .network(NetworkConfig.defaults()
-                        .withOrdering(LinkOrdering.DATAGRAM)
-                        .withTopology(Topology.mesh(Duration.ofMillis(1))))
+                .network(Networks.mesh(Duration.ofMillis(1)).withDatagrams())
                 .costs(CostModel.FREE)
                 .duration(Duration.ofSeconds(30))
                 .build();
@@ -150,13 +146,13 @@ public final class GossipAntiEntropy implements CatalogEntry {
      * @param direction of entries
      * @param different number of keys that were newer at one replica
      * @param periodsUntilEqual time until all maps were equal
-     * @param expectedRounds of a simple epidemic with common rounds; 0 if it does not apply
+     * @param expectedRounds of a simple epidemic with synchronous rounds; 0 if it does not apply
      * @param areEqual whether all maps were equal at the end
      * @param bytesPerExchange over all exchanges of the run, those of equal maps included
      * @param bytesPerEntry bytes for each entry that one replica lacked
      * @param bytesPerReplicaAndSecond sent, over the whole run
      * @param entriesMoved entries that were stored
-     * @param entriesInVain entries that came to replicas that had them
+     * @param entriesInVain entries received by replicas that already had them
      */
     public record Row(
             Direction direction,
@@ -171,7 +167,7 @@ public final class GossipAntiEntropy implements CatalogEntry {
             double entriesInVain) {}
 
     /**
-     * What is printed as JSON.
+     * The JSON output.
      *
      * @param scenario name of the scenario
      * @param seed of the first trial of each row

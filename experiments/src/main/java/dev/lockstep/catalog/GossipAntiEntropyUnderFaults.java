@@ -1,33 +1,25 @@
 package dev.lockstep.catalog;
 
 import dev.lockstep.cli.Lockstep;
-import dev.lockstep.data.ByteSize;
-import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.fault.FaultIntensity;
+import dev.lockstep.fault.Faults;
 import dev.lockstep.gossip.antientropy.AntiEntropyOptions;
 import dev.lockstep.gossip.antientropy.ConvergenceBound;
-import dev.lockstep.network.LinkOrdering;
-import dev.lockstep.network.NetworkConfig;
-import dev.lockstep.network.Topology;
+import dev.lockstep.network.Networks;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.workload.Arrivals;
-import dev.lockstep.workload.KeyChoice;
-import dev.lockstep.workload.Keys;
-import dev.lockstep.workload.OpenLoop;
-import dev.lockstep.workload.OperationMix;
-import dev.lockstep.workload.ValueSize;
-import dev.lockstep.workload.WriteMix;
+import dev.lockstep.workload.Workloads;
 import java.time.Duration;
 
 /**
- * Twelve replicas of a map whose clients write and delete at all of them, under crashes, pauses, partitions, bad links, slow
- * times and wrong clocks that are drawn from the seed. At thirty seconds all has healed and the last write is made; from
- * then on all maps must become equal within the bound that follows from the options ({@link ConvergenceBound}), and no
- * replica may replace what it has by something older. What to expect: no violation over any number of seeds, and maps that
- * are equal after some five periods; the bound allows for bad luck of one in a thousand million.
+ * Twelve replicas of a map, with clients that write and delete at all of them, under random crashes, pauses,
+ * partitions, degraded links, slowdowns and clock faults. Faults and writes end after 30 seconds. All maps must then
+ * converge within {@link ConvergenceBound}, and no replica may ever replace a value with an older one.
+ *
+ * <p>What to expect: no violation for any seed, and convergence after about five periods. The bound is exceeded by
+ * chance with a probability of one in a billion.
  */
 public final class GossipAntiEntropyUnderFaults implements CatalogEntry {
 
@@ -57,7 +49,7 @@ public final class GossipAntiEntropyUnderFaults implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        FaultIntensity faults = FaultIntensity.defaults();
+        FaultIntensity faults = Faults.random();
         AntiEntropyOptions options = AntiEntropyOptions.DEFAULTS;
         return Scenario.builder("anti-entropy")
                 .name(name())
@@ -65,21 +57,17 @@ public final class GossipAntiEntropyUnderFaults implements CatalogEntry {
                 .nodes(REPLICAS)
                 .clients(REPLICAS)
                 .options(options)
-                .network(NetworkConfig.defaults()
-                        .withOrdering(LinkOrdering.DATAGRAM)
-                        .withTopology(Topology.mesh(
-                                DurationDistribution.uniform(Duration.ofMillis(1), Duration.ofMillis(20)))))
-                .workload(new OpenLoop(
-                        Arrivals.POISSON,
-                        40,
-                        Duration.ZERO,
-                        faults.healAt(),
-                        // few keys, so that many a write meets another one or a deletion
-                        new OperationMix(
-                                new Keys(100, KeyChoice.UNIFORM, 0),
-                                0,
-                                new WriteMix(5, 2, 0, 3),
-                                new ValueSize.Fixed(new ByteSize(100)))))
+                .network(Networks.mesh(Duration.ofMillis(1), Duration.ofMillis(20))
+                        .withDatagrams())
+                .workload(Workloads.openLoop(40)
+                        .startingAt(Duration.ZERO)
+                        .until(faults.healAt())
+                        // few keys, so that writes often conflict with other writes and deletes
+                        .withOperations(Workloads.uniformKeys(100)
+                                .writesOnly()
+                                .withPuts(5)
+                                .withAppends(2)
+                                .withDeletes(3)))
                 .randomFaults(faults)
                 .checks(Checks.defaults().withoutWatchdog().withSynchronousHop(HOP))
                 .duration(faults.healAt()

@@ -7,9 +7,7 @@ import dev.lockstep.gossip.rumor.RumorOptions.Removal;
 import dev.lockstep.gossip.rumor.RumorOptions.Response;
 import dev.lockstep.gossip.rumor.RumorOptions.Timing;
 import dev.lockstep.host.CostModel;
-import dev.lockstep.network.LinkOrdering;
-import dev.lockstep.network.NetworkConfig;
-import dev.lockstep.network.Topology;
+import dev.lockstep.network.Networks;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.Run;
@@ -23,11 +21,11 @@ import java.time.Duration;
 import java.util.Locale;
 
 /**
- * One rumor among 100,000 nodes in five regions, pushed and pulled once a second until all know it, and what that takes of
- * this machine. {@code --set nodes=1000000} makes it a million; give the JVM of {@code exec:exec} 4 GB then.
+ * One rumor among 100,000 nodes in five regions, spread by push-pull once per second, with the time and memory that the
+ * simulation takes. For {@code --set nodes=1000000}, give the JVM of {@code exec:exec} 4 GB.
  *
- * <p>What to expect: the rumor is everywhere after 11 or 12 seconds, one more with ten times the nodes; a run takes two
- * events and one message a second for each node, and an idle node some 270 bytes.
+ * <p>What to expect: the rumor reaches all nodes after 11 or 12 seconds, or one second later with ten times the nodes.
+ * Each node causes two events and one message per second, and an idle node takes about 270 bytes.
  */
 public final class GossipAtScale implements CatalogEntry {
 
@@ -59,10 +57,8 @@ public final class GossipAtScale implements CatalogEntry {
                 .options(RumorOptions.DEFAULTS
                         .withVariation(Exchange.PUSH_PULL, Response.BLIND, Removal.NEVER, 1)
                         .withTiming(Timing.PERIODIC, Duration.ofSeconds(1), 0.1))
-                .network(NetworkConfig.defaults()
-                        .withOrdering(LinkOrdering.DATAGRAM)
-                        .withTopology(
-                                Topology.regions("us-east-1", "us-west-2", "eu-west-1", "ap-northeast-1", "sa-east-1")))
+                .network(Networks.regions("us-east-1", "us-west-2", "eu-west-1", "ap-northeast-1", "sa-east-1")
+                        .withDatagrams())
                 .costs(CostModel.FREE)
                 .duration(Duration.ofSeconds(20))
                 .build();
@@ -99,9 +95,9 @@ public final class GossipAtScale implements CatalogEntry {
                         RumorTrials.bytesPerNodeAndSecond(last, session.scenario())));
     }
 
-    /** Heap that the nodes of a run take when all have started, the kernel's share of each included. */
+    /** Heap per node once all have started, including the kernel's overhead. */
     private static double idleBytesPerNode(Scenario scenario, long seed) {
-        usedHeapBytes(); // what has a finalizer goes in the collection after the one that finds it
+        usedHeapBytes(); // objects with finalizers need two collections
         long before = usedHeapBytes();
         Run run = Runner.prepare(scenario, seed);
         run.simulation().runUntil(0);
@@ -110,12 +106,12 @@ public final class GossipAtScale implements CatalogEntry {
     }
 
     private static long usedHeapBytes() {
-        // what is garbage is not in use; the bean waits for the collection to end
+        // exclude garbage; this call waits for the collection to finish
         ManagementFactory.getMemoryMXBean().gc();
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 
-    /** The largest size that the parts of the heap had, added up; garbage included. */
+    /** The sum of the peak sizes of all heap pools, including garbage. */
     private static long peakHeapBytes() {
         return ManagementFactory.getMemoryPoolMXBeans().stream()
                 .filter(pool -> pool.getType() == MemoryType.HEAP)
@@ -125,7 +121,7 @@ public final class GossipAtScale implements CatalogEntry {
     }
 
     /**
-     * What is printed as JSON.
+     * The JSON output.
      *
      * @param scenario name of the scenario
      * @param nodes number of nodes

@@ -1,21 +1,15 @@
 package dev.lockstep.catalog;
 
 import dev.lockstep.cli.Lockstep;
-import dev.lockstep.data.ByteSize;
-import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
-import dev.lockstep.fault.NodeFault;
-import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.fault.Faults;
 import dev.lockstep.gossip.broadcast.BroadcastOptions;
 import dev.lockstep.gossip.broadcast.BroadcastOptions.Dissemination;
 import dev.lockstep.host.CostModel;
-import dev.lockstep.host.DiskFate;
-import dev.lockstep.network.LinkOrdering;
-import dev.lockstep.network.NetworkConfig;
-import dev.lockstep.network.Topology;
+import dev.lockstep.network.Networks;
 import dev.lockstep.report.TextTable;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.ExperimentSession;
@@ -23,24 +17,20 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.TrafficByKind;
 import dev.lockstep.scenario.Trial;
-import dev.lockstep.workload.Arrivals;
-import dev.lockstep.workload.Keys;
-import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationMix;
-import dev.lockstep.workload.ValueSize;
-import dev.lockstep.workload.WriteMix;
+import dev.lockstep.workload.Workloads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
 /**
- * Flooding, rumors and trees over the same overlay of 500 nodes: who is reached, how many copies that takes, and how far
- * they travel; with all nodes up, and with a share of them crashing while messages are broadcast.
+ * Flooding, rumor mongering and Plumtree over the same overlay of 500 nodes. Measures reliability, redundancy and hop
+ * count, without faults and with a fraction of the nodes crashing during the broadcasts.
  *
- * <p>What to expect: flooding reaches everybody and sends each message over each link, some three copies in vain for each
- * that is needed; a rumor sends about as many and misses a few; the tree sends next to none in vain, and pays with hops, and
- * after crashes with grafts.
+ * <p>What to expect: flooding reaches every node and sends each message over every link, about three redundant copies
+ * per necessary one. Rumor mongering sends about as many and misses a few nodes. The tree sends almost no redundant
+ * copies, at the cost of more hops, and of grafts after crashes.
  */
 public final class GossipBroadcastCompare implements CatalogEntry {
 
@@ -49,7 +39,7 @@ public final class GossipBroadcastCompare implements CatalogEntry {
     /**
      * Parameters of this experiment.
      *
-     * @param crashShare share of the nodes that crash at once
+     * @param crashShare fraction of the nodes that crash at once
      */
     public record Setup(double crashShare) {
 
@@ -87,18 +77,13 @@ public final class GossipBroadcastCompare implements CatalogEntry {
                 .nodes(500)
                 .clients(5)
                 .options(BroadcastOptions.DEFAULTS)
-                .network(NetworkConfig.defaults()
-                        .withOrdering(LinkOrdering.DATAGRAM)
-                        .withTopology(Topology.mesh(
-                                DurationDistribution.uniform(Duration.ofMillis(1), Duration.ofMillis(20)))))
+                .network(Networks.mesh(Duration.ofMillis(1), Duration.ofMillis(20))
+                        .withDatagrams())
                 .costs(CostModel.FREE)
-                .workload(new OpenLoop(
-                        Arrivals.POISSON,
-                        5,
-                        Duration.ofSeconds(8),
-                        Duration.ofSeconds(80),
-                        new OperationMix(
-                                Keys.defaults(), 0, WriteMix.defaults(), new ValueSize.Fixed(new ByteSize(500)))))
+                .workload(Workloads.openLoop(5)
+                        .startingAt(Duration.ofSeconds(8))
+                        .until(Duration.ofSeconds(80))
+                        .withOperations(OperationMix.defaults().writesOnly().withValueBytes(500)))
                 .duration(Duration.ofSeconds(90))
                 .build();
     }
@@ -133,7 +118,7 @@ public final class GossipBroadcastCompare implements CatalogEntry {
         List<Fault> faults = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             int node = (int) ((long) i * scenario.nodes() / count);
-            faults.add(new NodeFault.Crash(NodeTarget.node(node), at, null, DiskFate.KEEP));
+            faults.add(Faults.at(at).node(node).crash());
         }
         return new FaultPlan(faults);
     }
@@ -162,20 +147,20 @@ public final class GossipBroadcastCompare implements CatalogEntry {
     }
 
     /**
-     * One way of dissemination; means over the trials.
+     * One dissemination method; means over the trials.
      *
-     * @param way of dissemination
-     * @param crashShare share of the nodes that crashed
+     * @param way the method
+     * @param crashShare fraction of the nodes that crashed
      * @param messages that were broadcast
-     * @param reliability share of the nodes that were up when a message was broadcast, and got it
-     * @param deliveredToAll share of the messages that all of those got
-     * @param redundancy copies that came to nodes that had them, for each copy that was needed
+     * @param reliability fraction of the nodes that were up when a message was broadcast, and got it
+     * @param deliveredToAll fraction of the messages that all of those got
+     * @param redundancy redundant copies per necessary copy
      * @param lastHops hops to the node that was reached last
      * @param lastSeconds time to it
      * @param payloadMegabytes bytes of messages that are broadcast, in millions
      * @param otherMegabytes bytes of all others
      * @param bytesPerNodeAndSecond bytes of all messages, over the whole run
-     * @param grafts messages that had to be asked for
+     * @param grafts messages that had to be requested
      */
     public record Row(
             Dissemination way,
@@ -220,7 +205,7 @@ public final class GossipBroadcastCompare implements CatalogEntry {
     }
 
     /**
-     * What is printed as JSON.
+     * The JSON output.
      *
      * @param scenario name of the scenario
      * @param seed of the first trial of each row

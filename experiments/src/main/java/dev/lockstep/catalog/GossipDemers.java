@@ -19,14 +19,14 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tables 1 to 3 of Demers et al. (1987), and the rounds that a simple epidemic takes to reach all groups of different sizes,
- * beside the published figures, an exact Markov chain and the closed forms. Nothing is fitted.
+ * Tables 1 to 3 of Demers et al. (1987), and the number of rounds in which a simple epidemic reaches all nodes,
+ * compared with the published values, an exact Markov chain and closed forms. No parameter is fitted.
  *
- * <p>What to expect: residue, traffic and t last agree to within what was rounded away, down to residues of a few in a
- * million, for which {@code --trials} should be some 20,000; for the last two residues of Table 2 and the t last of its first
- * line see the closed forms that {@code gossip-rumor} prints. The t ave of the pushes comes out below the published one,
- * where the mean-field equations have it, too; that of the pulls agrees. Groups of more than 1,000 get a tenth of the
- * trials; {@code --set experiment.sizes=[50,5000]} makes other groups.
+ * <p>What to expect: residue, traffic and t last agree within rounding. Residues of a few per million need about {@code
+ * --trials 20000}. For the last two residues of Table 2 and the t last of its first row, see the closed forms that
+ * {@code gossip-rumor} prints. For push, t ave is below the published value, as the mean-field equations also predict;
+ * for pull it agrees. Groups of more than 1,000 nodes get a tenth of the trials, and {@code --set
+ * experiment.sizes=[50,5000]} selects other sizes.
  */
 public final class GossipDemers implements CatalogEntry {
 
@@ -202,9 +202,9 @@ public final class GossipDemers implements CatalogEntry {
     /**
      * A simple epidemic.
      *
-     * @param exchange who tells whom
-     * @param nodes how many there are
-     * @param trials how many were run
+     * @param exchange push, pull or both
+     * @param nodes number of nodes
+     * @param trials number of trials
      * @param rounds measured until all nodes know
      * @param expected by the Markov chain, or null if there are too many nodes for it
      */
@@ -216,7 +216,7 @@ public final class GossipDemers implements CatalogEntry {
             @Nullable Double expected) {}
 
     /**
-     * What is printed as JSON.
+     * The JSON output.
      *
      * @param scenario name of the scenario
      * @param nodes number of nodes

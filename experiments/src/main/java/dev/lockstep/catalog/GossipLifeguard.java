@@ -6,27 +6,26 @@ import dev.lockstep.data.FigureText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
-import dev.lockstep.fault.NodeFault;
-import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.fault.Faults;
 import dev.lockstep.gossip.swim.Gossip;
 import dev.lockstep.gossip.swim.SwimOptions;
 import dev.lockstep.report.TextTable;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.Trial;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Lifeguard's false positives (Dadgar, Phillips and Currey, arXiv:1707.00788): members gossip as those of memberlist do, and some of
- * them stall again and again, so that their timers expire while answers wait. Each extension by itself, none and all meet the
- * same stalls with the same seeds.
+ * Lifeguard's false positives (Dadgar, Phillips and Currey, arXiv:1707.00788). Members gossip as in memberlist, and
+ * some stall repeatedly, so that their timers expire while responses are queued. Plain SWIM, each extension alone and
+ * all extensions together get the same stalls and seeds.
  *
- * <p>What to expect: most false positives are at the stalled members, whose suspicions nobody can refute in time; dynamic
- * suspicion removes nearly all of them. {@code docs/validation.md} discusses the differences from the published values.
+ * <p>What to expect: most false positives occur at the stalled members, which do not process refutations in time.
+ * Dynamic suspicion removes nearly all of them. {@code docs/validation.md} discusses the differences from the published
+ * values.
  */
 public final class GossipLifeguard implements CatalogEntry {
 
@@ -36,7 +35,7 @@ public final class GossipLifeguard implements CatalogEntry {
     /** The paper's alpha. Its beta = 6, K = 3 and S = 8 are the defaults of {@link SwimOptions.Lifeguard}. */
     private static final int SUSPICION_MULTIPLIER = 5;
 
-    /** Each is a fault of the plan, and takes memory. */
+    /** Limits memory use: each stall is a fault in the plan. */
     private static final long MOST_STALLS = 1_000_000;
 
     /** Runs the experiment; arguments are those of {@code lockstep run}. */
@@ -62,17 +61,15 @@ public final class GossipLifeguard implements CatalogEntry {
     @Override
     public Scenario scenario() {
         Scenario swim = new GossipSwim().scenario();
-        Scenario memberlist = swim.toBuilder()
+        SwimOptions memberlist = SwimOptions.DEFAULTS.withGossip(Gossip.MEMBERLIST);
+        return swim.toBuilder()
                 .name(name())
                 .description(ReleasedDescriptions.GOSSIP_LIFEGUARD)
                 .nodes(128)
-                .options(SwimOptions.DEFAULTS.withGossip(Gossip.MEMBERLIST))
+                .options(memberlist.withSuspicion(memberlist.suspicion(), SUSPICION_MULTIPLIER))
                 .network(swim.network().withLoss(0))
                 .duration(Duration.ofMinutes(2))
                 .build();
-        return ScenarioTree.of(memberlist)
-                .with(List.of("options.suspicionMultiplier=" + SUSPICION_MULTIPLIER))
-                .bind();
     }
 
     @Override
@@ -122,7 +119,7 @@ public final class GossipLifeguard implements CatalogEntry {
         List<Fault> faults = new ArrayList<>(scenario.faults().faults());
         for (Duration at = Duration.ZERO; at.compareTo(scenario.duration()) < 0; at = at.plus(every)) {
             for (int node = 0; node < stalled; node++) {
-                faults.add(new NodeFault.Stall(NodeTarget.node(node), at, lasts, sendsBlock));
+                faults.add(Faults.at(at).node(node).stall(lasts).withSendsBlock(sendsBlock));
             }
         }
         return new FaultPlan(faults);
@@ -173,6 +170,6 @@ public final class GossipLifeguard implements CatalogEntry {
         }
     }
 
-    /** What is printed as JSON. */
+    /** The JSON output. */
     record Report(String scenario, LifeguardSetup experiment, long seed, int runs, List<Row> rows) {}
 }

@@ -3,9 +3,7 @@ package dev.lockstep.catalog;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.gossip.rumor.RumorOptions;
 import dev.lockstep.host.CostModel;
-import dev.lockstep.network.LinkOrdering;
-import dev.lockstep.network.NetworkConfig;
-import dev.lockstep.network.Topology;
+import dev.lockstep.network.Networks;
 import dev.lockstep.report.TextTable;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.ExperimentSession;
@@ -15,16 +13,16 @@ import java.util.Locale;
 import java.util.TreeMap;
 
 /**
- * One rumor among 1,000 nodes that act in common cycles, many times, beside what theory says of it.
+ * One rumor among 1,000 nodes in synchronous cycles, over many trials, compared with theory.
  *
- * <p>As it stands this is the first line of Table 1 of Demers et al. (1987): push with feedback and a counter of 1. Any
- * other variation is a {@code --set} away: {@code options.exchange=PULL}, {@code options.response=BLIND},
- * {@code options.removal=COIN}, {@code options.k=3}, {@code options.connectionLimit=1}, {@code options.hunting=3},
- * {@code options.fanOut=2}, {@code options.removal=NEVER} for a simple epidemic, {@code options.timing=PERIODIC},
- * {@code options.peers.selection=PARTIAL} or {@code RING}. {@code gossip-demers} runs all published lines.
+ * <p>The defaults give the first row of Table 1 in Demers et al. (1987): push with feedback and a counter of 1. Select
+ * other variants with {@code --set}: {@code options.exchange=PULL}, {@code options.response=BLIND}, {@code
+ * options.removal=COIN}, {@code options.k=3}, {@code options.connectionLimit=1}, {@code options.hunting=3}, {@code
+ * options.fanOut=2}, {@code options.removal=NEVER} for a simple epidemic, {@code options.timing=PERIODIC}, {@code
+ * options.peers.selection=PARTIAL} or {@code RING}. {@code gossip-demers} runs all published rows.
  *
- * <p>What to expect: 18 % of the nodes never hear of it, at 1.7 messages per node, and the last that does hears of it in
- * the 17th cycle.
+ * <p>What to expect: 18% of the nodes never receive the rumor, traffic is 1.7 messages per node, and the last delivery
+ * is in cycle 17.
  */
 public final class GossipRumor implements CatalogEntry {
 
@@ -53,7 +51,7 @@ public final class GossipRumor implements CatalogEntry {
         return published(name(), ReleasedDescriptions.GOSSIP_RUMOR);
     }
 
-    /** A thousand nodes in common cycles of a second; what they send arrives in the same cycle. */
+    /** A thousand nodes in synchronous one-second cycles. A message arrives in the cycle in which it is sent. */
     static Scenario published(String name, String description) {
         return Scenario.builder("rumor")
                 .name(name)
@@ -61,11 +59,9 @@ public final class GossipRumor implements CatalogEntry {
                 .nodes(DemersRow.NODES)
                 .clients(0)
                 .options(RumorOptions.DEFAULTS)
-                .network(NetworkConfig.defaults()
-                        .withOrdering(LinkOrdering.DATAGRAM)
-                        .withTopology(Topology.mesh(Duration.ofMillis(1))))
+                .network(Networks.mesh(Duration.ofMillis(1)).withDatagrams())
                 .costs(CostModel.FREE)
-                // far beyond the last cycle of the longest chain, the blind coin with k = 1
+                // well beyond the last cycle of the slowest variant, blind coin with k = 1
                 .duration(Duration.ofSeconds(200))
                 .build();
     }

@@ -1,13 +1,10 @@
 package dev.lockstep.catalog;
 
 import dev.lockstep.cli.Lockstep;
-import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.gossip.swim.SwimOptions;
 import dev.lockstep.host.CostModel;
-import dev.lockstep.network.LinkOrdering;
-import dev.lockstep.network.NetworkConfig;
-import dev.lockstep.network.Topology;
+import dev.lockstep.network.Networks;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.Scenario;
@@ -15,16 +12,18 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * SWIM in two tables. The first has groups of 10 to 10,000 members that lose one message in a hundred and of which some
- * crash: how soon that is detected by the first and by the last member, and what it costs, beside the closed forms. The
- * second has members that are paused for a while again and again, with each of Lifeguard's extensions by itself, none and
- * all: how often members are declared dead that are not.
+ * Two tables on SWIM. The first covers groups of 10 to 10,000 members with 1% message loss and some crashes: the time
+ * until the first and the last member detect a crash, and the message cost, compared with closed forms. The second
+ * counts false positives when some members pause repeatedly, for plain SWIM, each Lifeguard extension alone, and all
+ * extensions together.
  *
- * <p>{@code --trials N} takes each row N times, but groups of 10,000 a tenth as often; {@code --set experiment.largest=1000} leaves out larger groups;
- * {@code --set experiment.only=PAUSES} one of the tables. The options, the network and the duration of the scenario hold for
- * all rows. What to expect: the time to the first failed probe and the messages per member do not depend on the size; the
- * last member learns of a crash a few periods after the first; pauses make plain SWIM declare healthy members dead, and
- * Lifeguard takes most of that away.
+ * <p>{@code --trials N} runs each row N times, or N/10 times for 10,000 members. {@code --set experiment.largest=1000}
+ * omits larger groups, and {@code --set experiment.only=PAUSES} selects one table. The scenario's options, network and
+ * duration apply to all rows.
+ *
+ * <p>What to expect: the time to the first failed probe and the messages per member are independent of group size. The
+ * last member learns of a crash a few periods after the first. Pauses make plain SWIM declare healthy members dead, and
+ * Lifeguard prevents most of that.
  */
 public final class GossipSwim implements CatalogEntry {
 
@@ -61,12 +60,10 @@ public final class GossipSwim implements CatalogEntry {
                 .nodes(100)
                 .clients(0)
                 .options(SwimOptions.DEFAULTS)
-                .network(NetworkConfig.defaults()
-                        // SWIM expects datagrams: what is lost is lost
-                        .withOrdering(LinkOrdering.DATAGRAM)
-                        .withLoss(0.01)
-                        .withTopology(Topology.mesh(
-                                DurationDistribution.uniform(Duration.ofNanos(200_000), Duration.ofNanos(800_000)))))
+                // SWIM expects datagrams without retransmission
+                .network(Networks.mesh(Duration.ofNanos(200_000), Duration.ofNanos(800_000))
+                        .withDatagrams()
+                        .withLoss(0.01))
                 .costs(CostModel.FREE)
                 .duration(Duration.ofMinutes(10))
                 .build();
@@ -100,7 +97,7 @@ public final class GossipSwim implements CatalogEntry {
     }
 
     /**
-     * What is printed as JSON.
+     * The JSON output.
      *
      * @param scenario name of the scenario
      * @param experiment parameters

@@ -1,13 +1,11 @@
 package dev.lockstep.catalog;
 
 import dev.lockstep.cli.Lockstep;
-import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.fault.FaultIntensity;
+import dev.lockstep.fault.Faults;
 import dev.lockstep.gossip.swim.ConvergenceBound;
 import dev.lockstep.gossip.swim.SwimOptions;
-import dev.lockstep.network.LinkOrdering;
-import dev.lockstep.network.NetworkConfig;
-import dev.lockstep.network.Topology;
+import dev.lockstep.network.Networks;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.ExperimentSession;
@@ -15,10 +13,12 @@ import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
 
 /**
- * SWIM with twelve members under crashes, pauses, partitions, bad links, slow times and wrong clocks that are drawn from the
- * seed. At two minutes all has healed; from then on the view of each member must become right within the bound that
- * follows from the options ({@link ConvergenceBound}), and stay so. What to expect: no violation over any number of seeds,
- * and convergence long before the bound, which allows for the worst order of probes and the worst local health.
+ * SWIM with twelve members under random crashes, pauses, partitions, degraded links, slowdowns and clock faults. All
+ * faults heal after two minutes. Each member's view must then become correct within {@link ConvergenceBound}, and stay
+ * correct.
+ *
+ * <p>What to expect: no violation for any seed, and convergence well before the bound, which assumes the worst probe
+ * order and the worst local health.
  */
 public final class GossipSwimUnderFaults implements CatalogEntry {
 
@@ -55,10 +55,8 @@ public final class GossipSwimUnderFaults implements CatalogEntry {
                 .nodes(MEMBERS)
                 .clients(0)
                 .options(SwimOptions.DEFAULTS)
-                .network(NetworkConfig.defaults()
-                        .withOrdering(LinkOrdering.DATAGRAM)
-                        .withTopology(Topology.mesh(
-                                DurationDistribution.uniform(Duration.ofMillis(1), Duration.ofMillis(20)))))
+                .network(Networks.mesh(Duration.ofMillis(1), Duration.ofMillis(20))
+                        .withDatagrams())
                 .randomFaults(faults)
                 .checks(Checks.defaults().withoutWatchdog().withSynchronousHop(HOP))
                 .duration(faults.healAt()
@@ -67,29 +65,11 @@ public final class GossipSwimUnderFaults implements CatalogEntry {
                 .build();
     }
 
-    /** Longer than those of other protocols: a suspicion lasts half a minute if nobody confirms it. */
+    /** Longer than the default faults, because an unconfirmed suspicion lasts 30 seconds. */
     private static FaultIntensity faults() {
-        FaultIntensity usual = FaultIntensity.defaults();
-        return new FaultIntensity(
-                usual.from(),
-                Duration.ofMinutes(2),
-                DurationDistribution.exponential(Duration.ofSeconds(20)),
-                usual.crashes(),
-                usual.maxDown(),
-                usual.outages(),
-                usual.disks(),
-                usual.pauses(),
-                usual.slows(),
-                usual.maxSlowFactor(),
-                usual.clocks(),
-                usual.maxClockStep(),
-                usual.maxDriftPartsPerMillion(),
-                usual.partitions(),
-                usual.degradations(),
-                usual.maxLoss(),
-                usual.maxDelay(),
-                usual.roleShare(),
-                usual.byzantine());
+        return Faults.random()
+                .between(Duration.ofSeconds(2), Duration.ofMinutes(2))
+                .withMeanDuration(Duration.ofSeconds(20));
     }
 
     @Override

@@ -15,29 +15,27 @@ import dev.lockstep.raft.ServerMessage.Appended;
 import dev.lockstep.statemachine.Command;
 
 /**
- * What one write asks of the leader, in closed form, if each AppendEntries carries one entry and each is acknowledged on its
- * own. With n servers the leader
+ * The leader's service demands per write, in closed form, if each AppendEntries carries one entry and is acknowledged
+ * separately. With n servers:
  *
  * <ul>
- *   <li>handles one request and n - 1 acknowledgements, sends n - 1 AppendEntries and one answer, and applies one
- *       operation: that is its CPU time;
- *   <li>puts n - 1 AppendEntries and one answer on the wire, with the headers of the lower layers: that is the time of its
- *       network card;
- *   <li>writes one entry: that is the time of its disk, whose syncs are shared and take no time here;
- *   <li>has room in the window of a follower taken for as long as the entry and its acknowledgement are on their way.
+ *   <li>CPU: handle one request and n - 1 acknowledgements, send n - 1 AppendEntries and one response, and apply one
+ *       operation.
+ *   <li>NIC: transmit n - 1 AppendEntries and one response, including lower-layer headers.
+ *   <li>Disk: write one entry. Syncs are shared and take no time here.
+ *   <li>Window: occupy one slot per follower while the entry and its acknowledgement are in flight.
  * </ul>
  *
- * <p>The resource that is asked for longest is busy all the time once there are enough clients, and its time for one
- * operation is the time between two. With c clients there can be no more than c operations in the time that one takes when
- * it is alone. The lower of the two is an upper bound (asymptotic bounds of operational analysis; Denning and Buzen, "The
- * Operational Analysis of Queueing Network Models", 1978), which is reached at both ends.
+ * <p>With enough clients, the resource with the highest demand saturates and determines throughput. With c clients, at
+ * most c operations complete in the latency of an unloaded one. The lower of the two is an upper bound that is tight at
+ * both extremes (Denning and Buzen, "The Operational Analysis of Queueing Network Models", 1978).
  *
  * @param cpuNanos CPU time
- * @param cardNanos time of the network card
- * @param diskNanos time of the disk
- * @param windowNanos time for which a place in the window is taken, over the number of places
- * @param aloneNanos time from the invocation of an operation to its completion when there is no other
- * @param followerCpuNanos CPU time that it asks of a follower
+ * @param cardNanos NIC time
+ * @param diskNanos disk time
+ * @param windowNanos time for which a window slot is occupied, divided by the number of slots
+ * @param aloneNanos latency of an operation without other load
+ * @param followerCpuNanos CPU time on a follower
  */
 record LeaderLoad(
         double cpuNanos,
@@ -49,7 +47,7 @@ record LeaderLoad(
 
     private static final double NANOS_PER_SECOND = 1e9;
 
-    /** What may be busy all the time. */
+    /** A resource that can saturate. */
     enum Resource {
         CPU,
         CARD,
@@ -72,15 +70,18 @@ record LeaderLoad(
             return entry().sizeBytes();
         }
 
+        /** Terms, indexes and ids have a fixed size on the wire, so their values do not matter. */
+        private static final int ANY = 1;
+
         Message append() {
-            return new AppendEntries(1, 0, 1, 1, LogSlice.of(entry()), 1, 1);
+            return new AppendEntries(ANY, ANY, ANY, ANY, LogSlice.of(entry()), ANY, ANY);
         }
 
         Message request() {
             return new ClientRequest(command());
         }
 
-        /** The time that the card needs for a message. */
+        /** The transmission time of a message. */
         double onWireNanos(Message message) {
             double bits = 8.0 * (message.sizeBytes() + card.header().bytes());
             return bits * NANOS_PER_SECOND / card.rate().bitsPerSecond();
@@ -100,7 +101,7 @@ record LeaderLoad(
 
         private Command command() {
             KeyValueOperation put = new KeyValueOperation.Put("k".repeat(keyBytes), new Value("", valueBytes));
-            return new Command.Execute(0, 1, 1, 1, put);
+            return new Command.Execute(ANY, ANY, ANY, ANY, put);
         }
     }
 
@@ -122,10 +123,9 @@ record LeaderLoad(
         double disk = setup.entryBytes() * setup.writeByteNanos();
         double follower = setup.receiveNanos(append) + applyNanos + setup.sendNanos(acknowledgement);
 
-        // what each AppendEntries and its acknowledgement take on the way
+        // transit time of an AppendEntries and its acknowledgement
         double wayNanos = 2 * setup.delayNanos() + follower + disk + setup.onWireNanos(acknowledgement);
-        // a majority's are sent one after another, and handled one after another: the card or the CPU is what they wait
-        // for
+        // the messages for a majority are sent and handled in sequence, limited by the NIC or the CPU
         int needed = setup.servers() / 2;
         double wire = setup.onWireNanos(append);
         double majority =
@@ -143,7 +143,7 @@ record LeaderLoad(
         return new LeaderLoad(cpu, card, disk, window, alone, follower);
     }
 
-    /** The resource that is asked for longest. */
+    /** The resource with the highest demand. */
     Resource binds() {
         double longest = longestNanos();
         if (longest == cpuNanos) {
@@ -154,7 +154,7 @@ record LeaderLoad(
         return longest == diskNanos ? Resource.DISK : Resource.WINDOW;
     }
 
-    /** Operations per second with as many clients as it takes. */
+    /** Throughput at saturation, in operations per second. */
     double limitPerSecond() {
         return NANOS_PER_SECOND / longestNanos();
     }
@@ -163,7 +163,7 @@ record LeaderLoad(
         return Math.max(Math.max(cpuNanos, cardNanos), Math.max(diskNanos, windowNanos));
     }
 
-    /** Operations per second that no more than so many clients can reach, each with one operation under way. */
+    /** The upper bound on operations per second for this many clients, each with one operation in flight. */
     double boundPerSecond(int clients) {
         return Math.min(limitPerSecond(), clients * NANOS_PER_SECOND / aloneNanos);
     }

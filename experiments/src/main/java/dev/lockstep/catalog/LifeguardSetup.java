@@ -10,8 +10,8 @@ import java.util.List;
  *
  * @param stalled how many members stall together
  * @param stallLasts how long a stall lasts
- * @param awakeFor how long it is from one stall to the next
- * @param sendsBlock whether a stalled member hangs in its first ping, as one of memberlist does, or goes on to probe others
+ * @param awakeFor the time between stalls
+ * @param sendsBlock whether a stalled member blocks in its first ping, as in memberlist, or continues to probe
  */
 public record LifeguardSetup(
         List<Integer> stalled, List<Duration> stallLasts, List<Duration> awakeFor, boolean sendsBlock) {

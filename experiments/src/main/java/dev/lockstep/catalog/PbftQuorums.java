@@ -5,12 +5,12 @@ import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
 
 /**
- * PBFT to be compared with Raft: {@code compare raft-quorums pbft-quorums --set nodes=4,7,16,31,64}. Both get the same writes
- * over the same network, and replica 0 leads from the beginning.
+ * The PBFT arm of {@link RaftVersusPbft}, or of {@code compare raft-quorums pbft-quorums --set nodes=4,7,16,31,64}.
+ * Both protocols get the same writes over the same network, and replica 0 is the primary from the start.
  *
- * <p>What to expect: a write takes five messages one after the other, request, pre-prepare, prepare, commit and reply: 1.25 ms
- * where each takes 250 us, a quarter more than Raft's. A batch of writes costs (n - 1) + (n - 1)² + n (n - 1) messages among n
- * replicas, each of which costs CPU time, too, so that latency rises with n where messages travel fast.
+ * <p>What to expect: a write takes five sequential messages: request, pre-prepare, prepare, commit and reply. That is
+ * 1.25 ms at 250 us per hop, a quarter more than Raft. With n replicas, a batch costs (n - 1) + (n - 1)² + n (n - 1)
+ * messages. Each takes CPU time, so on a fast network latency grows with n.
  */
 public final class PbftQuorums implements CatalogEntry {
 

@@ -1,10 +1,10 @@
 package dev.lockstep.catalog;
 
 /**
- * What there is to set in {@link PbftRecovery} beside its scenario.
+ * Parameters of {@link PbftRecovery}.
  *
- * @param recovery whether the watchdog reboots replicas, and they recover. If not, reboots are taken out of the fault plan,
- *     and the option of the protocol is off
+ * @param recovery whether the watchdog reboots replicas. If false, reboots are removed from the fault plan and the
+ *     protocol's recovery option is disabled
  */
 public record PbftRecoverySetup(boolean recovery) {
 

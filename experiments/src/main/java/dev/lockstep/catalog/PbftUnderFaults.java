@@ -1,12 +1,9 @@
 package dev.lockstep.catalog;
 
 import dev.lockstep.cli.Lockstep;
-import dev.lockstep.data.ByteSize;
 import dev.lockstep.data.DurationDistribution;
-import dev.lockstep.fault.FaultIntensity;
-import dev.lockstep.network.LinkOrdering;
-import dev.lockstep.network.NetworkConfig;
-import dev.lockstep.network.Topology;
+import dev.lockstep.fault.Faults;
+import dev.lockstep.network.Networks;
 import dev.lockstep.pbft.BatchingOptions;
 import dev.lockstep.pbft.ClientOptions;
 import dev.lockstep.pbft.LogOptions;
@@ -15,24 +12,19 @@ import dev.lockstep.pbft.PbftOptions;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.workload.ClosedLoop;
-import dev.lockstep.workload.KeyChoice;
-import dev.lockstep.workload.Keys;
-import dev.lockstep.workload.OperationMix;
-import dev.lockstep.workload.ValueSize;
-import dev.lockstep.workload.WriteMix;
+import dev.lockstep.workload.Workloads;
 import java.time.Duration;
 
 /**
- * PBFT under a random fault plan: crashes that lose what was not synced, pauses, partitions of every shape, bad links, slow
- * nodes and wrong clocks, many of them aimed at the primary, with all invariants and all optimizations on. At the end the
- * answers that clients got are checked for linearizability.
+ * PBFT under random faults, with all invariants and optimizations enabled: crashes that lose unsynced writes, pauses,
+ * partitions, degraded links, slow nodes and clock faults. Many of them target the primary. The operation history is
+ * checked for linearizability.
  *
- * <p>Each seed draws another plan. At half a minute everything heals, and from then on operations must succeed within the
- * given time: safety first, then liveness. Replicas write what they say, so that all of them may crash and none counts as
- * faulty. What to expect: no violation. Plant a bug in {@code dev.lockstep.pbft}, run it with {@code --trials 500}, and it
- * prints the seed that found it with a capsule to replay; {@code --set options.authentication=SIGNATURES} takes the other
- * rule of view changes.
+ * <p>Each seed generates a different fault plan. All faults heal after 30 seconds, and operations must then succeed
+ * within the recovery bound. Replicas persist their messages, so a crashed replica does not count as faulty.
+ *
+ * <p>What to expect: no violation. Plant a bug in {@code dev.lockstep.pbft} and run with {@code --trials 500} to get a
+ * failing seed and a capsule. {@code --set options.authentication=SIGNATURES} tests the other view change protocol.
  */
 public final class PbftUnderFaults implements CatalogEntry {
 
@@ -62,26 +54,23 @@ public final class PbftUnderFaults implements CatalogEntry {
                         .withTimeouts(Duration.ofMillis(300), Duration.ofMillis(100))
                         .withClients(ClientOptions.DEFAULTS.withRetryTimeout(Duration.ofMillis(200)))
                         .withOptimizations(new Optimizations(true, true, true))
-                        // some values are above it: both ways of sending requests are taken
+                        // some requests are larger, so both inline and separate transmission occur
                         .withBatching(BatchingOptions.DEFAULTS.withInlineBytes(100))
-                        // a checkpoint for each half second: who misses a moment needs one
+                        // a checkpoint every half second, so that a short outage requires a state transfer
                         .withLog(new LogOptions(16, 32)))
-                .network(NetworkConfig.defaults()
-                        // PBFT asks nothing of the order of messages: let each fare for itself
-                        .withOrdering(LinkOrdering.DATAGRAM)
-                        .withTopology(Topology.mesh(DurationDistribution.exponential(Duration.ofMillis(5)))))
-                .workload(new ClosedLoop(
-                        2,
-                        Duration.ofMillis(40),
-                        Duration.ofSeconds(1),
-                        Duration.ofSeconds(38),
-                        // every kind of operation on few keys, so that answers say a lot about each other
-                        new OperationMix(
-                                new Keys(20, KeyChoice.UNIFORM, 0),
-                                0.5,
-                                new WriteMix(4, 1, 1, 1),
-                                new ValueSize.Fixed(new ByteSize(100)))))
-                .randomFaults(FaultIntensity.defaults())
+                // PBFT does not rely on message order
+                .network(Networks.mesh(DurationDistribution.exponential(Duration.ofMillis(5)))
+                        .withDatagrams())
+                .workload(Workloads.closedLoop(2)
+                        .withThinkTime(Duration.ofMillis(40))
+                        .until(Duration.ofSeconds(38))
+                        // all kinds of operations on few keys, so that responses constrain each other
+                        .withOperations(Workloads.uniformKeys(20)
+                                .withPuts(4)
+                                .withAppends(1)
+                                .withCompareAndSets(1)
+                                .withDeletes(1)))
+                .randomFaults(Faults.random())
                 .checks(Checks.defaults()
                         .withoutWatchdog()
                         .withRecovery(Duration.ofSeconds(8))

@@ -1,23 +1,21 @@
 package dev.lockstep.catalog;
 
 import dev.lockstep.cli.Lockstep;
-import dev.lockstep.data.DurationDistribution;
-import dev.lockstep.network.NetworkConfig;
-import dev.lockstep.network.Topology;
+import dev.lockstep.network.Networks;
 import dev.lockstep.pbft.BatchingOptions;
 import dev.lockstep.pbft.PbftOptions;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.workload.ClosedLoop;
-import dev.lockstep.workload.OperationMix;
+import dev.lockstep.workload.Workloads;
 import java.time.Duration;
 
 /**
- * PBFT over four regions with one request in a batch and one batch at a time, for {@code lockstep tune} and {@code lockstep
- * diagnose} to mend: each request waits for three phases across oceans of each of those before it.
+ * PBFT in four regions with one request per batch and one batch in flight, as a starting point for {@code lockstep
+ * tune} and {@code lockstep diagnose}. Each request waits for three intercontinental phases of every request ahead of
+ * it.
  *
- * <p>What to expect: larger batches gain most, and a few of them under way at once gain again, as requests then need not
- * wait for the end of the batch before theirs.
+ * <p>What to expect: larger batches help most. Several concurrent batches help further, because a request no longer
+ * waits for the previous batch to finish.
  */
 public final class PbftUntuned implements CatalogEntry {
 
@@ -47,10 +45,8 @@ public final class PbftUntuned implements CatalogEntry {
                         BatchingOptions.DEFAULTS.withMaxRequests(1).withConcurrentBatches(1)))
                 .nodes(4)
                 .clients(4)
-                .network(NetworkConfig.defaults()
-                        .withTopology(Topology.regions("us-east-1", "us-west-2", "eu-west-1", "ap-northeast-1")))
-                .workload(new ClosedLoop(
-                        OUTSTANDING, DurationDistribution.ZERO, Duration.ofSeconds(1), null, OperationMix.defaults()))
+                .network(Networks.regions("us-east-1", "us-west-2", "eu-west-1", "ap-northeast-1"))
+                .workload(Workloads.closedLoop(OUTSTANDING))
                 .duration(Duration.ofSeconds(20))
                 .build();
     }

@@ -1,28 +1,25 @@
 package dev.lockstep.catalog;
 
 import dev.lockstep.cli.Lockstep;
-import dev.lockstep.fault.NodeFault;
-import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.fault.Faults;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.pbft.ClientOptions;
 import dev.lockstep.pbft.PbftOptions;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.workload.ClosedLoop;
-import dev.lockstep.workload.OperationMix;
+import dev.lockstep.workload.Workloads;
 import java.time.Duration;
 
 /**
- * PBFT's view changes: seven replicas, of which two may be down. At ten seconds the primary crashes, and the one that would
- * follow it is down already; at twenty-five seconds, when both are back, the primary crashes again.
+ * PBFT view changes with seven replicas, which tolerate two failures. At 10 s the primary crashes while its successor
+ * is already down. At 25 s, after both have restarted, the new primary crashes.
  *
- * <p>What to expect: clients see no answer for their retry timeout, 500 ms, and ask all replicas; these wait for the view
- * change timeout, 500 ms, and give up the primary. The view whose primary is down gets no new-view, and lasts the timeout
- * once more; the next one begins. Had its primary been down as well, it would have lasted twice the timeout. The second
- * crash takes one view change only. A replica that comes back finds what it had said on its disk, and gets what it missed
- * from the others, from a checkpoint if it missed too much. Nothing is lost and nothing happens twice, which is checked
- * after each event, and at the end on what clients saw.
+ * <p>What to expect: after their 500 ms retry timeout, clients broadcast their requests. The replicas wait for the 500
+ * ms view change timeout and then leave the view. The next primary is down and sends no new-view message, which costs
+ * one more timeout; a further failed view would cost twice that. The second crash needs only one view change. A
+ * restarted replica reloads its messages from disk and fetches what it missed, from a checkpoint if necessary.
+ * Invariants and the linearizability check confirm that no operation is lost or executed twice.
  */
 public final class PbftViewChange implements CatalogEntry {
 
@@ -51,21 +48,24 @@ public final class PbftViewChange implements CatalogEntry {
                 .options(PbftOptions.DEFAULTS
                         .withTimeouts(Duration.ofMillis(500), Duration.ofMillis(200))
                         .withClients(ClientOptions.DEFAULTS.withRetryTimeout(Duration.ofMillis(500))))
-                .workload(new ClosedLoop(
-                        4,
-                        Duration.ofMillis(20),
-                        Duration.ofSeconds(1),
-                        Duration.ofSeconds(38),
-                        OperationMix.defaults()))
-                .fault(new NodeFault.Crash(
-                        NodeTarget.node(1), Duration.ofSeconds(8), Duration.ofSeconds(12), DiskFate.LOSE_UNSYNCED))
-                .fault(new NodeFault.Crash(
-                        NodeTarget.role("primary"),
-                        Duration.ofSeconds(10),
-                        Duration.ofSeconds(10),
-                        DiskFate.LOSE_UNSYNCED))
-                .fault(new NodeFault.Crash(
-                        NodeTarget.role("primary"), Duration.ofSeconds(25), Duration.ofSeconds(5), DiskFate.TORN_TAIL))
+                .workload(Workloads.closedLoop(4)
+                        .withThinkTime(Duration.ofMillis(20))
+                        .until(Duration.ofSeconds(38)))
+                .fault(Faults.at(Duration.ofSeconds(8))
+                        .node(1)
+                        .crash()
+                        .lasting(Duration.ofSeconds(12))
+                        .withDisk(DiskFate.LOSE_UNSYNCED))
+                .fault(Faults.at(Duration.ofSeconds(10))
+                        .node("primary")
+                        .crash()
+                        .lasting(Duration.ofSeconds(10))
+                        .withDisk(DiskFate.LOSE_UNSYNCED))
+                .fault(Faults.at(Duration.ofSeconds(25))
+                        .node("primary")
+                        .crash()
+                        .lasting(Duration.ofSeconds(5))
+                        .withDisk(DiskFate.TORN_TAIL))
                 .checks(Checks.defaults()
                         .withoutWatchdog()
                         .withRecovery(Duration.ofSeconds(4))

@@ -5,8 +5,7 @@ import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.FigureText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.host.CostModel;
-import dev.lockstep.network.NetworkConfig;
-import dev.lockstep.network.Topology;
+import dev.lockstep.network.Networks;
 import dev.lockstep.queueing.QueueTheory;
 import dev.lockstep.report.TextTable;
 import dev.lockstep.scenario.CatalogEntry;
@@ -21,20 +20,22 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Queues whose mean wait is known in closed form, through the whole pipeline: the workload decides on arrivals, clients
- * send them over the network, the kernel's servers work on them one after the other and let the rest wait in their inboxes,
- * and observers measure. If any of these had a bias, it would show here.
+ * Queues with a known mean wait, simulated end to end: the workload generates arrivals, clients send them over the
+ * network, the kernel serves and queues them, and observers measure. A bias in any of these would show here.
  *
- * <p>The interval is by batch means. It is narrowed by what is known of the input, {@link
- * dev.lockstep.queueing.WaitControls}; so that this hides no error, the input is checked against its own means, too.
+ * <p>The confidence interval uses batch means, narrowed by control variates ({@link
+ * dev.lockstep.queueing.WaitControls}). The controls are checked against their known means, so that they cannot hide an
+ * error.
  *
- * <p>What to expect: the closed form lies in the run's own 99 % interval, but for one row in a hundred; the number of
- * operations in the system, counted by the kernel, is the rate times the latency that clients saw (Little, "A proof for the
- * queuing formula L = λW", Operations Research 9, 1961). {@code --set experiment.arrivals=10000000} makes the intervals
- * narrower than a hundredth of the mean to either side up to a load of 0.7. {@code --set experiment.loads=[0.6]}, {@code --set
- * experiment.laws=[M_G_1,M_M_C,D_M_1]} and {@code --set 'experiment.service={gamma: {scale: 2ms, shape: 0.5}}'} ask for others;
- * {@code --trials 10} repeats each row with other seeds. Where theory has no closed form, as for M/G/c and D/G/1, there is
- * a bound.
+ * <p>What to expect: the closed form is within the run's 99% interval in 99 of 100 rows. The kernel's count of
+ * operations in the system equals the rate times the latency that clients measure (Little, "A proof for the queuing
+ * formula L = λW", Operations Research 9, 1961). Queues without a closed form, such as M/G/c and D/G/1, are compared
+ * with a bound.
+ *
+ * <p>{@code --set experiment.arrivals=10000000} narrows the intervals to within 1% of the mean for loads up to 0.7.
+ * {@code --set experiment.loads=[0.6]}, {@code --set experiment.laws=[M_G_1,M_M_C,D_M_1]} and {@code --set
+ * 'experiment.service={gamma: {scale: 2ms, shape: 0.5}}'} select other queues. {@code --trials 10} repeats each row
+ * with other seeds.
  */
 public final class Queueing implements CatalogEntry {
 
@@ -65,7 +66,7 @@ public final class Queueing implements CatalogEntry {
                 .description(ReleasedDescriptions.QUEUEING)
                 .nodes(1)
                 .clients(10)
-                .network(NetworkConfig.defaults().withTopology(Topology.mesh(Duration.ZERO)))
+                .network(Networks.mesh(Duration.ZERO))
                 .costs(CostModel.FREE)
                 .disk(Disk.instant())
                 .checks(Checks.none())
@@ -164,7 +165,7 @@ public final class Queueing implements CatalogEntry {
     }
 
     /**
-     * What is printed as JSON.
+     * The JSON output.
      *
      * @param scenario name of the scenario
      * @param seed of the first run

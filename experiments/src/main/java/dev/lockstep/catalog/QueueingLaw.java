@@ -23,14 +23,14 @@ public enum QueueingLaw {
     M_M_C_K,
     /** Service by several servers that is distributed as the set-up says; theory has a bound only. */
     M_G_C,
-    /** Arrivals at constant distances, and exponential service by one server. */
+    /** Constant interarrival times, and exponential service by one server. */
     D_M_1,
-    /** Arrivals at constant distances, and service by one server as the set-up says; theory has a bound only. */
+    /** Constant interarrival times, and service by one server as the set-up says; theory has a bound only. */
     D_G_1;
 
     private static final int ROOM = 10;
 
-    /** Whether who finds no room is turned away, so that any load can be borne. */
+    /** Whether arrivals are rejected when the queue is full, so that it is stable at any load. */
     boolean hasRoom() {
         return this == M_M_1_10 || this == M_M_C_K;
     }
@@ -41,18 +41,18 @@ public enum QueueingLaw {
         DurationDistribution exponential = DurationDistribution.exponential(mean);
         int servers = setup.servers();
         return switch (this) {
-            case M_M_1 -> new QueueingSystem("M/M/1", Arrivals.POISSON, exponential, 1, null);
-            case M_D_1 -> new QueueingSystem("M/D/1", Arrivals.POISSON, DurationDistribution.constant(mean), 1, null);
-            case M_G_1 -> new QueueingSystem("M/G/1", Arrivals.POISSON, setup.service(), 1, null);
-            case M_M_2 -> new QueueingSystem("M/M/2", Arrivals.POISSON, exponential, 2, null);
+            case M_M_1 -> new QueueingSystem("M/M/1", Arrivals.POISSON, exponential, 1);
+            case M_D_1 -> new QueueingSystem("M/D/1", Arrivals.POISSON, DurationDistribution.constant(mean), 1);
+            case M_G_1 -> new QueueingSystem("M/G/1", Arrivals.POISSON, setup.service(), 1);
+            case M_M_2 -> new QueueingSystem("M/M/2", Arrivals.POISSON, exponential, 2);
             case M_M_1_10 -> new QueueingSystem("M/M/1/" + ROOM, Arrivals.POISSON, exponential, 1, ROOM);
-            case M_M_C -> new QueueingSystem("M/M/" + servers, Arrivals.POISSON, exponential, servers, null);
+            case M_M_C -> new QueueingSystem("M/M/" + servers, Arrivals.POISSON, exponential, servers);
             case M_M_C_K ->
                 new QueueingSystem(
                         "M/M/" + servers + "/" + setup.room(), Arrivals.POISSON, exponential, servers, setup.room());
-            case M_G_C -> new QueueingSystem("M/G/" + servers, Arrivals.POISSON, setup.service(), servers, null);
-            case D_M_1 -> new QueueingSystem("D/M/1", Arrivals.CONSTANT, exponential, 1, null);
-            case D_G_1 -> new QueueingSystem("D/G/1", Arrivals.CONSTANT, setup.service(), 1, null);
+            case M_G_C -> new QueueingSystem("M/G/" + servers, Arrivals.POISSON, setup.service(), servers);
+            case D_M_1 -> new QueueingSystem("D/M/1", Arrivals.CONSTANT, exponential, 1);
+            case D_G_1 -> new QueueingSystem("D/G/1", Arrivals.CONSTANT, setup.service(), 1);
         };
     }
 }

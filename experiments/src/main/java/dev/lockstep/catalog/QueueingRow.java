@@ -4,19 +4,19 @@ package dev.lockstep.catalog;
  * A queue in closed form and as simulated. Times are in milliseconds.
  *
  * @param law kind of queue, in Kendall's notation
- * @param load share of the time in which a server is busy, or would be if nobody were turned away
+ * @param load offered load per server
  * @param operations number of operations
- * @param expectedWaitMillis mean wait in closed form, or what it is at most
- * @param isBound whether theory only knows what the mean wait is at most
+ * @param expectedWaitMillis mean wait in closed form, or its upper bound
+ * @param isBound whether theory gives only an upper bound
  * @param waitMillis mean wait as simulated, after the warm-up
  * @param lowMillis lower end of the run's own 99 % interval of it
  * @param highMillis upper end
  * @param inputAsPlanned whether arrivals came at the planned rate, services took as long as planned, and each wait was what
  *     the operation before it left of the servers' time, all within their 99.9 % intervals; if not, what narrows the
  *     interval of the wait may hide an error
- * @param isLongEnough whether the run is long beside the time for which the queue remembers; if not, the interval promises
- *     too much
- * @param expectedLoss share of operations that are turned away, in closed form
+ * @param isLongEnough whether the run is long compared with the queue's correlation time; if not, the interval is too
+ *     narrow
+ * @param expectedLoss fraction of rejected operations, in closed form
  * @param loss the same as simulated
  * @param inSystem mean number of operations in the system, as the kernel counts them in inboxes and on CPUs
  * @param rateTimesLatency the same by Little's law: operations that succeeded per second, times their mean latency as
@@ -70,10 +70,10 @@ public record QueueingRow(
                 rateTimesLatency);
     }
 
-    /** The kernel's count and that of the clients differ by what is under way at the end, and by histograms' rounding. */
+    /** The kernel's and the clients' counts differ by operations in flight at the end, and by histogram rounding. */
     private static final double LITTLE_TOLERANCE = 0.002;
 
-    /** Whether the closed form lies in the interval, or a bound is kept, and the interval can be trusted. */
+    /** Whether the closed form lies in the interval, or a bound is met, and the interval can be trusted. */
     boolean agrees() {
         return inputAsPlanned && covers();
     }
@@ -96,7 +96,7 @@ public record QueueingRow(
         return Math.abs(inSystem - rateTimesLatency) <= LITTLE_TOLERANCE * inSystem;
     }
 
-    /** How far the interval reaches to either side, as a part of the mean. */
+    /** The half width of the interval, relative to the mean. */
     double halfWidth() {
         return (highMillis - lowMillis) / 2 / waitMillis;
     }

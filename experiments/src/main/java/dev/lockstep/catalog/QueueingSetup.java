@@ -8,8 +8,8 @@ import java.util.List;
 /**
  * What {@link Queueing} runs: every law with every load.
  *
- * @param arrivals operations that are to be expected in each run, from 1,000 to 1e9
- * @param loads shares of the time in which a server is busy, above 0 and below 1; where all laws have limited room, up to 10
+ * @param arrivals expected operations per run, from 1,000 to 1e9
+ * @param loads server utilizations, above 0 and below 1; where all laws have limited room, up to 10
  * @param laws the kinds of queues
  * @param service service time of M/G/1, M/G/c and D/G/1; the other laws have its mean
  * @param servers number of servers of M/M/c, M/M/c/K and M/G/c, from 1 to 1,000

@@ -8,10 +8,10 @@ import dev.lockstep.workload.Arrivals;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A queue, and what theory says of it.
+ * A queue and its theoretical properties.
  *
  * @param notation Kendall's notation
- * @param arrivals the distances between arrivals
+ * @param arrivals the arrival process
  * @param service time that an operation takes
  * @param servers number of servers behind the one queue
  * @param room operations that may be in service or waiting; null for any number. Only with exponential service
@@ -23,7 +23,12 @@ record QueueingSystem(
         int servers,
         @Nullable Integer room) {
 
-    /** One server needs no door, unless somebody must be turned away. */
+    /** An unbounded queue. */
+    QueueingSystem(String notation, Arrivals arrivals, DurationDistribution service, int servers) {
+        this(notation, arrivals, service, servers, null);
+    }
+
+    /** A dispatcher node is needed for several servers, or to reject arrivals. */
     int nodes() {
         return servers == 1 && room == null ? 1 : 1 + servers;
     }
@@ -36,7 +41,7 @@ record QueueingSystem(
         return QueueTheory.meanService(service);
     }
 
-    /** Whether arrivals are such that the next one does not depend on how long the last one is ago. */
+    /** Whether interarrival times are memoryless. */
     boolean isPoisson() {
         return arrivals == Arrivals.POISSON;
     }
@@ -55,12 +60,12 @@ record QueueingSystem(
                 : QueueTheory.waitOfServers(ratePerNano, meanService(), servers);
     }
 
-    /** Whether theory only knows what the mean wait is at most. */
+    /** Whether theory gives only an upper bound on the mean wait. */
     boolean isBound() {
         return !(service instanceof Exponential) && (servers > 1 || !isPoisson());
     }
 
-    /** Share of operations that are turned away, in closed form; 0 where none is. */
+    /** Fraction of rejected operations, in closed form; 0 for an unbounded queue. */
     double loss(double ratePerNano) {
         return room == null ? 0 : QueueTheory.loss(ratePerNano * meanService(), servers, room);
     }

@@ -7,12 +7,10 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Trial;
 import dev.lockstep.statistics.SteadyState;
-import dev.lockstep.workload.OpenLoop;
-import dev.lockstep.workload.OperationMix;
+import dev.lockstep.workload.Workloads;
 import java.time.Duration;
-import java.util.List;
 
-/** One run of one law with one load, through the pipeline of every run. */
+/** One run of one kind of queue at one load. */
 final class QueueingTrial {
 
     private static final double NANOS_PER_SECOND = 1e9;
@@ -36,27 +34,24 @@ final class QueueingTrial {
         this.scenario = base.toBuilder()
                 .nodes(system.nodes())
                 .options(system.options())
-                .workload(new OpenLoop(
-                        system.arrivals(),
-                        ratePerNano * NANOS_PER_SECOND,
-                        Duration.ZERO,
-                        null,
-                        OperationMix.defaults()))
+                .workload(Workloads.openLoop(ratePerNano * NANOS_PER_SECOND)
+                        .withArrivals(system.arrivals())
+                        .startingAt(Duration.ZERO))
                 .duration(duration)
                 .eventLimit(2 * EVENTS_PER_ARRIVAL * setup.arrivals())
                 .build();
     }
 
     Trial trial() {
-        return new Trial(scenario, List.of(waits), null, nowNanos -> false);
+        return Trial.of(scenario).observedBy(waits);
     }
 
-    /** What the run gave, beside what theory says. */
+    /** The result of the run, compared with theory. */
     QueueingRow row(RunResult result) {
         SteadyState wait =
                 waits.steady().orElseThrow(() -> new IllegalStateException("no waits in " + scenario.name()));
         double operations = result.operations().invoked();
-        // what is in the system, as the kernel counts it in its inboxes and on its CPUs
+        // operations in the kernel's inboxes and on its CPUs
         double inSystem = result.nodes().stream()
                 .mapToDouble(node -> node.meanInbox() + node.cpu())
                 .sum();
@@ -78,7 +73,7 @@ final class QueueingTrial {
                 rate * result.latency().meanMillis() / MILLIS_PER_SECOND);
     }
 
-    /** Those that are let into a queue with too little room come at no known rate; those that come evenly explain nothing. */
+    /** No control variates for a bounded queue, whose admitted rate is unknown, or for constant arrivals. */
     private WaitMeasure waits() {
         if (system.room() != null || !system.isPoisson()) {
             return new WaitMeasure();

@@ -1,24 +1,15 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.data.ByteSize;
-import dev.lockstep.network.NetworkConfig;
-import dev.lockstep.network.Topology;
+import dev.lockstep.network.Networks;
 import dev.lockstep.scenario.Disk;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
-import dev.lockstep.workload.Arrivals;
-import dev.lockstep.workload.KeyChoice;
-import dev.lockstep.workload.Keys;
-import dev.lockstep.workload.OpenLoop;
-import dev.lockstep.workload.OperationMix;
-import dev.lockstep.workload.ValueSize;
-import dev.lockstep.workload.WriteMix;
+import dev.lockstep.workload.Workloads;
 import java.time.Duration;
 
 /**
- * What {@link RaftQuorums} and {@link PbftQuorums} have in common, so that nothing but the protocol differs: 100 writes per
- * second of 100 bytes, a millisecond for four messages one after the other, the costs of a usual server, a disk that takes no
- * time.
+ * The environment of {@link RaftQuorums} and {@link PbftQuorums}: 100 writes of 100 bytes per second, a one-way delay
+ * of 250 us, typical CPU costs and an instant disk.
  */
 final class QuorumSetup {
 
@@ -28,18 +19,11 @@ final class QuorumSetup {
         return Scenario.builder(protocol)
                 .nodes(7)
                 .clients(5)
-                .network(NetworkConfig.defaults().withTopology(Topology.mesh(Duration.ofNanos(250_000))))
+                .network(Networks.lan())
                 .disk(Disk.instant())
-                .workload(new OpenLoop(
-                        Arrivals.POISSON,
-                        100,
-                        Duration.ofSeconds(1),
-                        Duration.ofSeconds(6),
-                        new OperationMix(
-                                new Keys(1_000, KeyChoice.UNIFORM, 0),
-                                0,
-                                WriteMix.defaults(),
-                                new ValueSize.Fixed(new ByteSize(100)))))
+                .workload(Workloads.openLoop(100)
+                        .until(Duration.ofSeconds(6))
+                        .withOperations(Workloads.uniformKeys(1_000).writesOnly()))
                 .duration(Duration.ofSeconds(7));
     }
 }

@@ -4,8 +4,7 @@ import dev.lockstep.cli.Lockstep;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.host.CostModel;
-import dev.lockstep.network.NetworkConfig;
-import dev.lockstep.network.Topology;
+import dev.lockstep.network.Networks;
 import dev.lockstep.raft.ElectionOptions;
 import dev.lockstep.raft.Persistence;
 import dev.lockstep.raft.RaftOptions;
@@ -19,19 +18,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How long a Raft cluster is without a leader: many trials of one election, each with a seed of its own.
+ * How long a Raft cluster is without a leader, over many trials of one election with different seeds.
  *
- * <p>As it stands this is the middle curve of Figure 16 in the Raft paper (Ongaro and Ousterhout, USENIX ATC 2014, §9.3):
- * five servers with timeouts of 150 to 300 ms, no two logs alike, a leader that crashes at a random moment of the heartbeat
- * interval, and a server that handles nothing while it writes its term and vote to disk. What the cluster is like is said
- * by the scenario, such as {@code --set nodes=9}, {@code --set options.electionTimeoutMin=12ms}, {@code --set
- * options.heartbeatInterval=6ms}, {@code --set 'network.topology.mesh.delay={uniform: {min: 30ms, max: 40ms}}'} or {@code
- * --set disk.fsync=0s}. How a trial begins and what is measured is said by the fields of {@link ElectionSetup}, such as
- * {@code --set experiment.start=FRESH_TIMERS}, {@code --set experiment.logs=EQUAL}, {@code --set experiment.isolated=1} and
- * {@code --set experiment.measured=STABLE_LEADER}.
+ * <p>The defaults give the middle curve of Figure 16 in the Raft paper (Ongaro and Ousterhout, USENIX ATC 2014, §9.3):
+ * five servers with timeouts of 150 to 300 ms and different logs, a leader that crashes at a random point in the
+ * heartbeat interval, and servers that block while they persist their term and vote.
  *
- * <p>What to expect: with two of four survivors electable, the first of their timeouts ends after 200 ms in the mean; less
- * the 37.5 ms that passed before the crash, plus what the votes take, that is a median of some 170 ms.
+ * <p>Change the cluster through the scenario: {@code --set nodes=9}, {@code --set options.electionTimeoutMin=12ms},
+ * {@code --set options.heartbeatInterval=6ms}, {@code --set 'network.topology.mesh.delay={uniform: {min: 30ms, max:
+ * 40ms}}'} or {@code --set disk.fsync=0s}. {@link ElectionSetup} controls how a trial starts and what is measured:
+ * {@code --set experiment.start=FRESH_TIMERS}, {@code --set experiment.logs=EQUAL}, {@code --set experiment.isolated=1}
+ * and {@code --set experiment.measured=STABLE_LEADER}.
+ *
+ * <p>What to expect: a median of about 170 ms. Two of the four survivors are electable, and the first of their timeouts
+ * expires after 200 ms on average. Subtract the 37.5 ms that passed before the crash, and add the time to vote.
  */
 public final class RaftElection implements CatalogEntry {
 
@@ -65,7 +65,7 @@ public final class RaftElection implements CatalogEntry {
         return published(name(), ReleasedDescriptions.RAFT_ELECTION);
     }
 
-    /** Servers, network and disks as they were for Figure 16. */
+    /** The servers, network and disks of Figure 16. */
     static Scenario published(String name, String description) {
         return Scenario.builder("raft")
                 .name(name)
@@ -74,14 +74,14 @@ public final class RaftElection implements CatalogEntry {
                 .clients(0)
                 .options(RaftOptions.DEFAULTS
                         .withTimeouts(Duration.ofMillis(150), Duration.ofMillis(300), Duration.ofMillis(75))
-                        // the published figures are those of the plain protocol
+                        // the published values are for Raft without extensions
                         .withElections(ElectionOptions.PLAIN)
                         .withPersistence(Persistence.BLOCKING))
-                .network(NetworkConfig.defaults()
-                        .withTopology(Topology.mesh(
-                                DurationDistribution.uniform(Duration.ofNanos(50_000), Duration.ofNanos(150_000)))))
+                .network(Networks.mesh(Duration.ofNanos(50_000), Duration.ofNanos(150_000)))
                 .costs(CostModel.FREE)
-                .disk(new Disk(DurationDistribution.uniform(Duration.ofNanos(300_000), Duration.ofNanos(8_300_000)), 0))
+                .disk(Disk.instant()
+                        .withFsync(
+                                DurationDistribution.uniform(Duration.ofNanos(300_000), Duration.ofNanos(8_300_000))))
                 .duration(Duration.ofSeconds(10))
                 .build();
     }

@@ -1,41 +1,31 @@
 package dev.lockstep.catalog;
 
 import dev.lockstep.cli.Lockstep;
-import dev.lockstep.data.ByteSize;
 import dev.lockstep.data.DurationDistribution;
-import dev.lockstep.fault.ByzantineIntensity;
 import dev.lockstep.fault.FaultIntensity;
-import dev.lockstep.host.DiskFate;
-import dev.lockstep.network.LinkOrdering;
-import dev.lockstep.network.NetworkConfig;
-import dev.lockstep.network.Topology;
+import dev.lockstep.fault.Faults;
+import dev.lockstep.network.Networks;
 import dev.lockstep.raft.MembershipOptions;
 import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.raft.ReadMode;
 import dev.lockstep.raft.ReadOptions;
-import dev.lockstep.raft.SnapshotOptions;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.RandomAdministration;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.workload.ClosedLoop;
-import dev.lockstep.workload.KeyChoice;
-import dev.lockstep.workload.Keys;
-import dev.lockstep.workload.OperationMix;
-import dev.lockstep.workload.ValueSize;
-import dev.lockstep.workload.WriteMix;
+import dev.lockstep.workload.Workloads;
 import java.time.Duration;
-import java.util.List;
 
 /**
- * Raft with everything on at once: members come and go by joint consensus, leadership is handed over, snapshots are taken
- * and installed all the time, reads are answered under leases while clocks drift up to the bound, and the seed draws
- * crashes that lose what was not synced, outages of all servers together, pauses, partitions and bad links on top.
+ * Raft with all features enabled at once: membership changes by joint consensus, leadership transfer, frequent
+ * snapshots, and lease reads with clock drift up to the bound. The seed adds crashes that lose unsynced writes,
+ * whole-cluster outages, pauses, partitions and degraded links.
  *
- * <p>At twenty seconds everything heals, and from then on operations must succeed within the given time, whatever members
- * the cluster has by then: all servers are up. What to expect: no violation, over any number of seeds; try
- * {@code --trials 1000}. Changes of one server at a time are run with
- * {@code --set options.membership.changes=SINGLE_SERVER}.
+ * <p>All faults heal after 20 seconds, and operations must then succeed within the recovery bound, whatever the
+ * membership is by then.
+ *
+ * <p>What to expect: no violation for any seed; try {@code --trials 1000}. {@code --set
+ * options.membership.changes=SINGLE_SERVER} tests single-server changes.
  */
 public final class RaftEverything implements CatalogEntry {
 
@@ -64,21 +54,18 @@ public final class RaftEverything implements CatalogEntry {
                 .nodes(6)
                 .clients(3)
                 .options(options())
-                .network(NetworkConfig.defaults()
-                        // Raft asks nothing of the order of messages (§5): let each fare for itself
-                        .withOrdering(LinkOrdering.DATAGRAM)
-                        .withTopology(Topology.mesh(DurationDistribution.exponential(Duration.ofMillis(5)))))
-                .workload(new ClosedLoop(
-                        2,
-                        Duration.ofMillis(40),
-                        Duration.ofSeconds(1),
-                        Duration.ofSeconds(29),
-                        // every kind of operation on few keys, so that answers say a lot about each other
-                        new OperationMix(
-                                new Keys(20, KeyChoice.UNIFORM, 0),
-                                0.5,
-                                new WriteMix(4, 1, 1, 1),
-                                new ValueSize.Fixed(new ByteSize(100)))))
+                // Raft does not rely on message order (§5)
+                .network(Networks.mesh(DurationDistribution.exponential(Duration.ofMillis(5)))
+                        .withDatagrams())
+                .workload(Workloads.closedLoop(2)
+                        .withThinkTime(Duration.ofMillis(40))
+                        .until(Duration.ofSeconds(29))
+                        // all kinds of operations on few keys, so that responses constrain each other
+                        .withOperations(Workloads.uniformKeys(20)
+                                .withPuts(4)
+                                .withAppends(1)
+                                .withCompareAndSets(1)
+                                .withDeletes(1)))
                 .randomAdministration(new RandomAdministration(Duration.ofSeconds(2), HEALED, 10))
                 .randomFaults(faults())
                 .checks(Checks.defaults()
@@ -91,40 +78,21 @@ public final class RaftEverything implements CatalogEntry {
     }
 
     private static RaftOptions options() {
-        return RaftOptions.DEFAULTS
-                .withTimeouts(Duration.ofMillis(300), Duration.ofMillis(600), Duration.ofMillis(60))
-                // small batches, or a leader's first entry always travels with the older ones, and what it may commit
-                // before (§5.4.2) is never put to the test
-                .withBatches(Duration.ZERO, 4, 1 << 20)
-                // a snapshot for each half second, in several chunks, with next to nothing behind it: who misses a
-                // moment needs one
-                .withSnapshots(new SnapshotOptions(50, 0, 0, 10, 1_000))
-                // three drifts of 4 % may fall together on one server, and as much the other way on another one:
-                // 1.12 / 0.88 is below 1.3
+        return RaftSetup.stressed()
+                // three drifts of 4% can add up on one server, and in the opposite direction on another:
+                // 1.12 / 0.88 < 1.3
                 .withReads(new ReadOptions(ReadMode.LEASE, 0.3))
                 .withMembership(new MembershipOptions(4, MembershipOptions.Changes.JOINT_CONSENSUS, true, 10));
     }
 
     private static FaultIntensity faults() {
-        return new FaultIntensity(
-                Duration.ofSeconds(2),
-                HEALED,
-                DurationDistribution.exponential(Duration.ofMillis(1500)),
-                5,
-                2,
-                1,
-                List.of(DiskFate.KEEP, DiskFate.LOSE_UNSYNCED, DiskFate.TORN_TAIL),
-                3,
-                2,
-                20,
-                3,
-                Duration.ofSeconds(1),
-                40_000,
-                3,
-                3,
-                0.3,
-                Duration.ofMillis(100),
-                0.5,
-                ByzantineIntensity.NONE);
+        return Faults.random()
+                .between(Duration.ofSeconds(2), HEALED)
+                .withMeanDuration(Duration.ofMillis(1500))
+                .withCrashes(5)
+                .withOutages(1)
+                .withPauses(3)
+                .withClocks(3)
+                .withMaxDrift(40_000);
     }
 }

@@ -14,31 +14,33 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Figure 16 of the Raft paper: how long a cluster is without a leader after a crash, for more and less random timeouts
- * (upper graph) and for longer and shorter ones (lower graph), beside the numbers that its authors publish.
+ * Figure 16 of the Raft paper: the time without a leader after a crash, by randomness of the election timeout (upper
+ * graph) and by its length (lower graph), compared with the published values.
  *
- * <p>The figure was measured on real servers. Here their broadcast time is split into one-way delays of 50 to 150 us and
- * disk writes of 0.3 to 8.3 ms, and nothing is fitted. What to expect: the medians agree to a few percent; the longest
- * trial does so by chance only. Without randomness all servers ask for votes at the same time, again and again, and no
- * trial ends: it has a tenth of the trials, as in the paper. {@code --out DIR} writes both graphs as pictures.
+ * <p>The authors measured real servers. Here their broadcast time is split into one-way delays of 50 to 150 us and disk
+ * writes of 0.3 to 8.3 ms; no parameter is fitted.
+ *
+ * <p>What to expect: the medians agree within a few percent, while the maximum agrees only by chance. Without
+ * randomness every election is a split vote and no trial finishes; as in the paper, that curve gets a tenth of the
+ * trials. {@code --out DIR} writes both graphs as images.
  */
 public final class RaftFigure16 implements CatalogEntry {
 
-    /** A tenth of the trials show that there is no liveness as well as all. */
+    /** A tenth of the trials is enough to show that no leader is elected. */
     private static final int TRIALS_SAVED_WITHOUT_RANDOMNESS = 10;
 
     static final List<Figure16Curve> CURVES = List.of(
             Figure16Curve.of(Graph.RANDOMNESS, 150, 150),
             Figure16Curve.of(Graph.RANDOMNESS, 150, 151),
-            Figure16Curve.of(Graph.RANDOMNESS, 150, 155, 287.0, null, null),
+            Figure16Curve.of(Graph.RANDOMNESS, 150, 155).withMedian(287),
             Figure16Curve.of(Graph.RANDOMNESS, 150, 175),
-            Figure16Curve.of(Graph.RANDOMNESS, 150, 200, null, null, 513.0),
-            Figure16Curve.of(Graph.RANDOMNESS, 150, 300, 171.0, null, null),
-            Figure16Curve.of(Graph.SCALE, 12, 24, 30.0, 35.0, 152.0),
+            Figure16Curve.of(Graph.RANDOMNESS, 150, 200).withMax(513),
+            Figure16Curve.of(Graph.RANDOMNESS, 150, 300).withMedian(171),
+            Figure16Curve.of(Graph.SCALE, 12, 24).withMedian(30).withMean(35).withMax(152),
             Figure16Curve.of(Graph.SCALE, 25, 50),
             Figure16Curve.of(Graph.SCALE, 50, 100),
             Figure16Curve.of(Graph.SCALE, 100, 200),
-            Figure16Curve.of(Graph.SCALE, 150, 300, 171.0, null, null));
+            Figure16Curve.of(Graph.SCALE, 150, 300).withMedian(171));
 
     /** Runs the experiment; arguments are those of {@code lockstep run}. */
     public static void main(String[] args) {

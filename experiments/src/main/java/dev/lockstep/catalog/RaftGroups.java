@@ -3,24 +3,22 @@ package dev.lockstep.catalog;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.workload.OpenLoop;
-import dev.lockstep.workload.OperationMix;
-import dev.lockstep.workload.Rate;
+import dev.lockstep.workload.Workloads;
 import java.time.Duration;
 
 /**
- * A thousand Raft clusters of five servers each in one simulation, as a large store has them for the ranges of its keys, with a
- * hundred thousand operations per second in all.
+ * A thousand five-server Raft groups in one simulation, like the key ranges of a large store, with 100,000 operations
+ * per second in total.
  *
- * <p>What to expect: operations take as long as with a single cluster, about a millisecond. The slow ones are those of the first
- * seconds, of groups whose first election was split.
+ * <p>What to expect: latency is about a millisecond, as in a single cluster. The slow operations occur in the first
+ * seconds, in groups whose first election had a split vote.
  */
 public final class RaftGroups implements CatalogEntry {
 
     private static final int GROUPS = 1_000;
     private static final int SERVERS = 5;
 
-    /** Runs the experiment; arguments are further ones of {@code lockstep run}. */
+    /** Runs the experiment; arguments are those of {@code lockstep run}. */
     public static void main(String[] args) {
         Lockstep.main(CatalogArguments.run("raft-groups", args));
     }
@@ -37,15 +35,13 @@ public final class RaftGroups implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        OpenLoop load = OpenLoop.defaults();
         return Scenario.builder("raft")
                 .name(name())
                 .description(ReleasedDescriptions.RAFT_GROUPS)
                 .nodes(GROUPS * SERVERS)
                 .clients(GROUPS)
                 .groups(GROUPS)
-                .workload(new OpenLoop(
-                        load.arrivals(), Rate.steady(100_000), Duration.ofSeconds(5), null, OperationMix.defaults()))
+                .workload(Workloads.openLoop(100_000).startingAt(Duration.ofSeconds(5)))
                 .duration(Duration.ofSeconds(60))
                 .build();
     }

@@ -3,23 +3,22 @@ package dev.lockstep.catalog;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.workload.ClosedLoop;
-import dev.lockstep.workload.OperationMix;
+import dev.lockstep.workload.Workloads;
 import java.time.Duration;
 
 /**
- * Three Raft replicas in one data centre, as busy as four clients with sixteen operations under way each make them: the
- * same node classes on real threads, beside virtual time.
+ * Three Raft replicas in one data centre, loaded by four clients with sixteen operations in flight each. The same node
+ * classes run on real threads and in virtual time.
  *
- * <p>What to expect: the way of an operation, from the client to the leader, to a majority's disks and back, takes about
- * a millisecond and a half, in virtual time and on threads. Virtual time gives each replica a core of its own, charges what
- * the cost model says, and delivers to the nanosecond. Threads share the cores of this machine, pay what the code costs, and
- * wake up some ten microseconds late each time. So with more replicas than cores, threads fall behind; on a large machine
- * they overtake the cost model, which counts system calls that messages between threads do not need.
+ * <p>What to expect: in both modes an operation takes about 1.5 ms from the client to the leader, to a majority's disks
+ * and back. The simulation gives each replica its own core, charges the cost model and delivers messages exactly on
+ * time. Threads share this machine's cores, pay the real cost of the code, and wake up tens of microseconds late. With
+ * more replicas than cores, threads are slower. On a large machine they are faster, because the cost model includes
+ * system calls that in-process messages do not need.
  */
 public final class RaftOnThreads implements CatalogEntry {
 
-    /** Runs the experiment on real threads for 20 seconds; arguments are further ones of {@code lockstep real}. */
+    /** Runs the experiment on real threads for 20 seconds; arguments are those of {@code lockstep real}. */
     public static void main(String[] args) {
         Lockstep.main(CatalogArguments.real("raft-on-threads", args));
     }
@@ -41,7 +40,7 @@ public final class RaftOnThreads implements CatalogEntry {
                 .description(ReleasedDescriptions.RAFT_ON_THREADS)
                 .nodes(3)
                 .clients(4)
-                .workload(new ClosedLoop(16, Duration.ZERO, Duration.ofSeconds(1), null, OperationMix.defaults()))
+                .workload(Workloads.closedLoop(16))
                 .duration(Duration.ofSeconds(20))
                 .build();
     }

@@ -1,21 +1,21 @@
 package dev.lockstep.catalog;
 
 import dev.lockstep.cli.Lockstep;
-import dev.lockstep.raft.InitialState;
 import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
-import java.util.List;
 
 /**
- * Raft to be compared with PBFT: {@code compare raft-quorums pbft-quorums --set nodes=4,7,16,31,64}. Both get the same writes
- * over the same network, and server 0 leads from the beginning.
+ * The Raft arm of {@link RaftVersusPbft}, or of {@code compare raft-quorums pbft-quorums --set nodes=4,7,16,31,64}.
+ * Both protocols get the same writes over the same network, and server 0 leads from the start.
  *
- * <p>What to expect: a write takes four messages one after the other, to the leader, to a majority, back, and to the client:
- * 1 ms where each takes 250 us, and some 10 us of CPU for each. A write costs 2 (n - 1) messages among n servers, and two with
- * its client.
+ * <p>What to expect: a write takes four sequential messages: to the leader, to a majority, back, and to the client.
+ * That is 1 ms at 250 us per hop, plus about 10 us of CPU per message. With n servers, a write costs 2 (n - 1) messages
+ * between servers and two with the client.
  */
 public final class RaftQuorums implements CatalogEntry {
+
+    private static final int LEADER = 0;
 
     /** Runs the experiment; arguments are those of {@code lockstep run}. */
     public static void main(String[] args) {
@@ -37,7 +37,7 @@ public final class RaftQuorums implements CatalogEntry {
         return QuorumSetup.of("raft")
                 .name(name())
                 .description(ReleasedDescriptions.RAFT_QUORUMS)
-                .options(RaftOptions.DEFAULTS.withInitialState(new InitialState(1, 0, List.of())))
+                .options(RaftOptions.DEFAULTS.withInitialState(RaftSetup.ledBy(LEADER)))
                 .build();
     }
 }

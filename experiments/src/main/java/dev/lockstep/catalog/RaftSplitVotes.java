@@ -1,13 +1,10 @@
 package dev.lockstep.catalog;
 
 import dev.lockstep.catalog.ElectionSetup.Logs;
-import dev.lockstep.catalog.ElectionSetup.Measured;
 import dev.lockstep.catalog.ElectionSetup.Start;
 import dev.lockstep.cli.Lockstep;
-import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.network.NetworkConfig;
-import dev.lockstep.network.Topology;
+import dev.lockstep.network.Networks;
 import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.report.TextTable;
 import dev.lockstep.scenario.CatalogEntry;
@@ -20,16 +17,19 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * How often the first election has no winner, beside the closed form for the model of Ongaro's dissertation, 9.2: equal
- * logs, fresh timeouts from a range, a fixed delay, and a disk that takes no time.
+ * How often Raft's first election has no winner, compared with the closed form for the model in §9.2 of Ongaro's
+ * dissertation: equal logs, fresh timeouts from a range, a fixed delay and an instant disk.
  *
- * <p>Each row is another cluster, with more or fewer servers cut off, and another delay in relation to the range of
- * timeouts. What to expect: the closed form lies in the exact 99 % interval of what was simulated, but for one row in a
- * hundred. More servers split votes more often; so does a majority that needs all that are left.
+ * <p>Rows vary the cluster size, the number of isolated servers, and the ratio of the delay to the timeout range.
+ *
+ * <p>What to expect: the closed form is within the exact 99% confidence interval of the simulation in 99 of 100 rows.
+ * Split votes are more frequent in larger clusters, and when a majority needs every available server.
  */
 public final class RaftSplitVotes implements CatalogEntry {
 
+    /** Pairs of cluster size and number of isolated servers. */
     private static final int[][] CLUSTERS = {{3, 0}, {3, 1}, {5, 0}, {5, 1}, {5, 2}, {9, 0}, {9, 1}, {9, 4}};
+
     private static final double[] DELAY_SHARES = {0.01, 0.05, 0.1, 0.2};
 
     /** Runs the experiment; arguments are those of {@code lockstep run}. */
@@ -88,9 +88,13 @@ public final class RaftSplitVotes implements CatalogEntry {
             ExperimentSession session, int servers, int isolated, double delayShare, Duration delay) {
         Scenario scenario = session.scenario().toBuilder()
                 .nodes(servers)
-                .network(NetworkConfig.defaults().withTopology(Topology.mesh(DurationDistribution.constant(delay))))
+                .network(Networks.mesh(delay))
                 .build();
-        ElectionSetup setup = new ElectionSetup(Start.FRESH_TIMERS, Logs.EQUAL, isolated, Measured.STABLE_LEADER, 0);
+        ElectionSetup setup = ElectionSetup.DEFAULTS
+                .withStart(Start.FRESH_TIMERS)
+                .withLogs(Logs.EQUAL)
+                .withIsolated(isolated)
+                .untilFirstLeader();
         ElectionTrials trials = ElectionTrials.run(session, scenario, setup, session.trials());
         int count = trials.results().size();
         return SplitVoteRow.of(servers, isolated, delayShare, count, count - trials.firstElectionsWon());
@@ -133,7 +137,7 @@ public final class RaftSplitVotes implements CatalogEntry {
     }
 
     /**
-     * What is printed as JSON.
+     * The JSON output.
      *
      * @param scenario name of the scenario
      * @param seed of the first trial of each row

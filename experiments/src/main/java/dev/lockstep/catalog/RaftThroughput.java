@@ -1,12 +1,9 @@
 package dev.lockstep.catalog;
 
 import dev.lockstep.cli.Lockstep;
-import dev.lockstep.data.BitRate;
-import dev.lockstep.data.ByteSize;
 import dev.lockstep.data.FigureText;
 import dev.lockstep.network.Bandwidth;
-import dev.lockstep.network.NetworkConfig;
-import dev.lockstep.raft.InitialState;
+import dev.lockstep.network.Networks;
 import dev.lockstep.raft.RaftOptions;
 import dev.lockstep.raft.SnapshotOptions;
 import dev.lockstep.report.TextTable;
@@ -16,33 +13,27 @@ import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Trial;
-import dev.lockstep.scenario.TypicalCosts;
-import dev.lockstep.workload.ClosedLoop;
-import dev.lockstep.workload.KeyChoice;
-import dev.lockstep.workload.Keys;
-import dev.lockstep.workload.OperationMix;
-import dev.lockstep.workload.ValueSize;
-import dev.lockstep.workload.WriteMix;
+import dev.lockstep.workload.Workloads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 
 /**
- * The shape of throughput: how many writes per second a Raft cluster completes with more and more clients, and with more and
- * more servers, beside what {@link LeaderLoad} derives from the cost model and the bandwidth.
+ * Raft's write throughput by number of clients and servers, compared with the bound that {@link LeaderLoad} derives
+ * from the cost model and the bandwidth.
  *
- * <p>The leader's CPU takes time for each message and byte, and its network card sends at 350 Mbit/s. Each AppendEntries
- * carries one entry, and 32 may be on the way to each follower. A card of that rate also spaces out what a follower gets, so
- * that it acknowledges each message on its own; with a faster one, acknowledgements would be shared, and the closed form
- * would not hold.
+ * <p>The leader spends CPU time per message and byte, and its NIC sends at 350 Mbit/s. Each AppendEntries carries one
+ * entry, with up to 32 in flight per follower. At this rate the NIC also spaces out messages, so followers acknowledge
+ * each one separately. With a faster NIC they would coalesce acknowledgements, and the closed form would not hold.
  *
- * <p>What to expect: throughput rises with the clients, as one operation takes about a millisecond, until one resource of
- * the leader is always busy: its CPU with values of 100 bytes, its network card with values of 4,000. There it stays,
- * within a percent of the closed form. Each two servers more cost the leader two messages more for each write, so the limit
- * falls. {@code --set experiment.clients=[1,256]}, {@code --set experiment.values=[1kB]}, {@code --set
- * network.bandwidth.rate=300Mbps}, {@code --set disk.writeByteNanos=200} or {@code --set
- * options.replication.pipelineEntries=4} run other grids, in which the disk or the window may bind.
+ * <p>What to expect: an operation takes about a millisecond, so throughput grows with the number of clients until a
+ * resource of the leader saturates: the CPU with 100-byte values, the NIC with 4,000-byte values. It then stays within
+ * 1% of the closed form. Each additional server costs the leader two more messages per write, which lowers the limit.
+ *
+ * <p>For other grids, in which the disk or the window may be the bottleneck, try {@code --set
+ * experiment.clients=[1,256]}, {@code --set experiment.values=[1kB]}, {@code --set network.bandwidth.rate=300Mbps},
+ * {@code --set disk.writeByteNanos=200} or {@code --set options.replication.pipelineEntries=4}.
  */
 public final class RaftThroughput implements CatalogEntry {
 
@@ -73,31 +64,22 @@ public final class RaftThroughput implements CatalogEntry {
                 .description(ReleasedDescriptions.RAFT_THROUGHPUT)
                 .nodes(3)
                 .clients(4)
-                .options(RaftOptions.DEFAULTS
-                        .withBatches(Duration.ZERO, 1, 1 << 20)
-                        // a larger one lets hundreds of entries leave in one burst, for which the clients then wait
-                        // together, while the card is idle
+                .options(RaftSetup.withMaxBatchEntries(1)
+                        // a larger window sends hundreds of entries in one burst, after which the NIC idles
+                        // while all clients wait
                         .withPipelineEntries(32)
-                        // to take a snapshot costs CPU time, too, which the closed form does not have
+                        // the closed form does not include the CPU time of snapshots
                         .withSnapshots(SnapshotOptions.NEVER)
-                        // clients wait long when there are many, and ask once
-                        .withClients(Duration.ofSeconds(30), Duration.ofMillis(50), Duration.ZERO)
-                        .withInitialState(new InitialState(1, ThroughputRow.LEADER, List.of())))
-                .network(NetworkConfig.defaults()
-                        .withBandwidth(
-                                new Bandwidth(new BitRate(350_000_000), new ByteSize(64 << 20), new ByteSize(66))))
-                .costs(TypicalCosts.SERVER)
+                        // with many clients latency is high, and they must not retry
+                        .withClients(
+                                Duration.ofSeconds(30),
+                                RaftOptions.DEFAULTS.searchInterval(),
+                                RaftOptions.DEFAULTS.giveUpAfter())
+                        .withInitialState(RaftSetup.ledBy(ThroughputRow.LEADER)))
+                .network(Networks.lan().withBandwidth(Bandwidth.ofMegabits(350).withQueueBytes(64 << 20)))
                 .disk(Disk.instant())
-                .workload(new ClosedLoop(
-                        1,
-                        Duration.ZERO,
-                        Duration.ofSeconds(1),
-                        null,
-                        new OperationMix(
-                                new Keys(10, KeyChoice.UNIFORM, 0),
-                                0,
-                                WriteMix.defaults(),
-                                new ValueSize.Fixed(new ByteSize(100)))))
+                .workload(Workloads.closedLoop(1)
+                        .withOperations(Workloads.uniformKeys(10).writesOnly()))
                 .duration(Duration.ofSeconds(3))
                 .build();
     }
@@ -148,7 +130,7 @@ public final class RaftThroughput implements CatalogEntry {
     }
 
     /**
-     * What is printed as JSON.
+     * The JSON output.
      *
      * @param scenario name of the scenario
      * @param seed of the first run

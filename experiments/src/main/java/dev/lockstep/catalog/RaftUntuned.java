@@ -1,23 +1,18 @@
 package dev.lockstep.catalog;
 
 import dev.lockstep.cli.Lockstep;
-import dev.lockstep.data.DurationDistribution;
-import dev.lockstep.network.NetworkConfig;
-import dev.lockstep.network.Topology;
-import dev.lockstep.raft.RaftOptions;
-import dev.lockstep.raft.ReplicationOptions;
+import dev.lockstep.network.Networks;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.workload.ClosedLoop;
-import dev.lockstep.workload.OperationMix;
+import dev.lockstep.workload.Workloads;
 import java.time.Duration;
 
 /**
- * Raft over three regions with batches of one entry and a window of one, for {@code lockstep tune} and {@code lockstep
- * diagnose} to mend: each follower gets one entry per round trip, while two hundred operations wait.
+ * Raft in three regions with a batch size and a pipeline window of one entry, as a starting point for {@code lockstep
+ * tune} and {@code lockstep diagnose}. Each follower receives one entry per round trip while 200 operations wait.
  *
- * <p>What to expect: either option alone helps by far, as a large batch fills a small window at once, and a wide window has
- * room for many small batches. With {@code --set options={}}, which are the protocol's own defaults, nothing gains.
+ * <p>What to expect: raising either option alone gives a large gain, because a large batch fills a small window and a
+ * wide window holds many small batches. With Raft's defaults, {@code --set options={}}, tuning gains nothing.
  */
 public final class RaftUntuned implements CatalogEntry {
 
@@ -40,18 +35,14 @@ public final class RaftUntuned implements CatalogEntry {
 
     @Override
     public Scenario scenario() {
-        ReplicationOptions replication = ReplicationOptions.DEFAULTS
-                .withBatches(Duration.ZERO, 1, ReplicationOptions.DEFAULTS.maxBatchBytes())
-                .withPipeline(1, ReplicationOptions.DEFAULTS.pipelineBytes());
         return Scenario.builder("raft")
                 .name(name())
                 .description(ReleasedDescriptions.RAFT_UNTUNED)
-                .options(RaftOptions.DEFAULTS.withReplication(replication))
+                .options(RaftSetup.withMaxBatchEntries(1).withPipelineEntries(1))
                 .nodes(5)
                 .clients(5)
-                .network(NetworkConfig.defaults().withTopology(Topology.regions("us-east-1", "us-west-2", "eu-west-1")))
-                .workload(new ClosedLoop(
-                        OUTSTANDING, DurationDistribution.ZERO, Duration.ofSeconds(5), null, OperationMix.defaults()))
+                .network(Networks.regions("us-east-1", "us-west-2", "eu-west-1"))
+                .workload(Workloads.closedLoop(OUTSTANDING).startingAt(Duration.ofSeconds(5)))
                 .duration(Duration.ofSeconds(15))
                 .build();
     }

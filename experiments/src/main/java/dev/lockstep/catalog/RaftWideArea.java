@@ -4,10 +4,8 @@ import dev.lockstep.catalog.ElectionSetup.Logs;
 import dev.lockstep.catalog.ElectionSetup.Measured;
 import dev.lockstep.catalog.ElectionSetup.Start;
 import dev.lockstep.cli.Lockstep;
-import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.FigureText;
-import dev.lockstep.network.NetworkConfig;
-import dev.lockstep.network.Topology;
+import dev.lockstep.network.Networks;
 import dev.lockstep.raft.ElectionOptions;
 import dev.lockstep.raft.Persistence;
 import dev.lockstep.raft.RaftOptions;
@@ -24,12 +22,14 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Elections over a wide area, as in chapter 9 of Ongaro's dissertation: five servers start with fresh timeouts of 300 to
- * 600 ms, a message takes 30 to 40 ms, and the disk nothing. Rows differ in the logs and in how many servers are cut off.
+ * Raft elections over a WAN, as in chapter 9 of Ongaro's dissertation: five servers start with fresh timeouts of 300 to
+ * 600 ms, messages take 30 to 40 ms, and the disk is instant. Rows vary the logs and the number of isolated servers.
  *
- * <p>The mean time until there is a leader that stays was published as 430 ms with equal logs and all servers there, 469 ms
- * with one that has failed and 632 ms with two; with different logs as 493, 550 and 715 ms. What to expect: all of them to
- * within a standard error or two, {@code --trials 100000} for errors of some 0.3 ms.
+ * <p>The published mean times to a stable leader with zero, one and two failed servers are 430, 469 and 632 ms with
+ * equal logs, and 493, 550 and 715 ms with different logs.
+ *
+ * <p>What to expect: agreement within one or two standard errors. {@code --trials 100000} reduces the error to about
+ * 0.3 ms.
  */
 public final class RaftWideArea implements CatalogEntry {
 
@@ -59,14 +59,12 @@ public final class RaftWideArea implements CatalogEntry {
     public Scenario scenario() {
         RaftOptions options = RaftOptions.DEFAULTS
                 .withTimeouts(Duration.ofMillis(300), Duration.ofMillis(600), Duration.ofMillis(150))
-                // the published figures are those of the plain protocol
+                // the published values are for Raft without extensions
                 .withElections(ElectionOptions.PLAIN)
                 .withPersistence(Persistence.BLOCKING);
         return RaftElection.published(name(), ReleasedDescriptions.RAFT_WIDE_AREA).toBuilder()
                 .options(options)
-                .network(NetworkConfig.defaults()
-                        .withTopology(Topology.mesh(
-                                DurationDistribution.uniform(Duration.ofMillis(30), Duration.ofMillis(40)))))
+                .network(Networks.mesh(Duration.ofMillis(30), Duration.ofMillis(40)))
                 .disk(Disk.instant())
                 .build();
     }
@@ -92,7 +90,7 @@ public final class RaftWideArea implements CatalogEntry {
         }
     }
 
-    /** Of five servers, with none, one and two failed; null for other clusters. */
+    /** The published mean for five servers with up to two failures; null for other clusters. */
     static @Nullable Double published(Scenario scenario, Logs logs, int failed) {
         double[] means = logs == Logs.EQUAL ? new double[] {430, 469, 632} : new double[] {493, 550, 715};
         return scenario.nodes() == PUBLISHED_SERVERS && failed < means.length ? means[failed] : null;
@@ -135,11 +133,11 @@ public final class RaftWideArea implements CatalogEntry {
     /**
      * One set-up.
      *
-     * @param experiment which
+     * @param experiment its parameters
      * @param withoutLeader number of trials that ended without a leader
      * @param publishedMeanMillis mean that was published, or null
      * @param millis how long the other trials took; null if there was none
-     * @param wallSeconds time that all trials took on the wall
+     * @param wallSeconds wall-clock time of all trials
      */
     public record Row(
             ElectionSetup experiment,
@@ -149,7 +147,7 @@ public final class RaftWideArea implements CatalogEntry {
             double wallSeconds) {}
 
     /**
-     * What is printed as JSON.
+     * The JSON output.
      *
      * @param scenario name of the scenario
      * @param seed of the first trial of each row

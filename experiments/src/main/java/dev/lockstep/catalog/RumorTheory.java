@@ -16,10 +16,10 @@ import dev.lockstep.sweep.Estimate;
 import java.util.Locale;
 import java.util.Optional;
 
-/** A table of what was measured beside each closed form, chain or published figure that speaks of the same set-up. */
+/** Compares measurements with each closed form, Markov chain and published value that applies to the set-up. */
 final class RumorTheory {
 
-    /** Nodes; who learns of the rumor beyond that is left out of the curve. */
+    /** In nodes; the curve omits the tail beyond this. */
     private static final double HARDLY = 0.05;
 
     private final Scenario scenario;
@@ -46,7 +46,7 @@ final class RumorTheory {
         return theory.table;
     }
 
-    /** How many nodes know, cycle by cycle, beside the mean-field equations, as far as these speak of the scenario. */
+    /** Informed nodes per cycle, compared with the mean-field equations if they apply. */
     static Optional<TextTable> curve(Scenario scenario, RumorTrials trials) {
         RumorOptions options = RumorTrials.options(scenario);
         double[] measured = trials.knowing();
@@ -161,7 +161,7 @@ final class RumorTheory {
         return options.peers().selection() == Selection.UNIFORM;
     }
 
-    /** Whether all that the tables do not speak of is as it was for them. */
+    /** Whether all other settings match those of the published tables. */
     private boolean isAsPublished() {
         RumorOptions plain = RumorOptions.DEFAULTS.withVariation(
                 options.exchange(), options.response(), options.removal(), options.k());

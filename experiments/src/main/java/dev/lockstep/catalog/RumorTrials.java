@@ -12,16 +12,16 @@ import java.util.List;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 
 /**
- * What a number of trials of one rumor experiment gave.
+ * The results of the trials of one rumor experiment.
  *
  * @param results of all trials
- * @param knowing how many nodes knew in the mean at the end of each cycle, from the beginning on; empty with clients
+ * @param knowing mean number of informed nodes at the end of each cycle; empty with clients
  */
 record RumorTrials(List<RunResult> results, double[] knowing) {
 
     /**
-     * Runs trials with the seeds from that of the session on. Each ends when the rumor is everywhere or nobody cares for it;
-     * with clients, whose rumors keep coming, at the end of the scenario.
+     * Runs trials with consecutive seeds. A trial ends when the rumor has reached all nodes or no node spreads it. With
+     * clients it runs for the scenario's duration.
      */
     static RumorTrials run(ExperimentSession session, Scenario scenario, int count) {
         RumorOptions options = options(scenario);
@@ -32,7 +32,7 @@ record RumorTrials(List<RunResult> results, double[] knowing) {
             }
             RumorWatch watch = new RumorWatch(options, scenario.nodes());
             watches.add(watch);
-            return new Trial(scenario, List.of(watch), null, nowNanos -> watch.isDecided());
+            return Trial.of(scenario).observedBy(watch).until(nowNanos -> watch.isDecided());
         });
         int ended = Math.min(watches.size(), results.size());
         return new RumorTrials(results, meanCurve(watches.subList(0, ended), options));
@@ -46,7 +46,7 @@ record RumorTrials(List<RunResult> results, double[] knowing) {
         double[] mean = new double[longest];
         for (double[] curve : curves) {
             for (int cycle = 0; cycle < longest && curve.length > 0; cycle++) {
-                // what was reached in the end is kept
+                // a finished trial keeps its last value
                 mean[cycle] += curve[Math.min(cycle, curve.length - 1)] / curves.size();
             }
         }
@@ -68,9 +68,13 @@ record RumorTrials(List<RunResult> results, double[] knowing) {
                 .mapToDouble(result -> value(result, measure))
                 .filter(value -> !Double.isNaN(value))
                 .forEach(statistics::addValue);
-        return statistics.getN() == 0
-                ? new Estimate(0, Double.NaN, null, null)
-                : Estimate.ofFigure(measure, statistics);
+        return statistics.getN() == 0 ? noEstimate() : Estimate.ofFigure(measure, statistics);
+    }
+
+    private static Estimate noEstimate() {
+        long runs = 0;
+        Double undefined = null;
+        return new Estimate(runs, Double.NaN, undefined, undefined);
     }
 
     /** The cycles that it took in each trial in which the rumors reached all nodes. */
@@ -81,7 +85,7 @@ record RumorTrials(List<RunResult> results, double[] knowing) {
                 .toArray();
     }
 
-    /** Bytes that a node sent per second of a run, in the mean. */
+    /** Mean bytes sent per node and second. */
     static double bytesPerNodeAndSecond(RunResult result, Scenario scenario) {
         return new TrialMeans(List.of(result)).bytes() / scenario.nodes() / result.virtualSeconds();
     }

@@ -9,7 +9,7 @@ import dev.lockstep.node.ProtocolEvent;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Follows a trial until there is nothing left to see: the rumors are everywhere, or nobody cares for them any more. */
+/** Observes a trial until the rumors have reached all nodes, or no node spreads them any more. */
 final class RumorWatch implements Observer {
 
     private final boolean isRemoved;
@@ -44,7 +44,7 @@ final class RumorWatch implements Observer {
         }
     }
 
-    /** How many nodes knew each rumor in the mean at the end of each cycle or period, from the beginning on. */
+    /** The mean number of informed nodes per rumor, at the end of each cycle or period. */
     double[] knowing(int rumors) {
         double[] knowing = new double[deliveredByCycle.size()];
         long sum = 0;
@@ -62,7 +62,7 @@ final class RumorWatch implements Observer {
         deliveredByCycle.set((int) cycle, deliveredByCycle.get((int) cycle) + 1);
     }
 
-    /** Whether nothing more will happen. Traffic still grows while nodes care for a rumor that everybody knows. */
+    /** Whether nothing more will happen. Traffic still grows while nodes spread a rumor that all nodes have. */
     boolean isDecided() {
         return isRemoved ? delivered > 0 && delivered == lost : delivered >= everywhere;
     }

@@ -21,7 +21,7 @@ final class SplitVote {
      *
      * @param servers in the cluster, of which a majority must vote for the leader
      * @param available servers that take part
-     * @param delayShare one-way delay, as a part of the range of election timeouts; from 0 to 1
+     * @param delayShare one-way delay, as a fraction of the range of election timeouts; from 0 to 1
      */
     static double probability(int servers, int available, double delayShare) {
         int majority = servers / 2 + 1;
@@ -37,6 +37,6 @@ final class SplitVote {
         if (rivals > available - 1) {
             return available == 1 ? 0 : Double.NaN;
         }
-        return 1 - new BinomialDistribution(null, available, delayShare).cumulativeProbability(rivals - 1);
+        return 1 - new BinomialDistribution(available, delayShare).cumulativeProbability(rivals - 1);
     }
 }

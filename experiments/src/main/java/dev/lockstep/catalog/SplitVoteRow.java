@@ -8,7 +8,7 @@ import org.apache.commons.math3.stat.interval.ConfidenceInterval;
  *
  * @param servers size of the cluster
  * @param isolated number of servers that take no part
- * @param delayShare one-way delay, as a part of the range of election timeouts
+ * @param delayShare one-way delay, as a fraction of the range of election timeouts
  * @param expected probability that no server wins the first election, {@link SplitVote#probability}
  * @param expectedRival probability that more than one server asks for votes, {@link SplitVote#probabilityOfRival}
  * @param trials number of trials

@@ -1,15 +1,11 @@
 package dev.lockstep.catalog;
 
-import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
-import dev.lockstep.fault.LinkFault;
-import dev.lockstep.fault.NodeFault;
-import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.fault.Faults;
 import dev.lockstep.gossip.swim.SwimOptions;
 import dev.lockstep.gossip.swim.SwimOptions.Lifeguard;
-import dev.lockstep.host.DiskFate;
 import dev.lockstep.report.TextTable;
 import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.Scenario;
@@ -21,13 +17,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Members that are paused again and again, all at the same times, with and without Lifeguard's extensions. */
+/** Members that pause repeatedly and simultaneously, with and without Lifeguard's extensions. */
 final class SwimPauses {
 
-    /** When the first pause begins, and how long before the end of the run the last one may. */
+    /** The time without pauses at the start and at the end of a run. */
     private static final Duration MARGIN = Duration.ofSeconds(10);
 
-    /** One healthy member crashes so long before the end, so that detection is seen, too. */
+    /** A healthy member crashes this long before the end, to measure detection time. */
     private static final Duration CRASH_BEFORE_END = Duration.ofMinutes(2);
 
     private SwimPauses() {}
@@ -82,21 +78,20 @@ final class SwimPauses {
                 at = at.plus(setup.pauseLasts()).plus(setup.awakeFor())) {
             for (int i = 0; i < setup.paused(); i++) {
                 int node = (int) ((long) i * setup.members() / setup.paused());
-                faults.add(new NodeFault.Pause(NodeTarget.node(node), at, setup.pauseLasts()));
-                faults.add(backlog(NodeTarget.node(node), at, setup.pauseLasts()));
+                faults.add(Faults.at(at).node(node).pause(setup.pauseLasts()));
+                faults.add(backlog(node, at, setup.pauseLasts()));
             }
         }
         Duration crash = duration.minus(CRASH_BEFORE_END);
         if (!crash.isNegative()) {
-            faults.add(new NodeFault.Crash(NodeTarget.node(setup.members() - 1), crash, null, DiskFate.KEEP));
+            faults.add(Faults.at(crash).node(setup.members() - 1).crash());
         }
         return new FaultPlan(faults);
     }
 
-    /** What comes in meanwhile is handled when the pause is over, as fast as it came, and not before timers that are due. */
-    private static Fault backlog(NodeTarget node, Duration at, Duration lasts) {
-        return new LinkFault.Degrade(
-                at, lasts, List.of(), List.of(node), DurationDistribution.constant(lasts), 0, 0, 0, 0);
+    /** Delays incoming messages, so that they arrive after the pause at their original rate, behind expired timers. */
+    private static Fault backlog(int node, Duration at, Duration lasts) {
+        return Faults.at(at).delay(lasts).onlyTo(node).lasting(lasts);
     }
 
     static void print(ExperimentSession session, SwimSetup setup, List<Row> rows) {
@@ -126,12 +121,12 @@ final class SwimPauses {
     }
 
     /**
-     * One variant. All figures are means over the trials.
+     * One variant. All values are means over the trials.
      *
      * @param extensions that are on
-     * @param falsePositives times that a member took one for dead that was up and never paused
+     * @param falsePositives times that a live member that never paused was marked dead
      * @param falsePositivesAtHealthy those of members that were never paused themselves
-     * @param falseDeclarations those that a member found out by itself
+     * @param falseDeclarations those that a member declared itself
      * @param falseSuspicions suspicions of such members that began with a failed probe
      * @param firstDetectionSeconds from the crash until the first member declares it
      * @param lastDetectionSeconds until the last one knows

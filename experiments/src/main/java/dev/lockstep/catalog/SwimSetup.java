@@ -8,18 +8,18 @@ import java.time.Duration;
  *
  * @param only which tables
  * @param largest largest group of the first table
- * @param crashShare share of the members that crash in it, one at least
+ * @param crashShare fraction of the members that crash in it, one at least
  * @param members size of the group of the second table
  * @param paused how many of its members are paused
  * @param pauseLasts how long a pause lasts
- * @param awakeFor how long it goes on before the next pause
+ * @param awakeFor the time between pauses
  */
 public record SwimSetup(
         Table only, int largest, double crashShare, int members, int paused, Duration pauseLasts, Duration awakeFor) {
 
     /**
      * An eighth of the members, paused for longer than a suspicion lasts, and awake for about a round trip: long enough to
-     * send a ping, too short to see all answers, as in the experiments of the Lifeguard paper.
+     * send a ping, too short to process all responses, as in the experiments of the Lifeguard paper.
      */
     public static final SwimSetup DEFAULTS =
             new SwimSetup(Table.BOTH, 10_000, 0.01, 128, 16, Duration.ofSeconds(12), Duration.ofMillis(1));
@@ -37,7 +37,7 @@ public record SwimSetup(
         Quantities.requirePositive("awakeFor", awakeFor);
     }
 
-    /** Which tables are made. */
+    /** The tables to produce. */
     public enum Table {
         /** Both. */
         BOTH,

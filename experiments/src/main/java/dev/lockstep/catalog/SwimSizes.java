@@ -3,11 +3,9 @@ package dev.lockstep.catalog;
 import dev.lockstep.data.FigureText;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
-import dev.lockstep.fault.NodeFault;
-import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.fault.Faults;
 import dev.lockstep.gossip.swim.SwimOptions;
 import dev.lockstep.gossip.theory.FailureDetection;
-import dev.lockstep.host.DiskFate;
 import dev.lockstep.report.TextTable;
 import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.Scenario;
@@ -45,7 +43,7 @@ final class SwimSizes {
         return rows;
     }
 
-    /** Large groups have more crashes to take the mean of. */
+    /** Large groups need fewer trials, because each has more crashes. */
     private static int count(ExperimentSession session, int members) {
         return members > LARGE ? Math.max(1, session.trials() / STEP) : session.trials();
     }
@@ -80,11 +78,10 @@ final class SwimSizes {
         List<Fault> crashes = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             double at = FIRST_CRASH + (LAST_CRASH - FIRST_CRASH) * i / count;
-            crashes.add(new NodeFault.Crash(
-                    NodeTarget.node((int) ((long) i * members / count)),
-                    Duration.ofNanos((long) (duration.toNanos() * at)),
-                    null,
-                    DiskFate.KEEP));
+            int node = (int) ((long) i * members / count);
+            crashes.add(Faults.at(Duration.ofNanos((long) (duration.toNanos() * at)))
+                    .node(node)
+                    .crash());
         }
         return new FaultPlan(crashes);
     }
@@ -118,12 +115,12 @@ final class SwimSizes {
     }
 
     /**
-     * One size. All figures are means over the trials.
+     * One size. All values are means over the trials.
      *
      * @param members size of the group
      * @param crashes of members
      * @param failedProbePeriods from a crash until a probe of it has failed
-     * @param expectedFailedProbePeriods the same, by theory for phases of their own
+     * @param expectedFailedProbePeriods the same, in theory, for unsynchronized members
      * @param publishedPeriods the closed form of the SWIM paper
      * @param firstDetectionSeconds from a crash until the first member declares it
      * @param lastDetectionSeconds until the last one knows
@@ -133,7 +130,7 @@ final class SwimSizes {
      * @param bytesPerMemberAndSecond that were sent
      * @param falseSuspicions of members that were up
      * @param expectedFalseSuspicions the same, by theory
-     * @param falsePositives times that a member took one for dead that was up
+     * @param falsePositives times that a live member was marked dead
      * @param cpuSeconds for a run
      */
     record Row(

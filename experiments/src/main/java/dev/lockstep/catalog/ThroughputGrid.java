@@ -8,11 +8,11 @@ import java.util.List;
  *
  * @param values sizes of the values that are written
  * @param servers sizes of the cluster
- * @param clients numbers of clients, each with one operation under way
+ * @param clients numbers of clients, each with one operation in flight
  */
 public record ThroughputGrid(List<ByteSize> values, List<Integer> servers, List<Integer> clients) {
 
-    /** Small values, for which the CPU of the leader binds, and large ones, for which its network card does. */
+    /** Small values, which saturate the leader's CPU, and large ones, which saturate its NIC. */
     public static final ThroughputGrid DEFAULTS = new ThroughputGrid(
             List.of(new ByteSize(100), new ByteSize(4_000)), List.of(3, 5, 7, 9), List.of(1, 4, 16, 64, 256, 512));
 

@@ -4,17 +4,17 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.TrafficByKind;
 
 /**
- * Throughput of one cluster with so many clients: in closed form and as simulated.
+ * Throughput of one cluster with a number of clients: in closed form and as simulated.
  *
  * @param valueBytes size of the values that are written
  * @param servers size of the cluster
  * @param clients number of clients
  * @param binds what limits throughput at the leader: CPU, CARD, DISK or WINDOW
- * @param limitPerSecond operations per second with as many clients as it takes, {@link LeaderLoad#limitPerSecond}
- * @param boundPerSecond no more are possible with these clients, {@link LeaderLoad#boundPerSecond}
+ * @param limitPerSecond operations per second at saturation, {@link LeaderLoad#limitPerSecond}
+ * @param boundPerSecond the upper bound for these clients, {@link LeaderLoad#boundPerSecond}
  * @param measuredPerSecond operations per second of the run
- * @param cpuShare part of the time for which the leader's CPU was busy
- * @param cardShare part of the time for which its network card was
+ * @param cpuShare utilization of the leader's CPU
+ * @param cardShare utilization of its NIC
  */
 public record ThroughputRow(
         int valueBytes,
@@ -45,7 +45,7 @@ public record ThroughputRow(
                 cardSeconds(setup, result) / seconds);
     }
 
-    /** The measured throughput as a part of what is possible. */
+    /** The measured throughput as a fraction of the bound. */
     double ratio() {
         return measuredPerSecond / boundPerSecond;
     }
@@ -65,9 +65,11 @@ public record ThroughputRow(
     private static double cardSeconds(LeaderLoad.Setup setup, RunResult result) {
         double bytes = 0;
         for (String kind : new String[] {"AppendEntries", "Answer"}) {
-            TrafficByKind sent = result.messages().getOrDefault(kind, new TrafficByKind(0, 0));
-            bytes += sent.bytes()
-                    + (double) sent.messages() * setup.card().header().bytes();
+            TrafficByKind sent = result.messages().get(kind);
+            if (sent != null) {
+                bytes += sent.bytes()
+                        + (double) sent.messages() * setup.card().header().bytes();
+            }
         }
         return bytes * 8 / setup.card().rate().bitsPerSecond();
     }

@@ -11,7 +11,6 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.ClosedLoop;
 import dev.lockstep.workload.OperationMix;
-import dev.lockstep.workload.ValueSize;
 import dev.lockstep.workload.WriteMix;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,14 +19,14 @@ import java.util.List;
 /**
  * One run of {@link RaftThroughput}: a scenario for which {@link LeaderLoad} holds, which is checked here.
  *
- * @param scenario what is run
- * @param setup what the closed form needs to know of it
+ * @param scenario the scenario to run
+ * @param setup the inputs of the closed form
  */
 record ThroughputRun(Scenario scenario, LeaderLoad.Setup setup) {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
-    /** Names of keys are {@code k0}, {@code k1} and so on: so many have the same length. */
+    /** The keys {@code k0} to {@code k9} have equal length. */
     private static final int KEYS_OF_EQUAL_LENGTH = 10;
 
     private static final int KEY_BYTES = 2;
@@ -71,11 +70,10 @@ record ThroughputRun(Scenario scenario, LeaderLoad.Setup setup) {
         require(mix.writes().equals(WriteMix.defaults()), "operations.writes", mix.writes(), "be puts only");
         int keys = mix.keys().count();
         require(keys <= KEYS_OF_EQUAL_LENGTH, "operations.keys.count", keys, "be at most 10: names of equal length");
-        OperationMix sized = new OperationMix(mix.keys(), 0, mix.writes(), new ValueSize.Fixed(value));
         Scenario scenario = base.toBuilder()
                 .nodes(servers)
                 .clients(clients)
-                .workload(new ClosedLoop(1, loop.thinkTime(), loop.start(), loop.stop(), sized))
+                .workload(loop.withOperations(mix.withValueBytes(value.bytes())))
                 .build();
         LeaderLoad.Setup setup = setup(scenario, (int) value.bytes());
         requireSpacedMessages(setup);
@@ -85,8 +83,8 @@ record ThroughputRun(Scenario scenario, LeaderLoad.Setup setup) {
     }
 
     /**
-     * At least that of the scenario, and so long that each client completes a hundred operations: clients tend to move in
-     * step, so that a window may have one operation of each more or less.
+     * The scenario's duration, extended until each client completes 100 operations. Clients tend to synchronize, so a
+     * measurement window can be off by one operation per client.
      */
     private static Duration duration(Scenario scenario, LeaderLoad.Setup setup) {
         double perSecond = LeaderLoad.of(setup).boundPerSecond(scenario.clients());
@@ -96,7 +94,7 @@ record ThroughputRun(Scenario scenario, LeaderLoad.Setup setup) {
         return needed.compareTo(scenario.duration()) > 0 ? needed : scenario.duration();
     }
 
-    /** What came of the run. */
+    /** The table row for the result of this run. */
     ThroughputRow row(RunResult result) {
         double startSeconds = scenario.workload().start().toNanos() / NANOS_PER_SECOND;
         return ThroughputRow.of(setup, scenario.clients(), startSeconds, result);
@@ -133,7 +131,7 @@ record ThroughputRun(Scenario scenario, LeaderLoad.Setup setup) {
                 valueBytes);
     }
 
-    /** Two messages for a follower are as far apart as the card makes them; it must be done with the first one by then. */
+    /** A follower must finish handling a message before the NIC delivers the next one. */
     private static void requireSpacedMessages(LeaderLoad.Setup setup) {
         double spacing = (setup.servers() - 1) * setup.onWireNanos(setup.append());
         double handling = LeaderLoad.of(setup).followerCpuNanos();

@@ -17,7 +17,7 @@ record TrialMeans(List<RunResult> results) {
                 .orElse(Double.NaN);
     }
 
-    /** Messages that were sent in a run, in the mean. */
+    /** Mean number of messages per run. */
     double messages() {
         return results.stream()
                 .mapToDouble(result -> result.messages().values().stream()
@@ -27,7 +27,7 @@ record TrialMeans(List<RunResult> results) {
                 .orElse(0);
     }
 
-    /** Their bytes. */
+    /** Mean number of bytes per run. */
     double bytes() {
         return results.stream()
                 .mapToDouble(result -> result.messages().values().stream()
@@ -37,7 +37,7 @@ record TrialMeans(List<RunResult> results) {
                 .orElse(0);
     }
 
-    /** CPU time of a run in seconds, in the mean. */
+    /** Mean CPU time per run, in seconds. */
     double cpuSeconds() {
         return results.stream().mapToDouble(RunResult::cpuSeconds).average().orElse(0);
     }

@@ -2,6 +2,9 @@
  * The built-in experiments, one class each. The class comment explains what the experiment shows. Run its {@code main}
  * method, or pass its name to {@code lockstep run}.
  *
+ * <p>To write your own, start from {@link dev.lockstep.catalog.RaftLossSweep} or
+ * {@link dev.lockstep.catalog.RaftVersusPbft}, which are plain Java programs.
+ *
  * <p>Its types are for users.
  */
 @NullMarked

@@ -30,6 +30,11 @@ public record Disk(DurationDistribution fsync, double writeByteNanos) {
         return new Disk(DurationDistribution.ZERO, 0);
     }
 
+    /** A copy with this fsync time. */
+    public Disk withFsync(DurationDistribution time) {
+        return new Disk(time, writeByteNanos);
+    }
+
     DiskModel model() {
         return new DiskModel(fsync.nanos(), writeByteNanos);
     }

@@ -4,6 +4,7 @@ import dev.lockstep.host.Observer;
 import dev.lockstep.trace.DispatchListener;
 import java.util.List;
 import java.util.function.LongPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -29,5 +30,16 @@ public record Trial(
     /** A trial that nobody watches and that runs to its end. */
     public static Trial of(Scenario scenario) {
         return new Trial(scenario, List.of(), null, nowNanos -> false);
+    }
+
+    /** A copy with one more observer. */
+    public Trial observedBy(Observer observer) {
+        return new Trial(
+                scenario, Stream.concat(observers.stream(), Stream.of(observer)).toList(), listener, isDecided);
+    }
+
+    /** A copy that ends early once this condition holds for the virtual time in nanoseconds. */
+    public Trial until(LongPredicate condition) {
+        return new Trial(scenario, observers, listener, condition);
     }
 }

@@ -1,0 +1,46 @@
+package dev.lockstep.catalog;
+
+import dev.lockstep.raft.InitialState;
+import dev.lockstep.raft.RaftOptions;
+import dev.lockstep.raft.ReplicationOptions;
+import dev.lockstep.raft.SnapshotOptions;
+import java.time.Duration;
+import java.util.List;
+
+/** Raft options that several experiments share. */
+final class RaftSetup {
+
+    private RaftSetup() {}
+
+    /** The default options with another limit on the entries per AppendEntries. */
+    static RaftOptions withMaxBatchEntries(int entries) {
+        ReplicationOptions defaults = ReplicationOptions.DEFAULTS;
+        return RaftOptions.DEFAULTS.withBatches(defaults.batchDelay(), entries, defaults.maxBatchBytes());
+    }
+
+    /** A cluster that starts in term 1 with this leader, so that no election precedes the measurement. */
+    static InitialState ledBy(int leader) {
+        List<Integer> equalLogs = List.of();
+        return new InitialState(1, leader, equalLogs);
+    }
+
+    /**
+     * Options that exercise rare code paths. With large batches, a leader's first entry would always travel with the
+     * older ones, and the commit rule of §5.4.2 would never be tested.
+     */
+    static RaftOptions stressed() {
+        return withMaxBatchEntries(4)
+                .withTimeouts(Duration.ofMillis(300), Duration.ofMillis(600), Duration.ofMillis(60))
+                .withSnapshots(frequentSnapshots());
+    }
+
+    /** About two multi-chunk snapshots per second, so that even a short outage requires InstallSnapshot. */
+    private static SnapshotOptions frequentSnapshots() {
+        long everyEntries = 50;
+        long trailingEntries = 10;
+        int chunkBytes = 1_000;
+        SnapshotOptions off = SnapshotOptions.NEVER;
+        return new SnapshotOptions(
+                everyEntries, off.everyLogBytes(), off.timesLastSnapshot(), trailingEntries, chunkBytes);
+    }
+}

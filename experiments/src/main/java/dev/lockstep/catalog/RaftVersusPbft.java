@@ -1,0 +1,27 @@
+package dev.lockstep.catalog;
+
+import dev.lockstep.experiment.Experiment;
+import dev.lockstep.metric.Metrics;
+
+/**
+ * Compares {@link RaftQuorums} with {@link PbftQuorums} as the cluster grows, in runs that are paired by seed.
+ *
+ * <p>What to expect: Raft's messages per operation grow linearly with the number of nodes, and PBFT's quadratically.
+ */
+public final class RaftVersusPbft {
+
+    private RaftVersusPbft() {}
+
+    /** Prints the differences and writes {@code raft-versus-pbft.html}. */
+    public static void main(String[] args) {
+        Experiment.of(new RaftQuorums().scenario())
+                .compareWith(new PbftQuorums().scenario())
+                .vary("nodes", 4, 7, 16)
+                .seeds(1, 5)
+                .measure(Metrics.LATENCY_P50, Metrics.MESSAGES_PER_OPERATION)
+                .run()
+                .print()
+                .report("raft-versus-pbft.html")
+                .assertPassed();
+    }
+}
