@@ -82,6 +82,7 @@ class CanaryMatrixTest {
 
         switch (entry) {
             case EXPLORE -> assertThat(report.text()).contains("latency and throughput are not checked");
+            case EXPERIMENT -> assertThat(report.text()).containsPattern(" [4-9]\\d\\.\\d+ ± ");
             case COMPARE -> assertThat(report.text()).containsPattern("latencyP50Millis.*-(89|90)\\.\\d");
 
             default -> assertThat(report.failed()).as(report.text()).isTrue();

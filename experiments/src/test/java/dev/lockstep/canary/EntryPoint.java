@@ -1,10 +1,13 @@
 package dev.lockstep.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.experiment.Experiment;
+import dev.lockstep.experiment.ExperimentResult;
 import dev.lockstep.property.PropertyRun;
 import dev.lockstep.property.Simulations;
 import dev.lockstep.scenario.RunResult;
@@ -37,6 +40,7 @@ enum EntryPoint {
     EXPLORE,
     SWEEP,
     COMPARE,
+    EXPERIMENT,
     SATURATE,
     TUNE,
     BENCH,
@@ -102,6 +106,7 @@ enum EntryPoint {
             case EXPLORE -> lockstep("explore", file, "--seeds=1..8", "--jobs=1", out);
             case SWEEP -> lockstep("sweep", file, "--set=clients=2,4", "--seeds=1..2", bound, out);
             case COMPARE -> lockstep("compare", file, "--arm=options.defect=NONE", "--seeds=1..5", out);
+            case EXPERIMENT -> experiment(subject);
             case SATURATE -> lockstep("saturate", file, "--seeds=1", "--most=400", "--precision=25%", bound);
             case TUNE ->
                 lockstep(
@@ -127,6 +132,15 @@ enum EntryPoint {
         String text = bytes.toString(StandardCharsets.UTF_8);
         assertThat(exitCode).as(text).isIn(0, 1);
         return new Report(exitCode == 1, text);
+    }
+
+    private static Report experiment(Subject subject) {
+        ExperimentResult result = Experiment.of(subject.scenario)
+                .seeds(1, 2)
+                .saveTo(subject.directory.resolve("out"))
+                .run();
+        AssertionError failure = catchThrowableOfType(AssertionError.class, result::assertPassed);
+        return new Report(failure != null, result.toString());
     }
 
     private static Report baseline(Subject subject) throws IOException {

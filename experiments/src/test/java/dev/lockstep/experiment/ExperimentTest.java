@@ -78,7 +78,7 @@ class ExperimentTest {
 
     @Test
     void aFunctionAndAPathGiveTheSameRuns() {
-        Experiment byPath = BASE.vary("nodes", 3, 5).vary("network.loss", 0, 0.1);
+        Experiment byPath = BASE.vary("nodes", List.of(3, 5)).vary("network.loss", 0, 0.1);
         Experiment byFunction =
                 BASE.vary("replicas", List.of(3, 5), ScenarioBuilder::nodes).vary("network.loss", 0, 0.1);
 
@@ -129,6 +129,19 @@ class ExperimentTest {
         assertThat(chosen.workload()).isEqualTo(Workloads.openLoop(20));
         assertThat(chosen.faults().faults()).containsExactly(crash);
         assertThat(((RaftOptions) chosen.options()).reads().mode()).isEqualTo(ReadMode.LEASE);
+    }
+
+    @Test
+    void recordsAreNamedByTheFieldsInWhichTheyDiffer() {
+        RaftOptions narrow = RaftOptions.DEFAULTS.withPipelineEntries(1);
+        ExperimentResult result = Experiment.of(small("raft").build())
+                .control("options", narrow)
+                .vary("options", List.of(RaftOptions.DEFAULTS, narrow), ScenarioBuilder::options)
+                .seeds(1, 2)
+                .run();
+
+        assertThat(result.comparison().first()).isEqualTo("options=replication.pipelineEntries=1");
+        assertThat(result.where("options", narrow).scenario().options()).isEqualTo(narrow);
     }
 
     @Test

@@ -46,7 +46,7 @@ public final class CellSelection {
         if (!parameters.containsKey(parameter)) {
             throw new IllegalArgumentException("parameter=" + parameter + " must be one of " + parameters.keySet());
         }
-        String text = Parameter.text(value);
+        String text = result.grid().text(parameter, value);
         List<CellResult> matching = selected.stream()
                 .filter(cell -> text.equals(cell.cell().parameters().get(parameter)))
                 .toList();

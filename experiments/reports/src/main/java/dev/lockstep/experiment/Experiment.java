@@ -17,6 +17,7 @@ import dev.lockstep.sweep.SweepMeasures;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -47,12 +48,17 @@ public final class Experiment {
     private final Grid grid;
     private final Seeds seeds;
     private final List<String> metrics;
-    private final List<String> control;
+    private final List<Map.Entry<String, Object>> control;
     private final int workers;
     private final @Nullable Path directory;
 
     private Experiment(
-            Grid grid, Seeds seeds, List<String> metrics, List<String> control, int workers, @Nullable Path directory) {
+            Grid grid,
+            Seeds seeds,
+            List<String> metrics,
+            List<Map.Entry<String, Object>> control,
+            int workers,
+            @Nullable Path directory) {
         this.grid = grid;
         this.seeds = seeds;
         this.metrics = metrics;
@@ -86,12 +92,20 @@ public final class Experiment {
      *     applies to all cells
      */
     public Experiment vary(String path, Object... values) {
-        return with(grid.with(Parameter.ofField(path, Arrays.asList(values))));
+        return vary(path, Arrays.asList(values));
+    }
+
+    /** Like {@link #vary(String, Object...)}, with each element of the list as a value. */
+    public Experiment vary(String path, List<?> values) {
+        return with(grid.with(Parameter.ofField(path, values)));
     }
 
     /**
      * Varies the scenario with a function that the compiler checks: {@code vary("rate", List.of(100, 200), (scenario, rate) ->
      * scenario.workload(Workloads.openLoop(rate)))}. Functions are applied in order, before any field that is varied by path.
+     *
+     * <p>For values of different record types, use a lambda or a typed list such as {@code List.<Fault>of(...)}. Otherwise javac 17
+     * compiles a method reference to code that throws a {@link BootstrapMethodError}.
      *
      * @param label the name of the parameter in tables and charts
      */
@@ -122,12 +136,7 @@ public final class Experiment {
     /** Compares every cell with the control cell, which has this value. Call it once for each varied parameter. */
     public Experiment control(String parameter, Object value) {
         return new Experiment(
-                grid,
-                seeds,
-                metrics,
-                Grid.append(control, parameter + "=" + Parameter.text(value)),
-                workers,
-                directory);
+                grid, seeds, metrics, Grid.append(control, Map.entry(parameter, value)), workers, directory);
     }
 
     /** Runs every cell with the seeds from {@code first} to {@code last}, inclusive. */
@@ -175,12 +184,15 @@ public final class Experiment {
         if (grid.isComparison()) {
             SweepMeasures.requireShared(metrics, execution.plan().cells());
             ComparisonOutput output = new ComparisonOutput(execution, metrics, ArmComparison.SMALLEST);
-            return ExperimentResult.run(execution, output, () -> Optional.of(output.differences()), directory);
+            return ExperimentResult.run(grid, execution, output, () -> Optional.of(output.differences()), directory);
         }
-        Questions questions = new Questions(false, List.of(), control, null, false, List.of());
+        List<String> controlCell = control.stream()
+                .map(entry -> entry.getKey() + "=" + grid.text(entry.getKey(), entry.getValue()))
+                .toList();
+        Questions questions = new Questions(false, List.of(), controlCell, null, false, List.of());
         SweepAnalysis analysis = new SweepAnalysis(execution.plan(), SweepMeasures.wanted(metrics), questions);
         return ExperimentResult.run(
-                execution, new GridOutput(execution, metrics, analysis), analysis::differences, directory);
+                grid, execution, new GridOutput(execution, metrics, analysis), analysis::differences, directory);
     }
 
     private Experiment with(Grid changed) {

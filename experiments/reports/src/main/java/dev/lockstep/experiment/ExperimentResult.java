@@ -20,7 +20,6 @@ import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFolder;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
-import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.threshold.Thresholds;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
@@ -38,6 +37,7 @@ public final class ExperimentResult {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
+    private final Grid grid;
     private final SweepOutput output;
     private final SweepCollector collector;
     private final SweepResult sweep;
@@ -46,11 +46,13 @@ public final class ExperimentResult {
     private final String caller = caller();
 
     private ExperimentResult(
+            Grid grid,
             SweepOutput output,
             SweepCollector collector,
             SweepResult sweep,
             @Nullable ArmComparison comparison,
             double wallSeconds) {
+        this.grid = grid;
         this.output = output;
         this.collector = collector;
         this.sweep = sweep;
@@ -59,6 +61,7 @@ public final class ExperimentResult {
     }
 
     static ExperimentResult run(
+            Grid grid,
             SweepExecution execution,
             SweepOutput output,
             Supplier<Optional<ArmComparison>> differences,
@@ -67,19 +70,21 @@ public final class ExperimentResult {
         Path capsules = directory == null ? capsuleDirectory(plan) : SweepFolder.capsules(directory.toAbsolutePath());
         SweepCollector collector = new SweepCollector(plan, output, capsules);
         long startNanos = System.nanoTime();
-        SweepResult sweep =
-                directory == null ? execution.run(collector) : runSaving(execution, output, collector, directory);
+        SweepResult sweep = directory == null
+                ? execution.run(collector::completed)
+                : runSaving(execution, output, collector, directory);
         double wallSeconds = (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
         // also for a caller that neither prints nor asserts
         collector
                 .firstCapsule()
                 .ifPresent(capsule -> System.err.println("lockstep: " + CheckText.verdict(sweep.checks(), "runs")
                         + " of " + plan.name() + ", see " + capsule));
-        return new ExperimentResult(output, collector, sweep, differences.get().orElse(null), wallSeconds);
+        return new ExperimentResult(
+                grid, output, collector, sweep, differences.get().orElse(null), wallSeconds);
     }
 
     private static SweepResult runSaving(
-            SweepExecution execution, SweepOutput output, SweepSink collector, Path directory) {
+            SweepExecution execution, SweepOutput output, SweepCollector collector, Path directory) {
         try (SweepFolder files = SweepFolder.create(directory, execution.plan())) {
             SweepResult result = execution.run(run -> {
                 collector.completed(run);
@@ -207,6 +212,10 @@ public final class ExperimentResult {
                     SweepLines.printFindings(sweep, out);
                     printReplay(out);
                 });
+    }
+
+    Grid grid() {
+        return grid;
     }
 
     private CellSelection all() {

@@ -42,6 +42,16 @@ record Grid(Scenario base, List<Parameter> parameters, List<Arm> arms) {
         return ImmutableList.<T>builder().addAll(list).add(item).build();
     }
 
+    /** The text by which cells name this value of a parameter. */
+    String text(String name, Object value) {
+        String text = Parameter.text(value);
+        return parameters.stream()
+                .filter(parameter -> parameter.name().equals(name))
+                .findFirst()
+                .map(parameter -> parameter.shortTexts().getOrDefault(text, text))
+                .orElse(text);
+    }
+
     boolean isComparison() {
         return !arms.isEmpty();
     }

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,26 +22,70 @@ import org.jspecify.annotations.Nullable;
  *
  * @param axis its name and values
  * @param computed the functions that apply the values; null if the name is the path of a field
+ * @param shortTexts the axis values that are abbreviations, by the full {@link #text} of their values
  */
-record Parameter(Axis axis, @Nullable ComputedAxis computed) {
+record Parameter(Axis axis, @Nullable ComputedAxis computed, Map<String, String> shortTexts) {
 
     static Parameter ofField(String path, List<?> values) {
-        return new Parameter(axis(path, values), null);
+        return new Parameter(axis(path, values.stream().map(Parameter::text).toList()), null, Map.of());
     }
 
     static <T> Parameter ofFunction(
             String label, List<T> values, BiFunction<ScenarioBuilder, ? super T, ScenarioBuilder> change) {
-        Axis axis = axis(label, values);
+        Map<String, String> shortTexts = abbreviations(values);
+        List<String> texts = values.stream()
+                .map(Parameter::text)
+                .map(text -> shortTexts.getOrDefault(text, text))
+                .toList();
+        Axis axis = axis(label, texts);
         Map<String, UnaryOperator<ScenarioBuilder>> changes = new LinkedHashMap<>();
-        values.forEach(value -> changes.put(text(value), scenario -> change.apply(scenario, value)));
-        return new Parameter(axis, new ComputedAxis(label, changes));
+        for (int i = 0; i < texts.size(); i++) {
+            T value = values.get(i);
+            changes.put(texts.get(i), scenario -> change.apply(scenario, value));
+        }
+        return new Parameter(axis, new ComputedAxis(label, changes), shortTexts);
     }
 
-    private static Axis axis(String name, List<?> values) {
+    /** Names each record by the fields in which it differs from another value, because options have dozens of fields. */
+    private static Map<String, String> abbreviations(List<?> values) {
+        Map<String, List<String>> fields = new LinkedHashMap<>();
+        for (Object value : values) {
+            if (value instanceof Record) {
+                fields.put(
+                        text(value),
+                        fields("", LockstepMapper.json().toTree(value)).toList());
+            }
+        }
+        Map<String, String> shortTexts = new LinkedHashMap<>();
+        fields.forEach((text, own) -> {
+            String differing = own.stream()
+                    .filter(field -> !fields.values().stream().allMatch(other -> other.contains(field)))
+                    .collect(Collectors.joining(","));
+            if (!differing.isEmpty()) {
+                shortTexts.put(text, differing);
+            }
+        });
+        return shortTexts;
+    }
+
+    /** The leaves of a tree, each as {@code path=value}. */
+    private static Stream<String> fields(String path, JsonNode tree) {
+        if (!tree.isObject() || tree.isEmpty()) {
+            return Stream.of(path.isEmpty() ? treeText(tree) : path + "=" + treeText(tree));
+        }
+        return tree.properties().stream()
+                .flatMap(field ->
+                        fields(path.isEmpty() ? field.getKey() : path + "." + field.getKey(), field.getValue()));
+    }
+
+    private static String treeText(JsonNode tree) {
+        return tree.isValueNode() ? tree.asText() : LockstepMapper.json().write(tree);
+    }
+
+    private static Axis axis(String name, List<String> texts) {
         if (name.isBlank() || name.contains("=")) {
             throw new IllegalArgumentException("name=" + name + " must not be blank or contain '='");
         }
-        List<String> texts = values.stream().map(Parameter::text).toList();
         if (texts.isEmpty()
                 || texts.stream().anyMatch(String::isBlank)
                 || texts.stream().distinct().count() < texts.size()) {
@@ -60,8 +106,7 @@ record Parameter(Axis axis, @Nullable ComputedAxis computed) {
                 || value instanceof Collection<?>
                 || value instanceof Map<?, ?>
                 || (value != null && value.getClass().isArray())) {
-            JsonNode tree = LockstepMapper.json().toTree(value);
-            return tree.isValueNode() ? tree.asText() : LockstepMapper.json().write(tree);
+            return treeText(LockstepMapper.json().toTree(value));
         }
         return String.valueOf(value);
     }

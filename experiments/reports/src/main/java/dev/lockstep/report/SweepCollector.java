@@ -7,7 +7,6 @@ import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.SweepRun;
-import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -19,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * faults that had no effect, and the table of checks on the page.
  */
 @Internal
-public final class SweepCollector implements SweepSink {
+public final class SweepCollector {
 
     private final SweepPlan plan;
     private final SweepOutput output;
@@ -34,7 +33,7 @@ public final class SweepCollector implements SweepSink {
         this.capsules = capsules;
     }
 
-    @Override
+    /** Adds a run; runs arrive in grid order. */
     public void completed(SweepRun run) {
         output.completed(run);
         ineffectiveFaults.add(plan.axes().isEmpty() ? "" : run.cell().text(), run.result());
