@@ -1,0 +1,116 @@
+package dev.lockstep.manual;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.scenario.Scenario;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Compiles and runs the manual's Java samples in a JVM that has neither the command line nor DuckDB. */
+@Tag("slow")
+class JavaSamplesTest {
+
+    private static final Page EXPERIMENTS = Page.read(Path.of("../docs/experiments-in-java.md"));
+    private static final Pattern HEAVY = Pattern.compile("experiments/((lab|real)/)?target/|duckdb|netty|kryo|picocli");
+    private static final String IMPORTS = Stream.concat(
+                    Stream.of(
+                                    "comparison",
+                                    "experiment",
+                                    "fault",
+                                    "metric",
+                                    "network",
+                                    "protocol",
+                                    "raft",
+                                    "scenario",
+                                    "sweep",
+                                    "workload")
+                            .map(name -> "dev.lockstep." + name),
+                    Stream.of("java.time", "java.util"))
+            .map(name -> "import " + name + ".*;\n")
+            .collect(Collectors.joining());
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void theFirstExperimentIsTheCatalogClassAndPrintsItsSample() throws Exception {
+        String program = blocks(EXPERIMENTS, "java").get(0);
+        String main = program.substring(program.indexOf("    public static void main"));
+
+        List<String> printed = run(program).lines().map(String::strip).toList();
+
+        assertThat(Path.of("src/main/java/dev/lockstep/catalog/RaftLossSweep.java"))
+                .content()
+                .contains(main);
+        assertThat(printed)
+                .containsAll(blocks(EXPERIMENTS, "")
+                        .get(0)
+                        .lines()
+                        .map(String::strip)
+                        .filter(line -> !line.equals("..."))
+                        .toList());
+        assertThat(directory.resolve("raft-loss.html")).content().contains("Sweep of raft");
+    }
+
+    @Test
+    void theOtherExperimentSamplesRunInSequence() throws Exception {
+        List<String> samples = blocks(EXPERIMENTS, "java");
+
+        assertThat(run(inMain(String.join("\n", samples.subList(1, samples.size())))))
+                .contains("window=64, nodes=5: ", "significant: ");
+    }
+
+    @Test
+    void theJavaScenarioEqualsTheYamlScenario() throws Exception {
+        Page page = Page.read(Path.of("../docs/scenarios.md"));
+
+        assertThat(run(inMain(blocks(page, "java").get(0) + "System.out.print(scenario.toYaml());")))
+                .isEqualTo(Scenario.fromYaml(blocks(page, "yaml").get(0)).toYaml());
+    }
+
+    private static List<String> blocks(Page page, String language) {
+        return page.blocks().stream()
+                .filter(block -> block.language().equals(language))
+                .map(block -> String.join("\n", block.lines()))
+                .toList();
+    }
+
+    private static String inMain(String statements) {
+        return IMPORTS + "class Sample { public static void main(String[] args) {\n" + statements + "\n} }";
+    }
+
+    private String run(String program) throws IOException, InterruptedException {
+        Path source = Files.writeString(directory.resolve("Sample.java"), program);
+        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(entry -> Path.of(entry).toAbsolutePath().toString())
+                .filter(entry ->
+                        !HEAVY.matcher(entry.replace(File.separatorChar, '/')).find())
+                .collect(Collectors.joining(File.pathSeparator));
+        String java = ProcessHandle.current().info().command().orElseThrow();
+        Path output = directory.resolve("output.txt");
+        Process process = new ProcessBuilder(
+                        java,
+                        "-XX:TieredStopAtLevel=1",
+                        "-Dfile.encoding=UTF-8",
+                        "-Dstdout.encoding=UTF-8",
+                        "-cp",
+                        classPath,
+                        source.toString())
+                .directory(directory.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        int exitCode = process.waitFor();
+        assertThat(exitCode).as(Files.readString(output)).isZero();
+        return Files.readString(output);
+    }
+}
