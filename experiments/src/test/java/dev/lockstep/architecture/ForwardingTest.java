@@ -59,6 +59,8 @@ class ForwardingTest {
             new Exemption("ByzantineNode.Tap.send .*", "sends through the chain of behaviours"),
             new Exemption("HinderedNode.Tap.storage .*", "returns a RefusingStorage, which is checked by itself"),
             new Exemption("GuidedStrategy.learn .*", "its source generates unguided scenarios"),
+            new Exemption("ClusterRoles.(interests|observe) .*", "creates its own parts, one per group"),
+            new Exemption("SteppedRun.Described.describe .*", "exists to replace the description"),
             new Exemption("SecondWord.stores .*", "alters messages only"),
             new Exemption("ShownValues.narrowedTo .*", "is already narrowed"),
             new Exemption(
