@@ -1,5 +1,6 @@
 package dev.lockstep.scenario;
 
+import com.google.common.util.concurrent.ThreadFactoryBuilder;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.data.DurationText;
@@ -12,13 +13,15 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends a run whose node does not come back from a callback. It looks from time to time, on a thread of the JDK, whether the run has
+ * Ends a run whose node does not come back from a callback. It looks from time to time, on a shared timer thread, whether the run has
  * got on, so a run that does pays nothing.
  *
  * <p>What counts against a callback is the CPU time that it takes, and the time that it waits for something: both stand still while the
@@ -33,6 +36,7 @@ final class CallbackWatch implements AutoCloseable {
     static final String CALLBACKS = "dev.lockstep.kernel.Processor";
 
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
+    private static final ScheduledExecutorService TIMER = timer();
     private static final Duration USUAL_BUDGET = Duration.ofMinutes(1);
     private static final int LOOKS = 50;
     /** So often is tried to end a callback that has used its budget up. */
@@ -46,7 +50,7 @@ final class CallbackWatch implements AutoCloseable {
     private final long budgetNanos;
     private final long lookNanos;
     private volatile boolean isOver;
-    private volatile @Nullable CompletableFuture<Void> next;
+    private volatile @Nullable Future<?> next;
 
     private long events = -1;
     private long cpuNanos;
@@ -98,10 +102,23 @@ final class CallbackWatch implements AutoCloseable {
         }
     }
 
+    /** Its thread ends when idle. The JDK's own timer thread never does, and {@code mvn exec:java} waits 15 s for it. */
+    private static ScheduledExecutorService timer() {
+        ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(
+                1,
+                new ThreadFactoryBuilder()
+                        .setDaemon(true)
+                        .setNameFormat("lockstep-callback-watch")
+                        .build());
+        timer.setRemoveOnCancelPolicy(true);
+        timer.setKeepAliveTime(250, TimeUnit.MILLISECONDS);
+        timer.allowCoreThreadTimeOut(true);
+        return timer;
+    }
+
     private void lookLater() {
-        CompletableFuture<Void> timer = new CompletableFuture<>();
-        var unused = timer.thenRun(this::look);
-        next = timer.completeOnTimeout(null, lookNanos, TimeUnit.NANOSECONDS);
+        Future<?> timer = TIMER.schedule(this::look, lookNanos, TimeUnit.NANOSECONDS);
+        next = timer;
         if (isOver) {
             timer.cancel(false);
         }
@@ -219,7 +236,7 @@ final class CallbackWatch implements AutoCloseable {
             // it was the watch that interrupted the run
             var unused = Thread.interrupted();
         }
-        CompletableFuture<Void> timer = next;
+        Future<?> timer = next;
         if (timer != null) {
             timer.cancel(false);
         }
