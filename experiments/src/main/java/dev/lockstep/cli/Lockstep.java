@@ -15,6 +15,7 @@ import dev.lockstep.cli.history.HistoryShowCommand;
 import dev.lockstep.cli.history.HistorySqlCommand;
 import dev.lockstep.cli.history.HistoryTrendsCommand;
 import dev.lockstep.cli.history.ServeCommand;
+import dev.lockstep.cli.init.InitCommand;
 import dev.lockstep.cli.run.CalibrateCommand;
 import dev.lockstep.cli.run.PredictCommand;
 import dev.lockstep.cli.run.RealCommand;
@@ -197,6 +198,11 @@ public final class Lockstep {
                         new Group("Measure performance", studyCommands(terminal)),
                         new Group("Find and debug failures", failureCommands(terminal)),
                         new Group("Browse results", historyCommands(terminal)),
+                        new Group(
+                                "Write a protocol",
+                                List.of(entry(
+                                        new InitCommand(terminal),
+                                        "Create a Maven project with a small protocol, tests and an experiment"))),
                         new Group("Reference", referenceCommands(terminal))));
     }
 

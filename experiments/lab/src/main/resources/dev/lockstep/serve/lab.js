@@ -192,7 +192,7 @@ function settingsOf(one, settings) {
 function runsOf(all) {
   return table([{name: ""}, {name: "run"}, {name: "seed", figure: true}, {name: "checks"}, ...figureColumns],
     all.map(run => [choice("r:" + run.run, run.scenario + " " + setting(run) + " seed " + run.seed),
-      link(reportLink(run.run), run.clock === "virtual" ? "report" : "report (real threads)"), String(run.seed),
+      link(reportLink(run.run), run.clock === "virtual" ? "report" : "report (real)"), String(run.seed),
       runOutcome(run), ...figureCells(run.figures)]));
 }
 

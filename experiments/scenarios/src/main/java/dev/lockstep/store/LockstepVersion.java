@@ -1,5 +1,6 @@
 package dev.lockstep.store;
 
+import dev.lockstep.node.Internal;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -8,7 +9,9 @@ import java.util.Properties;
 /** The version of this build, with the commit that it was built from. */
 public final class LockstepVersion {
 
-    private static final String RESOURCE = "/dev/lockstep/store/version.properties";
+    /** The properties file that describes a build. */
+    @Internal
+    public static final String RESOURCE = "/dev/lockstep/store/version.properties";
 
     private LockstepVersion() {}
 
@@ -17,7 +20,13 @@ public final class LockstepVersion {
      * committed.
      */
     public static String current() {
-        return text(property("version"), commit(), isChanged());
+        return text(artifact(), commit(), isChanged());
+    }
+
+    /** The version of the Maven artifacts, such as {@code 0.1.0}. */
+    @Internal
+    public static String artifact() {
+        return property("version");
     }
 
     /** The commit that this build was made of, abbreviated, or {@code unknown}. */

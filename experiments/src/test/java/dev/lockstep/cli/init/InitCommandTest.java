@@ -1,0 +1,176 @@
+package dev.lockstep.cli.init;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.google.common.collect.ImmutableMap;
+import dev.lockstep.cli.Lockstep;
+import dev.lockstep.store.LockstepVersion;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code .ci/own-project} builds the generated project with Maven, and runs its tests. */
+class InitCommandTest {
+
+    private static final String PROTOCOL = "src/main/java/org/example/abd/QuorumRegister.java";
+
+    @TempDir
+    private Path directory;
+
+    @Test
+    void aProjectHasAProtocolOfUnderAHundredLinesAndNoPlaceholders() throws IOException {
+        Path project = directory.resolve("new/abd");
+        assertThat(execute(0, "init", project.toString())).contains("Created the protocol abd", "mvn test");
+        assertThat(Files.readAllLines(project.resolve(PROTOCOL))).hasSizeLessThan(100);
+        assertThat(project.resolve("pom.xml")).content().contains(">" + LockstepVersion.artifact() + "<");
+        for (Path file : filesIn(project)) {
+            assertThat(file).content().doesNotContainPattern("@[A-Z_]+@");
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void theProtocolPassesExplorationAndFailsItWithTheBugOfTheReadme() throws IOException {
+        Path project = directory.resolve("abd");
+        execute(0, "init", project.toString());
+        assertThat(explore(project, 0)).containsPattern("linearizability +passed");
+        Path protocol = project.resolve(PROTOCOL);
+        Files.writeString(protocol, Files.readString(protocol).replace("cluster.majority()", "cluster.replicas() / 2"));
+        assertThat(explore(project, 1)).contains("linearizability");
+    }
+
+    private String explore(Path project, int exitCode) throws IOException {
+        Path classes = directory.resolve("classes-" + exitCode);
+        List<String> javac = new ArrayList<>(
+                List.of("-proc:none", "-d", classes.toString(), "-cp", System.getProperty("java.class.path")));
+        filesIn(project).stream()
+                .map(Path::toString)
+                .filter(file -> file.endsWith(".java"))
+                .forEach(javac::add);
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, javac.toArray(String[]::new)))
+                .isZero();
+        return execute(
+                exitCode,
+                "--with",
+                classes.toString(),
+                "--with",
+                project.resolve("src/main/resources").toString(),
+                "explore",
+                project.resolve("scenario.yaml").toString(),
+                "--seeds",
+                "1..10",
+                "--out",
+                directory.resolve("found-" + exitCode).toString());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "My Paxos (v2), my-paxos-v2, org.example.mypaxosv2",
+        "chainReplication, chain-replication, org.example.chainreplication",
+        "2pc, my-2pc, org.example.my2pc",
+        "Café, cafe, org.example.cafe",
+        "合意, my-protocol, org.example.myprotocol",
+        "class, my-class, org.example.myclass",
+        "nu-ll, my-nu-ll, org.example.mynull",
+        "Raft, my-raft, org.example.myraft",
+        "antientropy, my-antientropy, org.example.myantientropy",
+        "raft-quorums, my-raft-quorums, org.example.myraftquorums",
+        "'', my-protocol, org.example.myprotocol"
+    })
+    void anyDirectoryNameYieldsAValidAndUnusedName(String directoryName, String name, String packageName) {
+        ProjectTemplate project = ProjectTemplate.forDirectory(directoryName);
+        assertThat(project.name()).isEqualTo(name);
+        assertThat(project.packageName()).isEqualTo(packageName);
+    }
+
+    @Test
+    void aNonEmptyDirectoryOrAFileIsRejectedAndLeftAsItIs() throws IOException {
+        Path pom = Files.writeString(directory.resolve("pom.xml"), "mine");
+        assertThat(execute(2, "init", directory.toString())).contains("must be new or empty, but contains pom.xml");
+        assertThat(execute(2, "init", directory + "/new/..")).contains("must be new or empty", "nothing was written");
+        assertThat(execute(2, "init", pom.toString())).contains("pom.xml exists and is not a directory");
+        assertThat(execute(2, "init", pom + "/below")).contains("pom.xml exists and is not a directory");
+        assertThat(directory.toFile().list()).containsExactly("pom.xml");
+        assertThat(pom).hasContent("mine");
+    }
+
+    @Test
+    void aFailureHalfwayRemovesWhatWasWrittenAndKeepsTheExistingDirectory() {
+        Map<String, String> files = ImmutableMap.of("src/first", "", "x".repeat(300), "");
+        for (Path target : List.of(directory, directory.resolve("new/project"))) {
+            assertThatThrownBy(() -> NewDirectory.write(target, files)).hasMessageEndingWith("nothing was written");
+            assertThat(directory).isEmptyDirectory();
+        }
+    }
+
+    @Test
+    void theLocalRepositoryIsTheOneThatMavenUses() throws IOException {
+        Properties system = new Properties();
+        system.setProperty("user.home", directory.toString());
+        assertThat(LocalRepository.find(system, Map.of()).root()).isEqualTo(directory.resolve(".m2/repository"));
+        Files.writeString(
+                Files.createDirectory(directory.resolve(".m2")).resolve("settings.xml"),
+                "<!-- <localRepository>old</localRepository> --><localRepository>${user.home}/r</localRepository>");
+        assertThat(LocalRepository.find(system, Map.of()).root()).isEqualTo(directory.resolve("r"));
+        assertThat(LocalRepository.find(system, Map.of("MAVEN_OPTS", "-Dmaven.repo.local=other -Xmx1g"))
+                        .root())
+                .isEqualTo(Path.of("other"));
+    }
+
+    @Test
+    void aMissingOrOutdatedInstallationIsReported() throws IOException {
+        LocalRepository repository = new LocalRepository(directory);
+        assertThat(repository.problem().orElseThrow()).contains("is not in your local Maven repository");
+        install(repository, "0000000");
+        assertThat(repository.problem().orElseThrow()).contains("is from another commit (0000000, not ");
+        install(repository, LockstepVersion.commit());
+        assertThat(repository.problem()).isEmpty();
+    }
+
+    private static void install(LocalRepository repository, String commit) throws IOException {
+        Path version = repository.artifact("version", "jar");
+        for (Path file :
+                List.of(repository.artifact("experiments", "jar"), repository.artifact("lockstep-bom", "pom"))) {
+            Files.createDirectories(file.getParent());
+            Files.writeString(file, "");
+        }
+        Files.createDirectories(version.getParent());
+        try (FileSystem jar = FileSystems.newFileSystem(version, Map.of("create", "true"))) {
+            Path properties = jar.getPath(LockstepVersion.RESOURCE);
+            Files.createDirectories(properties.getParent());
+            Files.writeString(properties, "commit=" + commit);
+        }
+    }
+
+    private static List<Path> filesIn(Path project) throws IOException {
+        try (Stream<Path> paths = Files.walk(project)) {
+            return paths.filter(Files::isRegularFile).toList();
+        }
+    }
+
+    private static String execute(int exitCode, String... args) {
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        PrintStream stream = new PrintStream(printed, true, StandardCharsets.UTF_8);
+        int actual = Lockstep.execute(args, stream, stream);
+        String text = printed.toString(StandardCharsets.UTF_8);
+        assertThat(actual).as(text).isEqualTo(exitCode);
+        return text;
+    }
+}
