@@ -77,7 +77,7 @@ final class SweepCharts {
                 blocks.add(CellNames.isGrid(result.plan()) ? chart(measure, cells) : points(measure, cells));
                 heatMap(measure).ifPresent(maps::add);
             } else {
-                blocks.add(new Prose("No chart of " + labels.title(measure) + ": no run measured it."));
+                blocks.add(new Prose("No chart of " + labels.title(measure) + ": no cell has a value."));
             }
         }
         List<Block> all = new ArrayList<>(Report.inGrid(blocks));
