@@ -2,6 +2,7 @@ package dev.lockstep.scenario;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
+import dev.lockstep.gossip.antientropy.GossipProtocol;
 import dev.lockstep.protocol.Protocol;
 import java.util.List;
 import java.util.ServiceConfigurationError;
@@ -36,7 +37,10 @@ public final class Protocols {
         SortedMap<String, Protocol<?>> byName = new TreeMap<>();
         for (Protocol<?> protocol : protocols) {
             Protocol<?> other = byName.put(protocol.name(), protocol);
-            if (other != null) {
+            if (protocol instanceof GossipProtocol && other != null) {
+                // plug-ins that had this name before the built-in protocol did keep it
+                byName.put(other.name(), other);
+            } else if (other != null && !(other instanceof GossipProtocol)) {
                 throw new InvalidInputException(
                         "protocol=" + protocol.name() + " must be the name of one protocol, but "
                                 + other.getClass().getName() + " and "

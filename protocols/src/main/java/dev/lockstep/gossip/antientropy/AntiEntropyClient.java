@@ -12,24 +12,31 @@ import dev.lockstep.protocol.ClientEvent.Succeeded;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.KeyValueOperation;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * A client, which asks one replica for everything: client i asks replica {@code i mod replicas}. What that one answers holds
- * at that one. A question without an answer is not asked again, as it may have been carried out.
+ * A client that sends everything to one replica, at first replica {@code i mod replicas} for client i. A write that times out
+ * is abandoned and never sent again, because it may have been applied. With failover, a timeout moves the client to the next
+ * replica, where it retries its reads.
  */
 final class AntiEntropyClient implements Node {
 
-    private final AntiEntropyOptions options;
-    private final int replica;
-    /** Deadlines of the operations under way, oldest first. */
-    private final Map<Long, Long> deadlines = new LinkedHashMap<>();
+    private record Pending(Ask request, int replica, long deadlineNanos) {}
 
-    AntiEntropyClient(AntiEntropyOptions options, Cluster cluster, int self) {
-        this.options = options;
-        this.replica = (self - cluster.replicas()) % cluster.replicas();
+    private final long timeoutNanos;
+    private final int replicas;
+    private final boolean failsOver;
+    private int replica;
+
+    /** By operation id, earliest deadline first. */
+    private final Map<Long, Pending> pending = new LinkedHashMap<>();
+
+    AntiEntropyClient(AntiEntropyOptions options, Cluster cluster, int self, boolean failsOver) {
+        this.timeoutNanos = options.answerTimeout().toNanos();
+        this.replicas = cluster.replicas();
+        this.failsOver = failsOver;
+        this.replica = (self - replicas) % replicas;
     }
 
     @Override
@@ -41,7 +48,7 @@ final class AntiEntropyClient implements Node {
     public void receive(NodeContext context, int from, Message message) {
         if (message instanceof Invoke invoke) {
             invoke(context, invoke);
-        } else if (message instanceof Answer answer && deadlines.remove(answer.operationId()) != null) {
+        } else if (message instanceof Answer answer && pending.remove(answer.operationId()) != null) {
             context.emit(new Succeeded(answer.operationId(), answer.outcome()));
         }
     }
@@ -49,15 +56,25 @@ final class AntiEntropyClient implements Node {
     @Override
     public void timeout(NodeContext context, Timer timer) {
         long nowNanos = context.monotonicNanos();
-        Iterator<Map.Entry<Long, Long>> oldest = deadlines.entrySet().iterator();
-        while (oldest.hasNext()) {
-            Map.Entry<Long, Long> operation = oldest.next();
-            if (operation.getValue() > nowNanos) {
-                context.setTimer(AntiEntropyClientTimer.ANSWER, operation.getValue() - nowNanos);
+        while (!pending.isEmpty()) {
+            Pending oldest = pending.values().iterator().next();
+            if (oldest.deadlineNanos > nowNanos) {
+                context.setTimer(AntiEntropyClientTimer.ANSWER, oldest.deadlineNanos - nowNanos);
                 return;
             }
-            oldest.remove();
-            context.emit(new Abandoned(operation.getKey(), "no answer"));
+            expire(context, oldest);
+        }
+    }
+
+    private void expire(NodeContext context, Pending expired) {
+        pending.remove(expired.request.operationId());
+        if (failsOver && expired.replica == replica) {
+            replica = (replica + 1) % replicas;
+        }
+        if (failsOver && expired.request.operation().isReadOnly()) {
+            send(context, expired.request);
+        } else {
+            context.emit(new Abandoned(expired.request.operationId(), "no answer"));
         }
     }
 
@@ -66,12 +83,14 @@ final class AntiEntropyClient implements Node {
             context.emit(new Failed(invoke.operationId(), "only operations on keys are known"));
             return;
         }
-        if (deadlines.isEmpty()) {
-            context.setTimer(AntiEntropyClientTimer.ANSWER, options.answerTimeout());
+        if (pending.isEmpty()) {
+            context.setTimer(AntiEntropyClientTimer.ANSWER, timeoutNanos);
         }
-        deadlines.put(
-                invoke.operationId(),
-                context.monotonicNanos() + options.answerTimeout().toNanos());
-        context.send(replica, new Ask(invoke.operationId(), operation));
+        send(context, new Ask(invoke.operationId(), operation));
+    }
+
+    private void send(NodeContext context, Ask request) {
+        pending.put(request.operationId(), new Pending(request, replica, context.monotonicNanos() + timeoutNanos));
+        context.send(replica, request);
     }
 }

@@ -67,6 +67,11 @@ public record AntiEntropyOptions(
                 direction, period, fanOut, peers, treeDepth, newCertificates, answerTimeout, seeding);
     }
 
+    /** These options with another client timeout. */
+    public AntiEntropyOptions withAnswerTimeout(Duration timeout) {
+        return new AntiEntropyOptions(direction, period, fanOut, peers, treeDepth, certificates, timeout, seeding);
+    }
+
     /** Checks how these options fit the nodes. */
     void validate(Cluster cluster) {
         peers.validate(cluster, fanOut);

@@ -1,0 +1,97 @@
+package dev.lockstep.gossip.antientropy;
+
+import dev.lockstep.check.Invariant;
+import dev.lockstep.gossip.ConvergesWithin;
+import dev.lockstep.gossip.RequestMilestones;
+import dev.lockstep.node.Node;
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.protocol.Measure;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.protocol.Milestones;
+import dev.lockstep.protocol.Narrator;
+import dev.lockstep.protocol.OperationKind;
+import dev.lockstep.protocol.Protocol;
+import dev.lockstep.protocol.Synchrony;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+
+/** An eventually consistent key-value store on anti-entropy replicas. Subclasses differ in their clients. */
+abstract class AntiEntropyStore implements Protocol<AntiEntropyOptions> {
+
+    @Override
+    public Set<OperationKind> operations() {
+        return EnumSet.allOf(OperationKind.class);
+    }
+
+    @Override
+    public void validate(AntiEntropyOptions options, Cluster cluster) {
+        options.validate(cluster);
+    }
+
+    @Override
+    public AntiEntropyOptions randomOptions(AntiEntropyOptions options, Cluster cluster, KeyedDraw draw) {
+        return new AntiEntropyOptions(
+                draw.oneOf("direction", List.of(AntiEntropyOptions.Direction.values())),
+                options.period(),
+                draw.oneOf("fan-out", List.of(1, 2)),
+                options.peers(),
+                draw.oneOf("depth", List.of(1, 2, 3)),
+                options.certificates(),
+                options.answerTimeout(),
+                options.seeding());
+    }
+
+    @Override
+    public int quorum(AntiEntropyOptions options, Cluster cluster) {
+        // each keeps its promises alone
+        return 1;
+    }
+
+    @Override
+    public Node replica(AntiEntropyOptions options, Cluster cluster, NodeContext context) {
+        return new AntiEntropyNode(options, cluster, context.id());
+    }
+
+    @Override
+    public List<Invariant> invariants(AntiEntropyOptions options, Cluster cluster) {
+        return List.of(new VersionsAdvance(cluster, options.certificates().areForEver()));
+    }
+
+    @Override
+    public List<Invariant> convergence(AntiEntropyOptions options, Cluster cluster, Synchrony synchrony) {
+        return List.of(new ConvergesWithin(
+                "replicas-become-equal",
+                new EqualReplicas(cluster),
+                synchrony,
+                convergenceBound(options, cluster, synchrony)));
+    }
+
+    @Override
+    public Duration convergenceBound(AntiEntropyOptions options, Cluster cluster, Synchrony synchrony) {
+        return ConvergenceBound.of(options, cluster.replicas(), synchrony.hop());
+    }
+
+    @Override
+    public Milestones milestones(AntiEntropyOptions options, Cluster cluster) {
+        return new RequestMilestones();
+    }
+
+    @Override
+    public List<Measure> measures(AntiEntropyOptions options, Cluster cluster) {
+        return List.of(new ConvergenceMeasure(cluster), new ExchangeMeasure(), new DeletionMeasure(cluster));
+    }
+
+    @Override
+    public List<Metric> metrics() {
+        return AntiEntropyMetrics.ALL;
+    }
+
+    @Override
+    public Narrator narrator() {
+        return new AntiEntropyNarrator();
+    }
+}
