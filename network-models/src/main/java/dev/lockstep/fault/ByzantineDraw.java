@@ -34,10 +34,10 @@ final class ByzantineDraw {
                 .sorted((a, b) -> Long.compare(who.bits("replica " + a), who.bits("replica " + b)))
                 .limit(replicas)
                 .toList();
-        this.ofReplicas = behaviours.all().stream()
+        this.ofReplicas = behaviours.generated().stream()
                 .filter(behaviour -> !behaviour.isForClients())
                 .toList();
-        this.ofClients = behaviours.all().stream()
+        this.ofClients = behaviours.generated().stream()
                 .filter(ByzantineBehaviour::isForClients)
                 .toList();
         this.group = new KeyedDraw(seed, FaultGenerator.PLAN, "byzantine.group", 0);

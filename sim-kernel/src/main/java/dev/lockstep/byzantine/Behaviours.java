@@ -1,5 +1,6 @@
 package dev.lockstep.byzantine;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.ByzantineBehaviour;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,6 +24,9 @@ public final class Behaviours {
             all.add(behaviour);
         }
         all.add(new Medley(ofProtocol));
+        if (!names().contains(ForgedValues.NAME)) {
+            all.add(new ForgedValues());
+        }
     }
 
     /** Their names. */
@@ -33,6 +37,14 @@ public final class Behaviours {
     /** All of them, for people to choose from. */
     public List<ByzantineBehaviour> all() {
         return List.copyOf(all);
+    }
+
+    /** Those that random fault plans choose from. Extending this list changes the plan of every seed. */
+    @Internal
+    public List<ByzantineBehaviour> generated() {
+        return all.stream()
+                .filter(behaviour -> !(behaviour instanceof ForgedValues))
+                .toList();
     }
 
     /**

@@ -1,0 +1,86 @@
+package dev.lockstep.byzantine;
+
+import dev.lockstep.node.Message;
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.protocol.ByzantineBehaviour;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Deviation;
+import dev.lockstep.protocol.Outbox;
+import dev.lockstep.protocol.Value;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InaccessibleObjectException;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces every {@link Value} in a message with one that no client wrote. It finds them in records and lists, so it needs no
+ * knowledge of the protocol; digests and authenticators are left as they are.
+ */
+final class ForgedValues implements ByzantineBehaviour {
+
+    static final String NAME = "forged-values";
+    private static final String TEXT = "forged";
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public String description() {
+        return "replaces the values in its messages with one that no client wrote";
+    }
+
+    @Override
+    public Deviation begin(NodeContext context, Cluster cluster) {
+        return new Deviation() {
+            @Override
+            public void onSend(Outbox outbox, int to, Message message) {
+                outbox.send(to, message instanceof Record parts ? (Message) forgeRecord(parts) : message);
+            }
+        };
+    }
+
+    private static @Nullable Object forge(@Nullable Object part) {
+        if (part instanceof Value value) {
+            return new Value(TEXT, Math.max(TEXT.length(), value.sizeBytes()));
+        } else if (part instanceof Record parts) {
+            return forgeRecord(parts);
+        } else if (part instanceof List<?> elements) {
+            List<@Nullable Object> forged = new ArrayList<>();
+            elements.forEach(element -> forged.add(forge(element)));
+            return forged.equals(elements) ? elements : Collections.unmodifiableList(forged);
+        }
+        return part;
+    }
+
+    /** The same object if it contains no value, or if its constructor rejects the forgery. */
+    private static Record forgeRecord(Record original) {
+        RecordComponent[] components = original.getClass().getRecordComponents();
+        Class<?>[] types = new Class<?>[components.length];
+        @Nullable Object[] forged = new Object[components.length];
+        boolean isChanged = false;
+        try {
+            for (int i = 0; i < components.length; i++) {
+                Method accessor = components[i].getAccessor();
+                accessor.setAccessible(true);
+                Object part = accessor.invoke(original);
+                types[i] = components[i].getType();
+                forged[i] = forge(part);
+                isChanged |= forged[i] != part;
+            }
+            if (!isChanged) {
+                return original;
+            }
+            Constructor<? extends Record> constructor = original.getClass().getDeclaredConstructor(types);
+            constructor.setAccessible(true);
+            return constructor.newInstance(forged);
+        } catch (ReflectiveOperationException | IllegalArgumentException | InaccessibleObjectException rejected) {
+            return original;
+        }
+    }
+}
