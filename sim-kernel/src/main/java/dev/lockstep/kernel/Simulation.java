@@ -285,6 +285,20 @@ public final class Simulation implements Host {
         return storage == null ? 0 : storage.busyNanos();
     }
 
+    /** The number of syncs that a node has started. */
+    @Internal
+    public long syncs(int node) {
+        SimulatedStorage storage = nodes.storage(node);
+        return storage == null ? 0 : storage.syncs();
+    }
+
+    /** The size of everything on a node's disk. */
+    @Internal
+    public long storedBytes(int node) {
+        SimulatedStorage storage = nodes.storage(node);
+        return storage == null ? 0 : storage.storedBytes();
+    }
+
     /** The object of a node, for tests and debuggers, or null if it is down. */
     public @Nullable Node node(int node) {
         nodes.require(node);

@@ -5,9 +5,13 @@ import java.util.Arrays;
 /** A log of records by position that grows at the end and can be cut at both ends. */
 final class RecordLog {
 
-    private static final Object[] EMPTY = {};
+    /** Consecutive records that were cut off, with their sizes in bytes. */
+    record Removed(Object[] records, int[] sizes) {}
 
-    private Object[] records = EMPTY;
+    private static final Removed NONE = new Removed(new Object[0], new int[0]);
+
+    private Object[] records = NONE.records;
+    private int[] sizes = NONE.sizes;
     /** Index in the array of the record at the first position. */
     private int head;
 
@@ -27,19 +31,30 @@ final class RecordLog {
         return records[head + (int) (position - first)];
     }
 
-    void append(Object logRecord) {
+    long sizeBytes() {
+        return Arrays.stream(sizes, head, head + count).asLongStream().sum();
+    }
+
+    void append(Object logRecord, int sizeBytes) {
         if (head + count == records.length) {
             makeRoom();
         }
+        sizes[head + count] = sizeBytes;
         records[head + count++] = logRecord;
     }
 
+    /** Undoes {@link #truncate}. */
+    void appendAll(Removed removed) {
+        for (int i = 0; i < removed.records.length; i++) {
+            append(removed.records[i], removed.sizes[i]);
+        }
+    }
+
     /** Removes the records from this position on and returns them. */
-    Object[] truncate(long position) {
+    Removed truncate(long position) {
         requireWithin(position, endPosition());
         int kept = (int) (position - first);
-        Object[] removed = Arrays.copyOfRange(records, head + kept, head + count);
-        Arrays.fill(records, head + kept, head + count, null);
+        Removed removed = remove(head + kept, head + count);
         count = kept;
         return removed;
     }
@@ -49,13 +64,12 @@ final class RecordLog {
     }
 
     /** Removes the records before this position and returns them. */
-    Object[] discardBefore(long position) {
+    Removed discardBefore(long position) {
         if (position <= first) {
-            return EMPTY;
+            return NONE;
         }
         int gone = (int) Math.min(count, position - first);
-        Object[] removed = Arrays.copyOfRange(records, head, head + gone);
-        Arrays.fill(records, head, head + gone, null);
+        Removed removed = remove(head, head + gone);
         head += gone;
         count -= gone;
         first = position;
@@ -63,20 +77,23 @@ final class RecordLog {
     }
 
     /** Undoes {@link #discardBefore}. */
-    void restore(long oldFirst, Object[] removed) {
-        Object[] all = Arrays.copyOf(removed, removed.length + count);
-        System.arraycopy(records, head, all, removed.length, count);
-        records = all;
-        head = 0;
-        count = all.length;
+    void restore(long oldFirst, Removed removed) {
+        Removed later = truncate(first);
         first = oldFirst;
+        appendAll(removed);
+        appendAll(later);
+    }
+
+    private Removed remove(int from, int until) {
+        Removed removed = new Removed(Arrays.copyOfRange(records, from, until), Arrays.copyOfRange(sizes, from, until));
+        Arrays.fill(records, from, until, null);
+        return removed;
     }
 
     private void makeRoom() {
         int capacity = count < records.length / 2 ? records.length : Math.max(16, records.length * 2);
-        Object[] roomier = new Object[capacity];
-        System.arraycopy(records, head, roomier, 0, count);
-        records = roomier;
+        records = Arrays.copyOfRange(records, head, head + capacity);
+        sizes = Arrays.copyOfRange(sizes, head, head + capacity);
         head = 0;
     }
 

@@ -54,8 +54,9 @@ public final class SimulatedStorage implements Storage {
             cell = new Cell(name);
             cells.add(cell);
         }
+        wrote(new PutUndo(cell, before, cell.sizeBytes), sizeBytes);
         cell.value = value;
-        wrote(new PutUndo(cell, before), sizeBytes);
+        cell.sizeBytes = sizeBytes;
     }
 
     @Override
@@ -85,7 +86,7 @@ public final class SimulatedStorage implements Storage {
 
     @Override
     public void append(Object logRecord, int sizeBytes) {
-        log.append(logRecord);
+        log.append(logRecord, sizeBytes);
         wrote(UndoLog.APPEND, sizeBytes);
     }
 
@@ -151,6 +152,17 @@ public final class SimulatedStorage implements Storage {
         return diskNanos;
     }
 
+    /** The number of syncs that were started. */
+    public long syncs() {
+        return syncs;
+    }
+
+    /** The size of all cells and log records, synced or not. */
+    public long storedBytes() {
+        return log.sizeBytes()
+                + cells.stream().mapToLong(cell -> cell.sizeBytes).sum();
+    }
+
     /** Does to the stored data what a crash at this time does. */
     public void crash(long nowNanos, DiskFate fate) {
         if (fate == DiskFate.KEEP) {
@@ -196,15 +208,14 @@ public final class SimulatedStorage implements Storage {
             log.removeLast();
         } else if (undoEntry instanceof PutUndo put) {
             put.cell.value = put.before;
+            put.cell.sizeBytes = put.beforeBytes;
             if (put.before == null) {
                 cells.remove(put.cell);
             }
         } else if (undoEntry instanceof RemoveUndo removal) {
             cells.add(removal.cell);
         } else if (undoEntry instanceof TruncateUndo truncate) {
-            for (Object logRecord : truncate.removed) {
-                log.append(logRecord);
-            }
+            log.appendAll(truncate.removed);
         } else if (undoEntry instanceof DiscardUndo discard) {
             log.restore(discard.first, discard.removed);
         }
@@ -222,17 +233,18 @@ public final class SimulatedStorage implements Storage {
     private static final class Cell {
         private final String name;
         private @Nullable Object value;
+        private long sizeBytes;
 
         Cell(String name) {
             this.name = name;
         }
     }
 
-    private record PutUndo(Cell cell, @Nullable Object before) {}
+    private record PutUndo(Cell cell, @Nullable Object before, long beforeBytes) {}
 
     private record RemoveUndo(Cell cell) {}
 
-    private record TruncateUndo(Object[] removed) {}
+    private record TruncateUndo(RecordLog.Removed removed) {}
 
-    private record DiscardUndo(long first, Object[] removed) {}
+    private record DiscardUndo(long first, RecordLog.Removed removed) {}
 }

@@ -2,6 +2,7 @@ package dev.lockstep.metric;
 
 import dev.lockstep.measure.NodeFailureMeasure;
 import dev.lockstep.measure.PhaseLatency;
+import dev.lockstep.measure.StaleReads;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
 import java.util.List;
@@ -187,7 +188,28 @@ public final class CommonMetrics {
                             "outageThresholdSeconds",
                             "Longest wait that counts as ordinary latency and not as an outage.")
                     .neutral()
-                    .absentWhen("no operation was invoked"));
+                    .absentWhen("no operation was invoked"),
+            Metric.number(
+                            "cpuMicrosPerOperation",
+                            "Modeled CPU time of all replicas per successful operation, in microseconds.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded, or the run was on real threads"),
+            Metric.number("fsyncsPerOperation", "Disk syncs of all replicas per successful operation.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded, or the run was on real threads"),
+            Metric.of("storedBytesPerNode", Metric.Unit.BYTES, "Mean size of a replica's data on disk at the end.")
+                    .lowerIsBetter()
+                    .absentWhen("the run was on real threads"),
+            Metric.fraction(StaleReads.SHARE, "Fraction of successful reads that missed an acknowledged write.")
+                    .lowerIsBetter()
+                    .absentWhen(
+                            "no read was examined, or the protocol is linearizable and checks.linearizability is false"),
+            Metric.millis(StaleReads.P50, "Median time from the acknowledgement of a write to a read that missed it.")
+                    .lowerIsBetter()
+                    .absentWhen("no stale read was measured"),
+            Metric.millis(StaleReads.P99, "99th percentile of that time.")
+                    .lowerIsBetter()
+                    .absentWhen("no stale read was measured"));
 
     /** Reported if a scenario treats an exception in a node as a crash. */
     public static final Metric NODE_FAILURES = Metric.count(

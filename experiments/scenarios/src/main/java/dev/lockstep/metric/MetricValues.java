@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class MetricValues {
 
     private static final List<String> OUTCOMES = List.of("Succeeded", "Failed", "Abandoned", "Pending");
+    private static final double MICROS_PER_SECOND = 1e6;
 
     private MetricValues() {}
 
@@ -37,7 +38,7 @@ public final class MetricValues {
         values.putAll(of(result.operations()));
         values.putAll(outcomeShares(values));
         putSteadiness(result, values);
-        putTraffic(result, values);
+        putCosts(result, values);
         putUse(result.nodes(), values);
         putFaults(result.faultImpacts(), values);
         putPhases(result.phases(), values);
@@ -126,7 +127,7 @@ public final class MetricValues {
         }
     }
 
-    private static void putTraffic(RunResult result, Map<String, Number> values) {
+    private static void putCosts(RunResult result, Map<String, Number> values) {
         long messages = sum(result, true);
         long bytes = sum(result, false);
         values.put("messages", messages);
@@ -135,6 +136,12 @@ public final class MetricValues {
         if (succeeded > 0) {
             values.put("messagesPerOperation", (double) messages / succeeded);
             values.put("bytesPerOperation", (double) bytes / succeeded);
+            if (!result.nodes().isEmpty()) {
+                double cpuSeconds = result.nodeCpuSeconds().stream()
+                        .mapToDouble(Double::doubleValue)
+                        .sum();
+                values.put("cpuMicrosPerOperation", cpuSeconds * MICROS_PER_SECOND / succeeded);
+            }
         }
     }
 

@@ -83,6 +83,18 @@ public final class Metrics {
     /** Disk utilization of the busiest replica, from 0 to 1. */
     public static final Metric DISK_UTILIZATION = common("diskMaxShare");
 
+    /** Modeled CPU time of all replicas per operation, in microseconds. */
+    public static final Metric CPU_PER_OPERATION = common("cpuMicrosPerOperation");
+
+    /** Disk syncs of all replicas per operation. */
+    public static final Metric FSYNCS_PER_OPERATION = common("fsyncsPerOperation");
+
+    /** The fraction of reads that missed an acknowledged write. */
+    public static final Metric STALE_READS = common("staleReadShare");
+
+    /** The 99th percentile of the staleness of those reads, in milliseconds. */
+    public static final Metric STALENESS_P99 = common("stalenessP99Millis");
+
     private Metrics() {}
 
     /**

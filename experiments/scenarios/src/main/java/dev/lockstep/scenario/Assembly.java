@@ -20,6 +20,7 @@ import dev.lockstep.measure.LoadStep;
 import dev.lockstep.measure.NodeFailureMeasure;
 import dev.lockstep.measure.PeakRecovery;
 import dev.lockstep.measure.StairsMeasure;
+import dev.lockstep.measure.StaleReads;
 import dev.lockstep.measure.SuccessTimeline;
 import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.network.Topology;
@@ -141,11 +142,14 @@ final class Assembly {
         return scenario.network().topology() instanceof Topology.Regions regions ? regions.regionOf(node, cluster) : "";
     }
 
-    /** The protocol's measures, availability, and those of peaks of the load and of failed nodes if there can be any. */
+    /** The protocol's measures, availability, and those of stale reads, load peaks and failed nodes if there can be any. */
     private List<Measure> withOurs(List<Measure> measures) {
         List<Measure> all = new ArrayList<>(measures);
         // first, so that a protocol that reports one of these names keeps its own value
         all.add(0, availability);
+        if (mayReadStale()) {
+            all.add(1, new StaleReads());
+        }
         List<Peak> peaks = Peak.of(scenario.workload(), scenario.duration());
         if (!peaks.isEmpty() && cluster.clients() > 0) {
             all.add(new PeakRecovery(peaks));
@@ -154,6 +158,13 @@ final class Assembly {
             all.add(new NodeFailureMeasure());
         }
         return all;
+    }
+
+    /** Runs of a linearizable protocol do not pay for measuring staleness unless they check linearizability anyway. */
+    private boolean mayReadStale() {
+        return cluster.clients() > 0
+                && deployment.protocol().servesReads()
+                && (scenario.checks().linearizability() || !deployment.isLinearizable());
     }
 
     Scenario scenario() {

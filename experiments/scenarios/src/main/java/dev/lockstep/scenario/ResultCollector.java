@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** Puts together what the observers of a run have seen when it has ended. */
@@ -81,13 +82,28 @@ final class ResultCollector {
         result.damaged = traffic.damaged();
         result.nodeCpuSeconds = nodeCpuSeconds(simulation);
         result.nodes = nodeUse(simulation);
-        result.measures = measures;
+        result.measures = withStorage(measures, simulation);
         result.operationsByKind = clients.kinds();
         result.loadSteps = assembly.loadSteps();
         result.slowestOperations = clients.slowest().stream()
                 .map(slow -> slow.during(faultsDuring(slow, result.faults)))
                 .toList();
         return result.build();
+    }
+
+    private SortedMap<String, Number> withStorage(SortedMap<String, Number> measures, Simulation simulation) {
+        int replicas = assembly.cluster().replicas();
+        long succeeded = assembly.clientMeasure().counts().succeeded();
+        SortedMap<String, Number> all = new TreeMap<>(measures);
+        if (succeeded > 0) {
+            double syncs =
+                    IntStream.range(0, replicas).mapToLong(simulation::syncs).sum();
+            all.putIfAbsent("fsyncsPerOperation", syncs / succeeded);
+        }
+        long bytes =
+                IntStream.range(0, replicas).mapToLong(simulation::storedBytes).sum();
+        all.putIfAbsent("storedBytesPerNode", bytes / replicas);
+        return all;
     }
 
     private static List<String> faultsDuring(SlowOperation slow, List<FaultWindow> faults) {
