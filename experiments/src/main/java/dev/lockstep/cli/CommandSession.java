@@ -165,6 +165,11 @@ public final class CommandSession {
         return Failures.defect(failure, terminal);
     }
 
+    /** Adds a file to those of {@code --report}. */
+    public void addReport(Path file) {
+        report.files.add(file);
+    }
+
     public Set<Path> reportFiles() {
         return new LinkedHashSet<>(report.files);
     }

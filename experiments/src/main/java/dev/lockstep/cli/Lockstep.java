@@ -129,7 +129,7 @@ public final class Lockstep {
                         new SweepCommand(terminal),
                         "Run parameter combinations over many seeds, with confidence intervals"),
                 entry(new MergeCommand(terminal), "Combine the shards of a sweep"),
-                entry(new CompareCommand(terminal), "Compare scenarios in paired runs"),
+                entry(new CompareCommand(terminal), "Compare protocols on a scorecard, or scenarios in paired runs"),
                 entry(new SaturateCommand(terminal), "Find the highest offered load that meets your thresholds"),
                 entry(new DiagnoseCommand(terminal), "Find the bottleneck"),
                 entry(new TuneCommand(terminal), "Search for better parameter values"),
@@ -169,6 +169,9 @@ public final class Lockstep {
 
     private static List<Entry> referenceCommands(Terminal terminal) {
         return List.of(
+                entry(
+                        new InitCommand(terminal),
+                        "Create a Maven project with a small protocol, tests and an experiment"),
                 new Entry(
                         ListCommand.withTopics(terminal),
                         "List experiments, protocols, faults, Byzantine behaviours or metrics"),
@@ -198,12 +201,7 @@ public final class Lockstep {
                         new Group("Measure performance", studyCommands(terminal)),
                         new Group("Find and debug failures", failureCommands(terminal)),
                         new Group("Browse results", historyCommands(terminal)),
-                        new Group(
-                                "Write a protocol",
-                                List.of(entry(
-                                        new InitCommand(terminal),
-                                        "Create a Maven project with a small protocol, tests and an experiment"))),
-                        new Group("Reference", referenceCommands(terminal))));
+                        new Group("Set up and look up", referenceCommands(terminal))));
     }
 
     private static CommandLine commandLine(Terminal terminal, List<Group> groups) {

@@ -41,6 +41,7 @@ final class Architecture {
             "sweep",
             "saturation",
             "comparison",
+            "scorecard",
             "analysis",
             "cost",
             "calibration",

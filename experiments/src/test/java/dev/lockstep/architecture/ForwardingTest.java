@@ -31,7 +31,7 @@ class ForwardingTest {
     /** Deliberate exceptions. Each pattern must match the whole of a problem's description. */
     private static final List<Exemption> EXEMPTIONS = List.of(
             new Exemption(
-                    "(BenchAdvice|RecordCheck|RecoveredIsStable|RoleTimeline|Tape)\\..*|Succession.observe .*",
+                    "(BenchAdvice|ClientAudit|RecordCheck|RecoveredIsStable|RoleTimeline|Tape)\\..*|Succession.observe .*",
                     "queries an object that is notified separately"),
             new Exemption(
                     "(ReplicatedState|ScenarioSimplifier|ShardedSweep|Value)\\..*|(SignedNewView|.*ViewChange).kindName .*",
@@ -45,6 +45,7 @@ class ForwardingTest {
             new Exemption(
                     "GroupedProtocol.(actions|randomAction|validateAction) .*",
                     "scenarios reject administration with groups"),
+            new Exemption("ManualOperations.interests .*", "names the events of its delegate, and its own"),
             new Exemption(
                     "GroupedProtocol.behaviours .*",
                     "they assume the node ids of one cluster; scenarios reject them with groups"),

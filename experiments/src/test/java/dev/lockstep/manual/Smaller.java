@@ -55,6 +55,10 @@ final class Smaller {
                     "$",
                     " --set costs.receiveMessage=2ms --set workload.openLoop.rate=100 --set duration=3s --seeds 1..2"
                             + " --precision 50%"),
+            new Change(
+                    "compare raft pbft",
+                    "$",
+                    " --seeds 1..2 --sizes 4 --set clients=2 --set workload.openLoop.rate=10 --set costs.receiveMessage=1ms --set pbft.options.clients.lanes=2"),
             new Change("diagnose", "$", " --seeds 1..2 --set duration=7s"),
             new Change(
                     "tune",

@@ -97,7 +97,7 @@ class EveryDoorTest {
         assertRefused(
                 "options.failoverTimeout=5ms", "options.heartbeatInterval=10ms must be below failoverTimeout=5ms");
         assertRefused("options.failoverTimeuot=5ms", "did you mean failoverTimeout?");
-        assertRefused("faults.0.crash.node=leader", "or one of these roles: primary");
+        assertRefused("faults.0.crash.node=king", "or one of these roles: primary");
     }
 
     @Test

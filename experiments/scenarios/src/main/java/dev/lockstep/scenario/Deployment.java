@@ -160,7 +160,7 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
     }
 
     /** How many replicas it takes to get on, or 0 if that is not known. */
-    int quorum() {
+    public int quorum() {
         return protocol.quorum(options, cluster);
     }
 

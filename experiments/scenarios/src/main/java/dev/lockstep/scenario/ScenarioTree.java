@@ -7,6 +7,7 @@ import dev.lockstep.data.FilesBeside;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Suggestions;
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Protocol;
 import java.nio.file.Path;
 import java.util.List;
@@ -138,6 +139,16 @@ public final class ScenarioTree {
         ObjectNode changes = emptyObject();
         assignments.forEach(assignment -> FieldAssignment.parse(assignment).applyTo(changes));
         return LockstepMapper.yaml().write(changes);
+    }
+
+    /**
+     * A protocol's options with some fields changed.
+     *
+     * @param assignments as in {@link #with}, each beginning with {@code options}
+     */
+    @Internal
+    public static Record options(Record options, List<String> assignments) {
+        return of(emptyObject()).with(assignments).bindOptions(options);
     }
 
     /** A copy of the tree, as it stands in files. */

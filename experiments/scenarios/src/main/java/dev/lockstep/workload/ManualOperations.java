@@ -1,6 +1,7 @@
 package dev.lockstep.workload;
 
 import dev.lockstep.host.Host;
+import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
@@ -37,7 +38,7 @@ public final class ManualOperations implements Observer {
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
-        return workload.interests();
+        return List.of(ClientEvent.class, NodeLifecycle.class);
     }
 
     @Override

@@ -20,6 +20,7 @@ import dev.lockstep.report.FaultNotes;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.IneffectiveFaults;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scorecard.ScorecardBuilder;
 import dev.lockstep.sweep.ArmGrid;
 import dev.lockstep.sweep.Arms;
 import dev.lockstep.sweep.Axis;
@@ -45,12 +46,14 @@ import picocli.CommandLine.Parameters;
 /** {@code lockstep compare}. */
 @Command(
         name = "compare",
-        description = "Compare scenarios in paired runs with common random numbers, optionally in each cell of"
-                + " a parameter grid. Reports differences from the first scenario with 95%% confidence"
-                + " intervals.%n",
+        description = "Compare protocols on a scorecard of performance, cost, availability and consistency. Or compare"
+                + " scenarios in paired runs, optionally in each cell of a parameter grid, and report their"
+                + " differences from the first. Both give 95%% confidence intervals.%n",
         footer = {
             "",
             "Examples:",
+            "  lockstep compare raft pbft gossip",
+            "  lockstep compare raft pbft --scenario my.yaml --set raft.options.persistence=BLOCKING",
             "  lockstep compare raft-across-regions --arm network.loss=0.01 --arm nodes=7,clients=7 \\",
             "      --set faults=[]",
             "  lockstep compare my-raft.yaml my-pbft.yaml --seeds 1..20 --measure latencyP99Millis",
@@ -65,7 +68,8 @@ public final class CompareCommand extends Subcommand {
     @Parameters(
             paramLabel = "SCENARIO",
             arity = "0..*",
-            description = "YAML files or names from 'lockstep list experiments'. The first is the reference.")
+            description =
+                    "Protocols; or YAML files or names from 'lockstep list experiments', of which the first is the reference.")
     private List<String> scenarios = new ArrayList<>();
 
     @Option(
@@ -99,7 +103,7 @@ public final class CompareCommand extends Subcommand {
             names = "--seeds",
             paramLabel = "SEEDS",
             defaultValue = "1..10",
-            description = "Seeds per arm, at least two. Default: ${DEFAULT-VALUE}.")
+            description = "Seeds per arm, at least two. Default: ${DEFAULT-VALUE}, or 1..5 in a scorecard.")
     private String seeds = "";
 
     @Option(
@@ -117,12 +121,16 @@ public final class CompareCommand extends Subcommand {
     private String smallest = "";
 
     @Mixin
+    private ScorecardOptions scorecard = new ScorecardOptions();
+
+    @Mixin
     private Workers workers = new Workers();
 
     @Option(
             names = "--out",
             paramLabel = "DIR",
-            description = "Save every run in DIR, in the format of 'lockstep sweep'.")
+            description =
+                    "Save every run in DIR, in the format of 'lockstep sweep'. A scorecard saves only its page and capsules, by default in lockstep-out.")
     private @Nullable Path out;
 
     public CompareCommand(Terminal terminal) {
@@ -131,7 +139,13 @@ public final class CompareCommand extends Subcommand {
 
     @Override
     protected int execute() {
-        if (!stored.isEmpty()) {
+        if (ScorecardOptions.areProtocols(scenarios, session)) {
+            ScorecardBuilder plan = scorecard.plan(scenarios, assignments);
+            if (ScorecardOptions.isGiven("--seeds", session)) {
+                plan.seeds(Seeds.parse(seeds));
+            }
+            return ScorecardOptions.run(plan.build(), workers.count(), out, session);
+        } else if (!stored.isEmpty()) {
             return compareStored();
         }
         double size = share(smallest);

@@ -1,0 +1,190 @@
+package dev.lockstep.experiment;
+
+import dev.lockstep.page.PageFile;
+import dev.lockstep.report.Origin;
+import dev.lockstep.report.ScorecardReport;
+import dev.lockstep.report.SweepLines;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scorecard.Criterion;
+import dev.lockstep.scorecard.ProtocolScores;
+import dev.lockstep.scorecard.Score;
+import dev.lockstep.scorecard.ScorecardBuilder;
+import dev.lockstep.scorecard.ScorecardExecution;
+import dev.lockstep.scorecard.ScorecardResult;
+import dev.lockstep.store.Capsule;
+import dev.lockstep.store.CommandForm;
+import dev.lockstep.sweep.Estimate;
+import dev.lockstep.sweep.Seeds;
+import dev.lockstep.sweep.SweepSink;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.NoSuchElementException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/**
+ * Compares protocols in one environment, as {@code lockstep compare raft pbft gossip} does.
+ *
+ * <pre>{@code
+ * Scorecard.of("raft", "pbft", "gossip").tolerating(1).run().print().report("scorecard.html");
+ * }</pre>
+ *
+ * <p>Instances are immutable: each method returns a copy. Bad arguments cause an {@link IllegalArgumentException}, at the
+ * latest in {@link #run} before the first simulation starts.
+ */
+public final class Scorecard {
+
+    private final Supplier<ScorecardBuilder> settings;
+
+    private Scorecard(Supplier<ScorecardBuilder> settings) {
+        this.settings = settings;
+    }
+
+    /** A scorecard of two or more protocols, built in or plug-ins, on five nodes in one data centre with seeds 1 to 5. */
+    public static Scorecard of(String... protocols) {
+        List<String> names = List.of(protocols);
+        return new Scorecard(() -> new ScorecardBuilder(names));
+    }
+
+    /** Takes the network, disks, costs, cluster size and workload from a scenario, and the options of its protocol. */
+    public Scorecard in(Scenario environment) {
+        return with(plan -> plan.environment(environment));
+    }
+
+    /** Sets the options of one protocol. */
+    public Scorecard options(String protocol, Record options) {
+        return with(plan -> plan.options(protocol, options));
+    }
+
+    /** Gives each protocol the fewest nodes that tolerate this many faults, instead of an equal number. */
+    public Scorecard tolerating(int faults) {
+        return with(plan -> plan.tolerating(faults));
+    }
+
+    /** Uses the seeds from {@code first} to {@code last}, inclusive: at least two. */
+    public Scorecard seeds(long first, long last) {
+        return with(plan -> plan.seeds(Seeds.range(first, last)));
+    }
+
+    /** Measures scaling at these cluster sizes, instead of 4, 7 and 16. */
+    public Scorecard sizes(int... nodes) {
+        List<Integer> sizes = Arrays.stream(nodes).boxed().toList();
+        return with(plan -> plan.sizes(sizes));
+    }
+
+    /** Also measures JVM CPU, allocation and heap on real threads, which takes about 7 s per protocol. */
+    public Scorecard withRealThreads() {
+        return with(plan -> plan.real(true));
+    }
+
+    /** Executes all runs, on all cores. A failed check is reported on standard error, and saved as a capsule. */
+    public Result run() {
+        int workers = Runtime.getRuntime().availableProcessors();
+        return new Result(
+                ScorecardExecution.run(settings.get().build(), workers, ProgressListener.NONE, SweepSink.NONE));
+    }
+
+    private Scorecard with(UnaryOperator<ScorecardBuilder> change) {
+        return new Scorecard(() -> change.apply(settings.get()));
+    }
+
+    /** A finished scorecard. */
+    public static final class Result {
+
+        private final ScorecardResult result;
+        private final ScorecardReport report;
+        private final List<Path> capsules;
+
+        private Result(ScorecardResult result) {
+            this.result = result;
+            this.report = new ScorecardReport(result);
+            this.capsules = result.writeCapsules(Capsule.defaultDirectory());
+            // also for a caller that neither prints nor asserts
+            result.failures().forEach(failure -> System.err.println("lockstep: " + failure.text()));
+        }
+
+        /** Prints the table, the trade-offs and the verdict; after a failure, also how to replay it. */
+        public Result print() {
+            System.out.println(this);
+            return this;
+        }
+
+        /** Writes every row and the charts as a self-contained {@code .html} page, or as {@code .md}. */
+        public Result report(Path file) {
+            PageFile.write(Origin.on(report.page("# run the Java program that wrote this page")), file);
+            return this;
+        }
+
+        /** Like {@link #report(Path)}. */
+        public Result report(String file) {
+            return report(Path.of(file));
+        }
+
+        /** Throws an {@link AssertionError} unless every check passed. */
+        public Result assertPassed() {
+            if (!result.held() || result.checks().status() != CheckStatus.PASSED) {
+                throw new AssertionError(toString());
+            }
+            return this;
+        }
+
+        /** The trade-offs, as sentences. */
+        public List<String> conclusions() {
+            return report.conclusions();
+        }
+
+        /** The names of all rows, such as {@code latencyP99Millis} and {@code leaderCrash.recoverySeconds}. */
+        public List<String> rows() {
+            return result.criteria().stream().map(Criterion::name).toList();
+        }
+
+        /**
+         * The mean of a cell over the seeds, with its confidence interval.
+         *
+         * @throws IllegalArgumentException if there is no such protocol or row
+         * @throws NoSuchElementException with the reason, unless every seed has a value
+         */
+        public Estimate estimate(String protocol, String row) {
+            Score score = named("protocol", protocol, result.columns(), ProtocolScores::name)
+                    .score(named("row", row, result.criteria(), Criterion::name));
+            Estimate estimate = score.estimate();
+            if (estimate == null || !score.isComplete()) {
+                throw new NoSuchElementException(protocol + " has no " + row + ": " + score.whyAbsent());
+            }
+            return estimate;
+        }
+
+        private static <T> T named(String kind, String name, List<T> all, Function<T, String> nameOf) {
+            return all.stream()
+                    .filter(one -> nameOf.apply(one).equals(name))
+                    .findFirst()
+                    .orElseThrow(() -> new IllegalArgumentException(kind + "=" + name + " must be one of: "
+                            + all.stream().map(nameOf).collect(Collectors.joining(", "))));
+        }
+
+        /** What {@link #print} prints. */
+        @Override
+        public String toString() {
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+            out.println(ScorecardReport.heading(result.plan()));
+            report.print(out);
+            if (!capsules.isEmpty()) {
+                Class<?> protocol =
+                        Protocols.named(result.failures().get(0).protocol()).getClass();
+                SweepLines.replay(capsules.get(0), arguments -> CommandForm.forProtocol(protocol, arguments))
+                        .forEach(out::println);
+            }
+            return bytes.toString(StandardCharsets.UTF_8).stripTrailing();
+        }
+    }
+}

@@ -1,0 +1,169 @@
+package dev.lockstep.cli.study;
+
+import dev.lockstep.cli.CommandSession;
+import dev.lockstep.cli.ExitCode;
+import dev.lockstep.cli.OptionValues;
+import dev.lockstep.cli.ProgressDisplay;
+import dev.lockstep.cli.ScenarioSource;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.Suggestions;
+import dev.lockstep.protocol.Protocol;
+import dev.lockstep.recording.Recorder;
+import dev.lockstep.report.ScorecardReport;
+import dev.lockstep.scenario.Catalog;
+import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scorecard.ScorecardBuilder;
+import dev.lockstep.scorecard.ScorecardExecution;
+import dev.lockstep.scorecard.ScorecardPlan;
+import dev.lockstep.scorecard.ScorecardResult;
+import dev.lockstep.sweep.Axis;
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The part of {@code lockstep compare} that applies when its arguments are protocols: the scorecard. */
+final class ScorecardOptions {
+
+    private static final List<String> OWN = List.of("--scenario", "--tolerate", "--sizes", "--real");
+    private static final List<String> OF_SCENARIOS =
+            List.of("--arm", "--variant", "--stored", "--measure", "--smallest");
+    private static final Pattern OPTION_OF_PROTOCOL = Pattern.compile("([^.=]+)\\.(options[.=].*)", Pattern.DOTALL);
+    private static final Path DEFAULT_DIRECTORY = Path.of("lockstep-out");
+
+    @Option(
+            names = "--scenario",
+            paramLabel = "SCENARIO",
+            description = "Scorecard: take the network, disks, costs, cluster size and workload from this scenario.")
+    private @Nullable String scenario;
+
+    @Option(
+            names = "--tolerate",
+            paramLabel = "F",
+            description =
+                    "Scorecard: give each protocol the fewest nodes that tolerate F faults. Default: equal numbers of nodes.")
+    private @Nullable Integer tolerated;
+
+    @Option(
+            names = "--sizes",
+            paramLabel = "NODES",
+            split = ",",
+            description = "Scorecard: the cluster sizes at which to measure scaling. Default: 4,7,16.")
+    private List<Integer> sizes = new ArrayList<>();
+
+    @Option(names = "--real", description = "Scorecard: also measure JVM CPU, allocation and heap on real threads.")
+    private boolean isReal;
+
+    /**
+     * Whether the arguments are protocols, and not scenarios. A scenario of the same name takes precedence.
+     *
+     * @throws InvalidInputException if they are a mixture, or an option does not apply to their kind
+     */
+    static boolean areProtocols(List<String> arguments, CommandSession session) {
+        List<String> known = Protocols.all().stream().map(Protocol::name).toList();
+        List<String> others = arguments.stream()
+                .filter(argument -> isScenario(argument)
+                        || known.stream().noneMatch(name -> Suggestions.isSameName(name, argument)))
+                .toList();
+        boolean areProtocols = others.size() < arguments.size();
+        if (areProtocols && !others.isEmpty()) {
+            String other = others.get(0);
+            throw isScenario(other)
+                    ? new InvalidInputException("arguments must be all protocols or all scenarios, but " + other
+                            + " is a scenario; to compare protocols in its environment, use --scenario " + other)
+                    : ScenarioSource.notFound(other, known);
+        }
+        for (String option : areProtocols ? OF_SCENARIOS : OWN) {
+            if (isGiven(option, session)) {
+                throw new InvalidInputException(option + " applies only when comparing "
+                        + (areProtocols ? "scenarios, not protocols" : "protocols, such as raft pbft gossip"));
+            }
+        }
+        return areProtocols;
+    }
+
+    private static boolean isScenario(String argument) {
+        return Catalog.named(argument).isPresent() || new File(argument).isFile();
+    }
+
+    static boolean isGiven(String option, CommandSession session) {
+        return session.command().commandLine().getParseResult().hasMatchedOption(option);
+    }
+
+    /** The plan so far. An assignment changes the environment, or as {@code raft.options.PATH=V} one protocol. */
+    ScorecardBuilder plan(List<String> protocols, List<String> assignments) {
+        ScorecardBuilder plan = new ScorecardBuilder(protocols).real(isReal);
+        List<String> ofEnvironment = new ArrayList<>();
+        List<Matcher> ofProtocols = new ArrayList<>();
+        for (String assignment : assignments) {
+            Matcher matcher = OPTION_OF_PROTOCOL.matcher(assignment);
+            if (matcher.matches()) {
+                ofProtocols.add(matcher);
+            } else {
+                ofEnvironment.add(requireShared(assignment, protocols));
+            }
+        }
+        plan.environment(
+                scenario == null
+                        ? ScenarioTree.of(ScorecardBuilder.defaultEnvironment())
+                                .with(ofEnvironment)
+                                .bind()
+                        : ScenarioSource.changed(ScenarioSource.find(scenario), ofEnvironment));
+        for (String protocol :
+                ofProtocols.stream().map(matcher -> matcher.group(1)).distinct().toList()) {
+            List<String> changes = ofProtocols.stream()
+                    .filter(matcher -> matcher.group(1).equals(protocol))
+                    .map(matcher -> matcher.group(2))
+                    .toList();
+            plan.options(protocol, ScenarioTree.options(plan.options(protocol), changes));
+        }
+        if (tolerated != null) {
+            plan.tolerating(tolerated);
+        }
+        return sizes.isEmpty() ? plan : plan.sizes(sizes);
+    }
+
+    private String requireShared(String assignment, List<String> protocols) {
+        String field = assignment.split("[.=\\[]", 2)[0].strip();
+        String problem = switch (field) {
+            case "options" -> "must name its protocol, as in " + protocols.get(0) + "." + assignment;
+            case "protocol", "duration" -> "has no effect: the scorecard sets it for each run";
+            case "nodes" -> tolerated == null ? null : "must not be combined with --tolerate";
+            default -> null;
+        };
+        if (problem == null && Axis.parse(assignment).values().size() > 1) {
+            problem = "must have one value in a scorecard" + (field.equals("nodes") ? "; use --sizes for scaling" : "");
+        }
+        if (problem != null) {
+            throw new InvalidInputException("--set " + assignment + " " + problem);
+        }
+        return assignment;
+    }
+
+    /** Runs the scorecard and returns the exit code. Its page and capsules go to {@code out}, if that is given. */
+    static int run(ScorecardPlan plan, int workers, @Nullable Path out, CommandSession session) {
+        Path directory = out == null ? DEFAULT_DIRECTORY : out;
+        boolean needsPage = out != null || (session.reportFiles().isEmpty() && !session.isJson());
+        if (needsPage) {
+            OptionValues.createOutputDirectory(directory);
+            session.addReport(directory.resolve("scorecard.html"));
+        }
+        session.status(ScorecardReport.heading(plan));
+        Recorder recorder = session.startRecording("scorecard", null);
+        ScorecardResult result;
+        try (ProgressDisplay progress = ProgressDisplay.ofTrials(session)) {
+            result = ScorecardExecution.run(plan, workers, progress, recorder);
+        }
+        session.fingerprint(result.fingerprint());
+        ScorecardReport report = new ScorecardReport(result);
+        session.print(report::toJson, report::print);
+        result.writeCapsules(directory).stream().findFirst().ifPresent(session::printReplay);
+        session.writeReport(report::page);
+        return result.held() ? ExitCode.HELD : ExitCode.FAILED;
+    }
+}

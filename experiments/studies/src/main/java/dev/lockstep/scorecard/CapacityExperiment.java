@@ -1,0 +1,195 @@
+package dev.lockstep.scorecard;
+
+import com.google.common.collect.Lists;
+import com.google.common.primitives.Ints;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.workload.Arrivals;
+import dev.lockstep.workload.OperationMix;
+import dev.lockstep.workload.Workload;
+import dev.lockstep.workload.Workloads;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures latency against load, and with it the peak throughput. Closed-loop clients multiply their operations in flight from
+ * run to run until throughput stops growing. Unlike a search over open-loop rates, this never builds an unbounded backlog, and a
+ * run needs only a few round trips, so its cost follows the operations in flight and not the throughput.
+ */
+final class CapacityExperiment {
+
+    static final List<Criterion> SCALING = List.of(Criterion.THROUGHPUT, Criterion.LATENCY_P50, Criterion.MESSAGES);
+
+    /** Saturation is judged over this multiple of the concurrency, because the gain of one doubling is too noisy. */
+    private static final int SPAN = 4;
+    /** Over that span, a saturated system multiplies its throughput by less than this. */
+    private static final double GAIN = 1.2;
+
+    private static final double FLAT = 1.05;
+    /** A system that achieves this fraction of the ideal gain is far from saturation. */
+    private static final double LINEAR = 0.85;
+
+    /** Bounds the cost of a run. A fast protocol on a slow network can need more to saturate. */
+    private static final int MOST_IN_FLIGHT = 20_000;
+
+    /** The warm-up is this fraction of the measured rounds, and at least one and a half. */
+    private static final double WARM_UP = 0.3;
+
+    private static final int FEWEST_ROUNDS = 3;
+    /** Runs with few operations in flight are cheap, and measure more rounds: about this many operations... */
+    private static final int MEASURED_OPERATIONS = 18_000;
+    /** ...but at most this many rounds, because few operations in flight also mean no batching. */
+    private static final int MOST_ROUNDS = 12;
+
+    /** The fraction of the expected operations below which the length of a round was underestimated. */
+    private static final double ENOUGH = 0.6;
+
+    private static final long FIRST_GUESS_NANOS = 1_000_000;
+
+    /**
+     * The outcome of one run.
+     *
+     * @param inFlight operations in flight, over all clients
+     */
+    record Step(int inFlight, double perSecond, double p50Millis, double p99Millis) {
+
+        /** The mean time in which a client completes one operation per slot, by Little's law. */
+        long roundNanos() {
+            return Math.max(1, Math.round(inFlight / perSecond * 1e9));
+        }
+    }
+
+    private final ScorecardPlan plan;
+    private final Trial trial;
+    private final Scenario cluster;
+    private String whyStopped = Trial.NO_SUCCESS;
+    private boolean isLowerBound;
+
+    private CapacityExperiment(ScorecardPlan plan, Trial trial, Scenario cluster) {
+        this.plan = plan;
+        this.trial = trial;
+        this.cluster = cluster;
+    }
+
+    /** Measures the curve and the peak throughput of the contender's own cluster. */
+    static void run(ScorecardPlan plan, Trial trial) {
+        CapacityExperiment experiment =
+                new CapacityExperiment(plan, trial, trial.scenario("load").build());
+        trial.curve.addAll(experiment.climb(false));
+        experiment.record(Criterion.THROUGHPUT, trial.curve);
+    }
+
+    /**
+     * Measures latency and messages at another size. The first seed also measures the peak throughput, in coarser steps: that is
+     * the most expensive measurement of all.
+     */
+    static void scale(ScorecardPlan plan, Trial trial, int nodes) {
+        // every replica gets a client, in case clients stay with one
+        int clients = Math.max(trial.contender.scenario().clients(), Collections.max(plan.sizes()));
+        Scenario cluster;
+        try {
+            cluster = trial.scenario("nodes-" + nodes)
+                    .nodes(nodes)
+                    .clients(clients)
+                    .build();
+        } catch (IllegalArgumentException rejected) {
+            trial.omit(SCALING.stream().map(criterion -> criterion.at(nodes)).toList(), "n/a: size rejected");
+            trial.notes.add(trial.contender.name() + " does not run on " + nodes + " nodes: " + rejected.getMessage());
+            return;
+        }
+        if (trial.seed == plan.seeds().at(0)) {
+            CapacityExperiment experiment = new CapacityExperiment(plan, trial, cluster);
+            experiment.record(Criterion.THROUGHPUT.at(nodes), experiment.climb(true));
+        }
+        SteadyExperiment.scale(plan, trial, cluster);
+    }
+
+    private void record(Criterion criterion, List<Step> steps) {
+        trial.put(
+                criterion,
+                steps.stream().map(Step::perSecond).max(Double::compare).orElse(null),
+                whyStopped);
+        if (isLowerBound) {
+            trial.lowerBounds.add(criterion);
+        }
+    }
+
+    /** The steps up to saturation; none if a check failed or the first step had no success. */
+    private List<Step> climb(boolean isCoarse) {
+        List<Step> steps = new ArrayList<>();
+        int outstanding = 1;
+        int most = Math.max(1, MOST_IN_FLIGHT / cluster.clients());
+        Step step = measure(outstanding, FIRST_GUESS_NANOS);
+        while (step != null) {
+            double gain = gain(steps, step);
+            steps.add(step);
+            if (gain < GAIN) {
+                return steps;
+            } else if (outstanding * 2 > most) {
+                break;
+            }
+            // far from saturation, a coarse search skips every other doubling
+            int factor = isCoarse && gain > SPAN / 2.0 && outstanding * SPAN <= most ? SPAN : 2;
+            outstanding *= factor;
+            // while throughput follows the concurrency, latency stays about the same; at saturation it follows instead
+            double slowdown = gain > SPAN * LINEAR ? 1.25 : factor;
+            step = measure(outstanding, Math.round(step.roundNanos() * slowdown));
+        }
+        // out of concurrency, or the system stalled: only a flat last step shows that it had peaked
+        int last = steps.size() - 1;
+        isLowerBound = last == 0 || (last > 0 && steps.get(last).perSecond > FLAT * steps.get(last - 1).perSecond);
+        return whyStopped.equals(Trial.CHECK_FAILED) ? List.of() : steps;
+    }
+
+    private static double gain(List<Step> earlier, Step step) {
+        return Lists.reverse(earlier).stream()
+                .filter(before -> before.inFlight * SPAN <= step.inFlight)
+                .findFirst()
+                .map(before -> step.perSecond / before.perSecond)
+                .orElse(Double.POSITIVE_INFINITY);
+    }
+
+    /** Lengthens the run until it covers enough round trips. Returns null if even a long one does not, or a check fails. */
+    private @Nullable Step measure(int outstanding, long guessedRoundNanos) {
+        int inFlight = outstanding * cluster.clients();
+        int rounds = Ints.constrainToRange(MEASURED_OPERATIONS / inFlight, FEWEST_ROUNDS, MOST_ROUNDS);
+        Schedule schedule = plan.schedule();
+        long longestRoundNanos =
+                Math.max(guessedRoundNanos, schedule.faultLength().toNanos());
+        long roundNanos = guessedRoundNanos;
+        while (roundNanos <= longestRoundNanos) {
+            Duration from = schedule.loadStart().plusNanos(Math.round(Math.max(1.5, WARM_UP * rounds) * roundNanos));
+            Duration until = from.plusNanos(rounds * roundNanos);
+            CompletionWindow window = new CompletionWindow(from, until);
+            if (!trial.run(scenario(outstanding, until), window).held()) {
+                whyStopped = Trial.CHECK_FAILED;
+                return null;
+            }
+            double completed = window.count() / ((double) inFlight * rounds);
+            if (completed >= ENOUGH) {
+                return new Step(inFlight, window.perSecond(inFlight), window.millis(50), window.millis(99));
+            }
+            roundNanos = Math.round(roundNanos / Math.max(completed, 1.0 / SPAN));
+        }
+        return null;
+    }
+
+    private Scenario scenario(int outstanding, Duration until) {
+        Schedule schedule = plan.schedule();
+        OperationMix mix = plan.load().operations();
+        // each client finds the leader and opens its session first
+        Workload connect = Workloads.openLoop(
+                        cluster.clients() * 1e3 / schedule.deadline().toMillis())
+                .withArrivals(Arrivals.CONSTANT)
+                .withOperations(mix)
+                .startingAt(schedule.connect())
+                .until(schedule.connect().plus(schedule.deadline()));
+        Workload load = Workloads.closedLoop(outstanding).withOperations(mix).startingAt(schedule.loadStart());
+        return cluster.toBuilder()
+                .workload(Workloads.phases(connect, load))
+                .duration(until)
+                .build();
+    }
+}

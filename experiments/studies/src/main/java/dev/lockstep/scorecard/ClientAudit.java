@@ -1,0 +1,196 @@
+package dev.lockstep.scorecard;
+
+import dev.lockstep.host.Observer;
+import dev.lockstep.measure.SuccessTimeline;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.Operation;
+import dev.lockstep.protocol.Value;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What clients observe in a {@link FaultExperiment}. A result is null if unknown. */
+final class ClientAudit implements Observer {
+
+    private static final long NEVER = Long.MAX_VALUE;
+    private static final double NANOS_PER_SECOND = 1e9;
+    /** Stale reads in this last fraction of the load may well have continued beyond it. */
+    private static final double TOO_LATE = 0.1;
+
+    /** That of the throughput timeline. */
+    private static final double RESOLUTION_SECONDS = 0.1;
+    /** A wait of this multiple of the highest latency before the fault is an outage. */
+    private static final int OUTAGE_FACTOR = 3;
+
+    private static final class Write {
+        final Value value;
+        long acknowledgedNanos = NEVER;
+        /** The start of the last read under load that did not return it. */
+        long lastMissedNanos;
+
+        boolean isReadBack;
+        boolean isLost;
+
+        Write(Value value) {
+            this.value = value;
+        }
+    }
+
+    private record Invocation(Operation operation, long nanos) {}
+
+    private final boolean isWriteOnce;
+    private final long loadStartNanos;
+    private final long faultNanos;
+    private final long healedNanos;
+    private final long loadStopNanos;
+    private final long deadlineNanos;
+    private final Map<Long, Invocation> pending = new HashMap<>();
+    private final Map<String, Write> writes = new LinkedHashMap<>();
+    private final SuccessTimeline genuineSuccesses = new SuccessTimeline();
+
+    private long invokedInFault;
+    private long servedInFault;
+    private long readsInFault;
+    private long forgedInFault;
+    private long lastReadNanos;
+    private long ordinaryLatencyNanos;
+    private long firstInvokedNanos = NEVER;
+    private long resumedNanos = NEVER;
+
+    /** Results are examined only if the workload writes each key at most once. */
+    ClientAudit(Schedule schedule, boolean isWriteOnce) {
+        this.isWriteOnce = isWriteOnce;
+        loadStartNanos = schedule.loadStart().toNanos();
+        faultNanos = schedule.faultStart().toNanos();
+        healedNanos = schedule.healed().toNanos();
+        loadStopNanos = schedule.loadStop().toNanos();
+        deadlineNanos = schedule.deadline().toNanos();
+    }
+
+    @Override
+    public List<Class<? extends ProtocolEvent>> interests() {
+        return List.of(ClientEvent.class);
+    }
+
+    @Override
+    public void observe(long timeNanos, int node, ProtocolEvent event) {
+        if (event instanceof ClientEvent.Invoked invoked) {
+            pending.put(invoked.operationId(), new Invocation(invoked.operation(), timeNanos));
+            if (timeNanos >= faultNanos) {
+                firstInvokedNanos = Math.min(firstInvokedNanos, timeNanos);
+            }
+            invokedInFault += isCounted(timeNanos) ? 1 : 0;
+            if (invoked.operation() instanceof KeyValueOperation.Put put) {
+                writes.put(put.key(), new Write(put.value()));
+            }
+        } else if (event instanceof ClientEvent completed) {
+            Invocation invocation = pending.remove(completed.operationId());
+            if (invocation != null
+                    && completed instanceof ClientEvent.Succeeded succeeded
+                    && succeed(invocation, succeeded.outcome().value(), timeNanos)) {
+                genuineSuccesses.observe(timeNanos, node, event);
+                noteFirstResponse(invocation.nanos, timeNanos);
+                servedInFault += isCounted(invocation.nanos) && timeNanos - invocation.nanos <= deadlineNanos ? 1 : 0;
+            }
+        }
+    }
+
+    /** At a low rate, an outage is too short to show in the throughput, but it delays the first response. */
+    private void noteFirstResponse(long invokedNanos, long timeNanos) {
+        long latencyNanos = timeNanos - invokedNanos;
+        if (timeNanos < faultNanos) {
+            ordinaryLatencyNanos = Math.max(ordinaryLatencyNanos, latencyNanos);
+        } else if (invokedNanos >= faultNanos && resumedNanos == NEVER) {
+            long waitedNanos = timeNanos - firstInvokedNanos;
+            resumedNanos = waitedNanos > OUTAGE_FACTOR * ordinaryLatencyNanos ? timeNanos : faultNanos;
+        }
+    }
+
+    /** Whether an operation's whole deadline is within the fault, so that healing cannot rescue it. */
+    private boolean isCounted(long invokedNanos) {
+        return invokedNanos >= faultNanos && invokedNanos + deadlineNanos <= healedNanos;
+    }
+
+    /** Returns false if the result is a value that no client wrote. */
+    private boolean succeed(Invocation invocation, @Nullable Value result, long timeNanos) {
+        if (invocation.operation instanceof KeyValueOperation.Put put) {
+            Objects.requireNonNull(writes.get(put.key())).acknowledgedNanos = timeNanos;
+        }
+        return !(isWriteOnce && invocation.operation instanceof KeyValueOperation.Get get)
+                || read(writes.get(get.key()), result, invocation.nanos);
+    }
+
+    private boolean read(@Nullable Write write, @Nullable Value result, long invokedNanos) {
+        boolean isFound = write != null && write.value.equals(result);
+        boolean isGenuine = isFound || result == null;
+        if (isCounted(invokedNanos)) {
+            readsInFault++;
+            forgedInFault += isGenuine ? 0 : 1;
+        } else if (invokedNanos < loadStopNanos) {
+            lastReadNanos = Math.max(lastReadNanos, invokedNanos);
+        }
+        if (write != null && write.acknowledgedNanos < invokedNanos) {
+            if (invokedNanos >= loadStopNanos) {
+                write.isReadBack = true;
+                write.isLost = !isFound;
+            } else if (!isFound) {
+                write.lastMissedNanos = Math.max(write.lastMissedNanos, invokedNanos);
+            }
+        }
+        return isGenuine;
+    }
+
+    /** The fraction of operations during the fault that succeeded within the deadline, without a forged result. */
+    @Nullable
+    Double servedShare() {
+        return invokedInFault == 0 ? null : (double) servedInFault / invokedInFault;
+    }
+
+    /** The time from the start of the fault until the throughput of operations without a forged result is back. */
+    @Nullable
+    Double recoverySeconds() {
+        Double seconds = genuineSuccesses.recoverySeconds(faultNanos, resumedNanos, loadStartNanos, loadStopNanos);
+        return seconds != null && seconds < RESOLUTION_SECONDS ? Double.valueOf(0) : seconds;
+    }
+
+    boolean isThroughputLost() {
+        return genuineSuccesses.isLost(faultNanos, resumedNanos, loadStartNanos, loadStopNanos);
+    }
+
+    /** The fraction of successful reads during the fault whose result no client wrote. */
+    @Nullable
+    Double forgedShare() {
+        return readsInFault == 0 ? null : (double) forgedInFault / readsInFault;
+    }
+
+    /** The acknowledged writes that the read-back did not find; unknown unless it read all of them. */
+    @Nullable
+    Long lostWrites() {
+        List<Write> acknowledged = acknowledgedBefore(loadStopNanos).toList();
+        if (acknowledged.isEmpty() || !acknowledged.stream().allMatch(write -> write.isReadBack)) {
+            return null;
+        }
+        return acknowledged.stream().filter(write -> write.isLost).count();
+    }
+
+    /** The time from healing to the last read that missed an earlier write which was not lost; 0 if none did. */
+    @Nullable
+    Double convergenceSeconds() {
+        long lastMissedNanos = acknowledgedBefore(healedNanos)
+                .filter(write -> !write.isLost)
+                .mapToLong(write -> write.lastMissedNanos)
+                .reduce(healedNanos, Math::max);
+        boolean isSettled = lastReadNanos - lastMissedNanos > TOO_LATE * (loadStopNanos - healedNanos);
+        return isSettled ? (lastMissedNanos - healedNanos) / NANOS_PER_SECOND : null;
+    }
+
+    private Stream<Write> acknowledgedBefore(long nanos) {
+        return writes.values().stream().filter(write -> write.acknowledgedNanos < nanos);
+    }
+}

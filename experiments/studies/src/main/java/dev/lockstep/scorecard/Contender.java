@@ -1,0 +1,70 @@
+package dev.lockstep.scorecard;
+
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioBuilder;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A column of the scorecard.
+ *
+ * @param scenario the environment with this protocol, its options and its number of nodes, and without faults
+ */
+public record Contender(Scenario scenario) {
+
+    private static final int MOST_NODES_PER_FAULT = 10;
+
+    public String name() {
+        return scenario.protocol();
+    }
+
+    /** The number of crashed replicas with which it still serves clients; empty if it declares no quorum. */
+    public OptionalInt toleratedCrashes() {
+        int quorum = scenario.deployment().quorum();
+        return quorum == 0 ? OptionalInt.empty() : OptionalInt.of(scenario.nodes() - quorum);
+    }
+
+    public int toleratedByzantine() {
+        return scenario.deployment().survivedByzantine();
+    }
+
+    /** The role that faults target, or null if they hit an arbitrary replica. */
+    public @Nullable String leaderRole() {
+        return scenario.deployment().roles().leaderRole();
+    }
+
+    public boolean isLinearizable() {
+        return scenario.deployment().isLinearizable();
+    }
+
+    /** The default checks, and linearizability if the protocol claims it. */
+    Checks checks() {
+        return isLinearizable() ? Checks.defaults().withLinearizability() : Checks.defaults();
+    }
+
+    /** The smallest cluster of a protocol that tolerates this many faults: Byzantine ones if it tolerates any, or else crashes. */
+    static Contender tolerating(int faults, ScenarioBuilder protocol) {
+        String name = protocol.unvalidated().protocol();
+        String obstacle = "its quorum is too large";
+        for (int nodes = faults + 1; nodes <= MOST_NODES_PER_FAULT * (faults + 1); nodes++) {
+            try {
+                Contender contender = new Contender(protocol.nodes(nodes).build());
+                OptionalInt tolerated = contender.toleratedCrashes();
+                if (tolerated.isEmpty()) {
+                    obstacle = "it does not declare Protocol.quorum";
+                    break;
+                }
+                int byzantine = contender.toleratedByzantine();
+                if (tolerated.getAsInt() >= faults && (byzantine == 0 || byzantine >= faults)) {
+                    return contender;
+                }
+            } catch (IllegalArgumentException rejectedSize) {
+                obstacle = rejectedSize.getMessage();
+            }
+        }
+        throw new InvalidInputException("no cluster of " + name + " is known to tolerate " + faults + " faults: "
+                + obstacle + "; compare at an equal number of nodes instead");
+    }
+}

@@ -1,0 +1,163 @@
+package dev.lockstep.scorecard;
+
+import com.google.common.base.CaseFormat;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.host.NodeFailures;
+import dev.lockstep.node.ContentHash;
+import dev.lockstep.protocol.OperationKind;
+import dev.lockstep.random.Draws;
+import dev.lockstep.random.Mix;
+import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.workload.Arrivals;
+import dev.lockstep.workload.Trace;
+import dev.lockstep.workload.Workload;
+import dev.lockstep.workload.Workloads;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures availability and durability under one fault. Each write goes to a new key, so that no later write can hide its
+ * loss, and reads choose among the keys so far. After the fault and a quiet period, every key is read back.
+ */
+final class FaultExperiment {
+
+    static final List<Criterion> AVAILABILITY = List.of(Criterion.SERVED, Criterion.RECOVERY);
+    static final List<Criterion> CONSISTENCY = List.of(Criterion.LOST_WRITES, Criterion.CONVERGENCE);
+
+    /** Operations per second. More would add little precision, because outages vary more between seeds. */
+    private static final double HIGHEST_RATE = 100;
+
+    /** Keeps the cost of a run independent of the timeouts that its length follows. */
+    private static final double MOST_OPERATIONS = 10_000;
+
+    private static final long KIND = ContentHash.hash("scorecard operation");
+    private static final long KEY = ContentHash.hash("scorecard key");
+    private static final double MICROS_PER_SECOND = 1e6;
+
+    private final ScorecardPlan plan;
+    private final Schedule schedule;
+    private final Trial trial;
+    private final Disruption disruption;
+    private final double loadSeconds;
+    private final double rate;
+    private final boolean canAudit;
+
+    private FaultExperiment(ScorecardPlan plan, Trial trial, Disruption disruption) {
+        this.plan = plan;
+        this.schedule = plan.schedule();
+        this.trial = trial;
+        this.disruption = disruption;
+        this.loadSeconds = schedule.loadStop().minus(schedule.loadStart()).toMillis() / 1e3;
+        this.rate = Math.min(Math.min(plan.rate(), HIGHEST_RATE), MOST_OPERATIONS / loadSeconds);
+        this.canAudit = plan.allSupport(OperationKind.GET) && plan.allSupport(OperationKind.PUT);
+    }
+
+    static void run(ScorecardPlan plan, Trial trial, Disruption disruption) {
+        new FaultExperiment(plan, trial, disruption).run();
+    }
+
+    /** The rows of one fault. A forged value makes it meaningless to ask whether the true one was lost. */
+    static List<Criterion> criteria(Disruption disruption) {
+        return Stream.concat(AVAILABILITY.stream(), audited(disruption).stream())
+                .map(criterion -> criterion.under(disruption))
+                .toList();
+    }
+
+    private static List<Criterion> audited(Disruption disruption) {
+        return Disruption.BENIGN.contains(disruption) ? CONSISTENCY : List.of(Criterion.FORGED_READS);
+    }
+
+    private void run() {
+        if (trial.contender.scenario().nodes() < disruption.fewestNodes()) {
+            trial.omit(criteria(disruption), "n/a: needs " + disruption.fewestNodes() + " nodes");
+            return;
+        }
+        trial.isChecked = Disruption.BENIGN.contains(disruption) || trial.contender.toleratedByzantine() > 0;
+        ClientAudit audit = new ClientAudit(schedule, canAudit);
+        RunResult result = trial.run(scenario(), audit);
+        if (!result.held()) {
+            trial.omit(criteria(disruption), Trial.CHECK_FAILED);
+        } else if (result.operations().succeeded() == 0) {
+            trial.omit(criteria(disruption), Trial.NO_SUCCESS);
+        } else if (result.faultImpacts().isEmpty()) {
+            trial.omit(criteria(disruption), "fault had no effect");
+        } else {
+            record(audit);
+        }
+    }
+
+    private void record(ClientAudit audit) {
+        put(Criterion.SERVED, audit.servedShare(), "no operations");
+        put(
+                Criterion.RECOVERY,
+                audit.recoverySeconds(),
+                audit.isThroughputLost()
+                        ? "not in " + DurationText.format(schedule.faultLength().plus(schedule.afterFault()))
+                        : "not measured");
+        if (!canAudit) {
+            audited(disruption).forEach(criterion -> put(criterion, null, "n/a: needs get and put"));
+        } else if (Disruption.BENIGN.contains(disruption)) {
+            put(Criterion.LOST_WRITES, audit.lostWrites(), "read-back failed");
+            put(Criterion.CONVERGENCE, audit.convergenceSeconds(), "not observed");
+        } else {
+            put(Criterion.FORGED_READS, audit.forgedShare(), "no read succeeded");
+        }
+    }
+
+    private void put(Criterion criterion, @Nullable Number value, String whyAbsent) {
+        trial.put(criterion.under(disruption), value, whyAbsent);
+    }
+
+    private Scenario scenario() {
+        // at most all operations were writes
+        Duration readBackLength = schedule.loadStop().minus(schedule.loadStart());
+        Workload load = canAudit
+                ? auditedLoad()
+                : Workloads.openLoop(rate)
+                        .withArrivals(Arrivals.CONSTANT)
+                        .withOperations(plan.load().operations())
+                        .startingAt(schedule.loadStart())
+                        .until(schedule.loadStop());
+        return trial.scenario(CaseFormat.LOWER_CAMEL.to(CaseFormat.LOWER_HYPHEN, disruption.key()))
+                .workload(load)
+                .fault(disruption.fault(
+                        trial.contender.scenario().cluster(), schedule.faultStart(), schedule.faultLength()))
+                .duration(schedule.readBack().plus(readBackLength).plus(schedule.drain()))
+                .checks(
+                        trial.isChecked
+                                ? trial.contender.checks()
+                                : Checks.none().withNodeFailures(NodeFailures.CRASH, null))
+                .build();
+    }
+
+    /** Evenly spaced operations, half of them puts, followed by the read-back. Clients take turns. */
+    private Trace auditedLoad() {
+        StringBuilder csv = new StringBuilder("at_us,kind,key\n");
+        int keys = 0;
+        for (int i = 0; i < rate * loadSeconds; i++) {
+            boolean isPut = keys == 0 || Draws.happens(Mix.key(trial.seed, KIND, i, 0, 0), 0.5);
+            long key = isPut ? keys++ : Draws.below(Mix.key(trial.seed, KEY, i, 0, 0), keys);
+            addRow(csv, i / rate, isPut ? "put" : "get", key);
+        }
+        double readBackSeconds = schedule.readBack().minus(schedule.loadStart()).toMillis() / 1e3;
+        for (int key = 0; key < keys; key++) {
+            addRow(csv, readBackSeconds + key / rate, "get", key);
+        }
+        return Workloads.trace(csv.toString())
+                .withOperations(plan.load().operations())
+                .startingAt(schedule.loadStart());
+    }
+
+    private static void addRow(StringBuilder csv, double seconds, String kind, long key) {
+        csv.append(Math.round(seconds * MICROS_PER_SECOND))
+                .append(',')
+                .append(kind)
+                .append(",k")
+                .append(key)
+                .append('\n');
+    }
+}

@@ -1,0 +1,75 @@
+package dev.lockstep.scorecard;
+
+import dev.lockstep.realtime.HeapUse;
+import dev.lockstep.realtime.ResourceUse;
+import dev.lockstep.realtime.ThreadUse;
+import dev.lockstep.realtime.Threads;
+import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.Instruments;
+import dev.lockstep.scenario.Machinery;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.RealRun;
+import dev.lockstep.scenario.Scenario;
+import java.lang.ref.Reference;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Measures the JVM resources of a protocol on real threads, at the environment's load. Nothing else may run meanwhile. */
+final class RealExperiment {
+
+    static final List<Criterion> CRITERIA = List.of(Criterion.JVM_CPU, Criterion.JVM_ALLOCATION, Criterion.JVM_HEAP);
+
+    private static final Duration WARM_UP = Duration.ofSeconds(2);
+    private static final Duration MEASURED = Duration.ofSeconds(3);
+    private static final double NANOS_PER_MICRO = 1e3;
+    private static final double MEBIBYTE = 1 << 20;
+
+    private RealExperiment() {}
+
+    static void run(ScorecardPlan plan, Trial trial) {
+        Duration start = plan.schedule().unit();
+        Duration measureFrom = start.plus(WARM_UP);
+        // checks would record every event, which costs more than some protocols do
+        Scenario scenario = trial.scenario("real")
+                .workload(plan.load().startingAt(start))
+                .duration(measureFrom.plus(MEASURED))
+                .checks(Checks.none())
+                .build();
+        long heapBefore = HeapUse.collected();
+        RealRun run = new RealRun(
+                scenario,
+                trial.seed,
+                Machinery.inMemory(Threads.perReplica()),
+                measureFrom,
+                new Instruments(false, null));
+        RealResult result = run.execute(ProgressListener.NONE);
+        long heapBytes = HeapUse.collected() - heapBefore;
+        Reference.reachabilityFence(run);
+
+        ResourceUse use = result.resources();
+        long operations = result.operations().succeeded();
+        if (!result.violations().isEmpty()) {
+            trial.omit(CRITERIA, Trial.CHECK_FAILED);
+            trial.realViolation = result.violations().get(0);
+        } else if (use == null || operations == 0) {
+            trial.omit(CRITERIA, Trial.NO_SUCCESS);
+        } else {
+            ThreadUse replicas = use.replicas().stream()
+                    .map(ResourceUse.NodeUse::use)
+                    .reduce(ThreadUse::plus)
+                    .orElseThrow();
+            trial.put(Criterion.JVM_CPU, divide(replicas.cpuNanos(), operations * NANOS_PER_MICRO), "not measured");
+            trial.put(Criterion.JVM_ALLOCATION, divide(replicas.allocatedBytes(), (double) operations), "not measured");
+            trial.put(Criterion.JVM_HEAP, heapBytes > 0 ? heapBytes / MEBIBYTE : null, "not measured");
+            if (use.keptWaitingNanos() != null) {
+                trial.notes.add("other processes competed for the cores during the runs on real threads");
+            }
+        }
+    }
+
+    private static @Nullable Double divide(@Nullable Long total, double divisor) {
+        return total == null ? null : total / divisor;
+    }
+}

@@ -1,0 +1,77 @@
+package dev.lockstep.scorecard;
+
+import com.google.common.collect.Comparators;
+import dev.lockstep.scenario.Scenario;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * When things happen in the runs of a scorecard. All times are multiples of one unit, so that protocols with long timeouts get
+ * as many chances to elect a leader and recover as the defaults do.
+ *
+ * @param unit the longest timeout of any of the protocols, and at least 2 s
+ */
+public record Schedule(Duration unit) {
+
+    private static final Duration SHORTEST_UNIT = Duration.ofSeconds(2);
+
+    static Schedule of(List<Scenario> scenarios) {
+        return new Schedule(scenarios.stream()
+                .flatMap(scenario -> scenario.deployment().timeouts().stream())
+                .reduce(SHORTEST_UNIT, Comparators::max));
+    }
+
+    /** When clients begin to look for the leader, before anything is measured. */
+    Duration connect() {
+        return units(2);
+    }
+
+    Duration loadStart() {
+        return units(3);
+    }
+
+    /** The length of the run without faults. */
+    public Duration steadyLength() {
+        return units(5);
+    }
+
+    Duration faultStart() {
+        return units(4.5);
+    }
+
+    public Duration faultLength() {
+        return units(5);
+    }
+
+    Duration healed() {
+        return faultStart().plus(faultLength());
+    }
+
+    /** How long the load continues after the fault. */
+    public Duration afterFault() {
+        return units(5);
+    }
+
+    Duration loadStop() {
+        return healed().plus(afterFault());
+    }
+
+    /** When all keys are read again, after a quiet period. */
+    Duration readBack() {
+        return loadStop().plus(units(3));
+    }
+
+    /** The time that the last operations of a run get to complete. */
+    Duration drain() {
+        return units(3);
+    }
+
+    /** An operation that takes longer than this does not count as served. */
+    public Duration deadline() {
+        return units(0.5);
+    }
+
+    private Duration units(double count) {
+        return Duration.ofMillis(Math.round(unit.toMillis() * count));
+    }
+}

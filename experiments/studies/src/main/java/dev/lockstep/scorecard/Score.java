@@ -1,0 +1,70 @@
+package dev.lockstep.scorecard;
+
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.sweep.Estimate;
+import java.util.Collection;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A cell of the scorecard.
+ *
+ * @param values by seed, of the seeds that have one
+ * @param whyAbsent why the first seed without a value has none; empty if all have one
+ * @param seeds the number of seeds that were tried
+ * @param isLowerBound whether the measurement ended at a limit, so that the true value may be higher
+ */
+public record Score(
+        Criterion criterion, SortedMap<Long, Double> values, String whyAbsent, int seeds, boolean isLowerBound) {
+
+    static Score empty(Criterion criterion) {
+        return new Score(criterion, new TreeMap<>(), "", 0, false);
+    }
+
+    Score with(long seed, double value) {
+        SortedMap<Long, Double> more = new TreeMap<>(values);
+        more.put(seed, value);
+        return new Score(criterion, more, whyAbsent, seeds + 1, isLowerBound);
+    }
+
+    Score without(String reason) {
+        return new Score(criterion, values, whyAbsent.isEmpty() ? reason : whyAbsent, seeds + 1, isLowerBound);
+    }
+
+    Score asLowerBound() {
+        return new Score(criterion, values, whyAbsent, seeds, true);
+    }
+
+    /** Whether every seed has a value. Otherwise the mean is biased towards the runs that went well. */
+    public boolean isComplete() {
+        return seeds > 0 && values.size() == seeds;
+    }
+
+    /** The mean with its 95 % confidence interval, or null if no seed has a value. */
+    public @Nullable Estimate estimate() {
+        boolean isFraction = criterion.unit().equals(Criterion.PERCENT);
+        return values.isEmpty()
+                ? null
+                : Estimate.ofMetric(
+                        isFraction ? Metric.Unit.FRACTION : Metric.Unit.NUMBER, statistics(values.values()));
+    }
+
+    /** This score divided by another, paired by seed; null unless both are complete and the other is never 0. */
+    public @Nullable Estimate ratioTo(Score other) {
+        if (!isComplete() || !other.isComplete() || other.values.containsValue(0.0)) {
+            return null;
+        }
+        return Estimate.of(statistics(values.entrySet().stream()
+                .map(seed -> seed.getValue() / Objects.requireNonNull(other.values.get(seed.getKey())))
+                .toList()));
+    }
+
+    static SummaryStatistics statistics(Collection<Double> values) {
+        SummaryStatistics statistics = new SummaryStatistics();
+        values.forEach(statistics::addValue);
+        return statistics;
+    }
+}

@@ -1,0 +1,234 @@
+package dev.lockstep.scorecard;
+
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.protocol.OperationKind;
+import dev.lockstep.protocol.Protocol;
+import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.sweep.Seeds;
+import dev.lockstep.workload.ClosedLoop;
+import dev.lockstep.workload.OpenLoop;
+import dev.lockstep.workload.OperationKinds;
+import dev.lockstep.workload.OperationMix;
+import dev.lockstep.workload.Phases;
+import dev.lockstep.workload.Rate;
+import dev.lockstep.workload.Trace;
+import dev.lockstep.workload.Workload;
+import dev.lockstep.workload.Workloads;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/** Collects the settings of a scorecard, and derives its plan from them. */
+public final class ScorecardBuilder {
+    private static final double DEFAULT_RATE = 500;
+    private static final int DEFAULT_CLIENTS = 16;
+    private static final int DEFAULT_KEYS = 1_000;
+
+    /** Five nodes in one data centre, with enough clients for the largest default size. */
+    public static Scenario defaultEnvironment() {
+        return Scenario.builder("raft")
+                .name("scorecard")
+                .clients(DEFAULT_CLIENTS)
+                .workload(Workloads.openLoop(DEFAULT_RATE).withOperations(Workloads.uniformKeys(DEFAULT_KEYS)))
+                .build();
+    }
+
+    private static final int MOST_TOLERATED = 100;
+    private static final int MOST_NODES = 1_000;
+
+    private final Map<String, Protocol<?>> protocols = new LinkedHashMap<>();
+    private final Map<String, Record> options = new HashMap<>();
+    private Scenario environment = defaultEnvironment();
+    private int tolerated;
+    private Seeds seeds = Seeds.range(1, 5);
+    private List<Integer> sizes = List.of(4, 7, DEFAULT_CLIENTS);
+    private boolean isReal;
+
+    /** Begins a plan for these protocols, which must be at least two, distinct, and serve clients. */
+    public ScorecardBuilder(List<String> names) {
+        for (String name : names) {
+            Protocol<?> protocol = Protocols.named(name);
+            require(protocols.put(protocol.name(), protocol) == null, "protocol " + name + " is named twice");
+            Set<OperationKind> operations = protocol.operations();
+            require(
+                    operations == null || !operations.isEmpty(),
+                    "protocol " + name + " has no client operations, so it has no throughput, availability or"
+                            + " consistency to compare; the key-value store of the gossip family is 'gossip'");
+        }
+        require(names.size() >= 2, "a scorecard needs at least two protocols, such as raft pbft gossip");
+    }
+
+    /** Takes the network, disks, costs, cluster size and workload from a scenario, and its protocol's options. */
+    public ScorecardBuilder environment(Scenario scenario) {
+        environment = scenario;
+        return this;
+    }
+
+    /** The options that a protocol has so far. */
+    public Record options(String protocol) {
+        Protocol<?> column = column(protocol);
+        Record fallback =
+                column.name().equals(environment.protocol()) ? environment.options() : column.defaultOptions();
+        return options.getOrDefault(column.name(), fallback);
+    }
+
+    public ScorecardBuilder options(String protocol, Record ofProtocol) {
+        options.put(column(protocol).name(), ofProtocol);
+        return this;
+    }
+
+    /** Gives each protocol the fewest nodes that tolerate this many faults, instead of an equal number. */
+    public ScorecardBuilder tolerating(int faults) {
+        require(
+                faults >= 1 && faults <= MOST_TOLERATED,
+                "tolerate=" + faults + " must be between 1 and " + MOST_TOLERATED);
+        tolerated = faults;
+        return this;
+    }
+
+    public ScorecardBuilder seeds(Seeds wanted) {
+        require(wanted.count() >= 2, "seeds=" + wanted + " must be at least two, for a confidence interval");
+        seeds = wanted;
+        return this;
+    }
+
+    public ScorecardBuilder sizes(List<Integer> nodes) {
+        require(
+                !nodes.isEmpty() && nodes.stream().allMatch(size -> size >= 1 && size <= MOST_NODES),
+                "sizes=" + nodes + " must be numbers of nodes between 1 and " + MOST_NODES);
+        sizes = nodes.stream().distinct().sorted().toList();
+        return this;
+    }
+
+    public ScorecardBuilder real(boolean isWanted) {
+        isReal = isWanted;
+        return this;
+    }
+
+    /** The plan; rejects an environment that one of the protocols cannot run in. */
+    public ScorecardPlan build() {
+        List<String> notes = new ArrayList<>(unusedParts());
+        OpenLoop load = load(notes);
+        List<Contender> contenders =
+                protocols.keySet().stream().map(name -> contender(name, load)).toList();
+        List<Scenario> scenarios = contenders.stream().map(Contender::scenario).toList();
+        scenarios.forEach(scenario -> notes.addAll(scenario.notes()));
+        return new ScorecardPlan(
+                contenders,
+                load,
+                Schedule.of(scenarios),
+                seeds,
+                sizes,
+                isReal,
+                notes.stream().distinct().toList());
+    }
+
+    private Contender contender(String protocol, OpenLoop load) {
+        int groups = environment.groups();
+        ScenarioBuilder scenario = Scenario.builder(protocol)
+                .name(protocol)
+                .options(options(protocol))
+                .nodes(environment.nodes() / groups)
+                .clients(environment.clients() == 0 ? DEFAULT_CLIENTS : environment.clients() / groups)
+                .network(environment.network())
+                .costs(environment.costs())
+                .disk(environment.disk())
+                .process(environment.process())
+                .pauses(environment.pauses())
+                .shuffleTies(environment.shuffleTies())
+                .eventLimit(environment.eventLimit())
+                .workload(load);
+        try {
+            return tolerated == 0 ? new Contender(scenario.build()) : Contender.tolerating(tolerated, scenario);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidInputException(protocol + ": " + e.getMessage(), e);
+        }
+    }
+
+    private OpenLoop load(List<String> notes) {
+        Workload workload = environment.workload();
+        OpenLoop load = Workloads.openLoop(DEFAULT_RATE);
+        if (environment.clients() == 0) {
+            notes.add("the scenario has no clients; using " + DEFAULT_CLIENTS + " with the default workload");
+            return load.withOperations(Workloads.uniformKeys(DEFAULT_KEYS));
+        } else if (workload instanceof OpenLoop open && open.rate() instanceof Rate.Steady steady) {
+            load = Workloads.openLoop(steady.perSecond() / environment.groups()).withArrivals(open.arrivals());
+        } else {
+            notes.add("the scenario's workload has no constant rate; using its operation mix at " + (int) DEFAULT_RATE
+                    + " op/s");
+        }
+        return supportedByAll(load.withOperations(mixOf(workload)), notes);
+    }
+
+    private static OperationMix mixOf(Workload workload) {
+        if (workload instanceof Phases phases) {
+            return mixOf(phases.phases().get(0));
+        } else if (workload instanceof OpenLoop open) {
+            return open.operations();
+        }
+        return workload instanceof ClosedLoop closed ? closed.operations() : ((Trace) workload).operations();
+    }
+
+    private OpenLoop supportedByAll(OpenLoop load, List<String> notes) {
+        Set<OperationKind> common = EnumSet.allOf(OperationKind.class);
+        for (Protocol<?> protocol : protocols.values()) {
+            Set<OperationKind> supported = OperationKinds.supported(protocol, load);
+            if (!supported.containsAll(OperationKinds.usedBy(load))) {
+                notes.add(protocol.name()
+                        + " does not support all operations of the workload, so no protocol gets those");
+            }
+            common.retainAll(supported);
+        }
+        require(!common.isEmpty(), "the protocols have no client operation in common");
+        return (OpenLoop) OperationKinds.restrict(load, common);
+    }
+
+    private List<String> unusedParts() {
+        List<String> unused = new ArrayList<>();
+        if (environment.faults().size() > 0 || environment.randomFaults() != null) {
+            unused.add("faults");
+        }
+        if (!environment.administration().isEmpty() || environment.randomAdministration() != null) {
+            unused.add("administration");
+        }
+        if (!environment.checks().equals(Checks.defaults())) {
+            unused.add("checks");
+        }
+        if (!protocols.containsKey(environment.protocol())
+                && !environment
+                        .options()
+                        .equals(Protocols.named(environment.protocol()).defaultOptions())) {
+            unused.add(environment.protocol() + " options");
+        }
+        List<String> notes = new ArrayList<>();
+        if (!unused.isEmpty()) {
+            notes.add("the scorecard does not use the scenario's " + String.join(", ", unused));
+        }
+        if (environment.groups() > 1) {
+            notes.add("the scorecard measures one of the scenario's groups, with its part of the load");
+        }
+        return notes;
+    }
+
+    private Protocol<?> column(String name) {
+        Protocol<?> protocol = protocols.get(Protocols.named(name).name());
+        if (protocol == null) {
+            throw new InvalidInputException(
+                    "protocol=" + name + " must be one of those compared: " + String.join(", ", protocols.keySet()));
+        }
+        return protocol;
+    }
+
+    private static void require(boolean condition, String message) {
+        if (!condition) {
+            throw new InvalidInputException(message);
+        }
+    }
+}

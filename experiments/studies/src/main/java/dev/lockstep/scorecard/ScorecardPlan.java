@@ -1,0 +1,40 @@
+package dev.lockstep.scorecard;
+
+import dev.lockstep.protocol.OperationKind;
+import dev.lockstep.scenario.Protocols;
+import dev.lockstep.sweep.Seeds;
+import dev.lockstep.workload.OpenLoop;
+import dev.lockstep.workload.OperationKinds;
+import dev.lockstep.workload.Rate;
+import java.util.List;
+
+/**
+ * What a scorecard compares, and under which conditions.
+ *
+ * @param contenders the columns, which differ only in protocol, options and possibly the number of nodes
+ * @param load the workload of the run without faults; other runs use its operations
+ * @param sizes the cluster sizes at which scaling is measured, ascending
+ * @param isReal whether each protocol also runs on real threads
+ * @param notes the parts of the environment that are not used as they are
+ */
+public record ScorecardPlan(
+        List<Contender> contenders,
+        OpenLoop load,
+        Schedule schedule,
+        Seeds seeds,
+        List<Integer> sizes,
+        boolean isReal,
+        List<String> notes) {
+
+    /** The offered load without faults, in operations per second. */
+    public double rate() {
+        return ((Rate.Steady) load.rate()).perSecond();
+    }
+
+    /** Whether every protocol supports an operation; those that declare none are taken to support get and put. */
+    boolean allSupport(OperationKind kind) {
+        return contenders.stream()
+                .allMatch(contender -> OperationKinds.supported(Protocols.named(contender.name()), OpenLoop.defaults())
+                        .contains(kind));
+    }
+}

@@ -1,0 +1,74 @@
+package dev.lockstep.scorecard;
+
+import dev.lockstep.measure.StaleReads;
+import dev.lockstep.metric.MetricValues;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioBuilder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+
+/** Measures latency, cost and stale reads at the environment's load, without faults. */
+final class SteadyExperiment {
+
+    static final List<Criterion> COSTS = List.of(
+            Criterion.LATENCY_P50,
+            Criterion.LATENCY_P99,
+            Criterion.CPU,
+            Criterion.MESSAGES,
+            Criterion.BYTES,
+            Criterion.FSYNCS,
+            Criterion.STATE);
+    static final List<Criterion> STALENESS =
+            List.of(Criterion.STALE_READS, Criterion.STALENESS_P50, Criterion.STALENESS_P99);
+
+    /** Below this fraction of the offered load, the protocol is overloaded. */
+    private static final double SUSTAINED = 0.95;
+
+    private SteadyExperiment() {}
+
+    static void run(ScorecardPlan plan, Trial trial) {
+        Scenario scenario = loaded(
+                        trial.scenario("steady"), plan, plan.schedule().steadyLength())
+                .checks(trial.contender.checks())
+                .build();
+        StaleReads staleReads = new StaleReads();
+        RunResult result = trial.run(scenario, staleReads);
+        if (!result.held() || result.operations().succeeded() == 0) {
+            String reason = result.held() ? Trial.NO_SUCCESS : Trial.CHECK_FAILED;
+            trial.omit(COSTS, reason);
+            trial.omit(STALENESS, reason);
+            return;
+        }
+        Map<String, Number> metrics = MetricValues.of(result);
+        COSTS.forEach(criterion -> trial.put(criterion, metrics.get(criterion.name()), "not measured"));
+        String whyNot = metrics.containsKey(StaleReads.SHARE) ? "no stale reads" : "n/a: no reads examined";
+        STALENESS.forEach(criterion -> trial.put(criterion, metrics.get(criterion.name()), whyNot));
+        trial.staleness = staleReads.staleness();
+        if (result.operations().succeeded() < SUSTAINED * result.operations().invoked()) {
+            trial.notes.add(trial.contender.name() + " does not sustain the offered load, so its latency and costs"
+                    + " are those of the operations that succeeded");
+        }
+    }
+
+    /** Measures latency and messages of another cluster under the same load, in a shorter run. */
+    static void scale(ScorecardPlan plan, Trial trial, Scenario cluster) {
+        RunResult result = trial.run(
+                loaded(cluster.toBuilder(), plan, plan.schedule().unit()).build());
+        Map<String, Number> metrics = result.held() ? MetricValues.of(result) : Map.of();
+        for (Criterion criterion : List.of(Criterion.LATENCY_P50, Criterion.MESSAGES)) {
+            trial.put(
+                    criterion.at(cluster.nodes()),
+                    metrics.get(criterion.name()),
+                    result.held() ? Trial.NO_SUCCESS : Trial.CHECK_FAILED);
+        }
+    }
+
+    private static ScenarioBuilder loaded(ScenarioBuilder scenario, ScorecardPlan plan, Duration length) {
+        Schedule schedule = plan.schedule();
+        Duration stop = schedule.loadStart().plus(length);
+        return scenario.workload(plan.load().startingAt(schedule.loadStart()).until(stop))
+                .duration(stop.plus(schedule.deadline()));
+    }
+}

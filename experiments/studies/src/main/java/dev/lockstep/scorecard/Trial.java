@@ -1,0 +1,81 @@
+package dev.lockstep.scorecard;
+
+import dev.lockstep.host.Observer;
+import dev.lockstep.measure.LatencyHistogram;
+import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.scenario.Violation;
+import dev.lockstep.store.Capsule;
+import dev.lockstep.sweep.Cell;
+import dev.lockstep.sweep.SweepRun;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import org.jspecify.annotations.Nullable;
+
+/** The runs of one protocol in one experiment with one seed, and the values that they yield. Used by one thread at a time. */
+final class Trial {
+
+    static final String CHECK_FAILED = "check failed";
+    static final String NO_SUCCESS = "no operation succeeded";
+
+    final Contender contender;
+    final long seed;
+    final List<SweepRun> runs = new ArrayList<>();
+    final Map<Criterion, Double> values = new LinkedHashMap<>();
+    /** Why a criterion has no value. */
+    final Map<Criterion, String> absent = new LinkedHashMap<>();
+
+    /** The criteria whose true value may be higher. */
+    final List<Criterion> lowerBounds = new ArrayList<>();
+
+    final List<CapacityExperiment.Step> curve = new ArrayList<>();
+    final List<String> notes = new ArrayList<>();
+    LatencyHistogram staleness = LatencyHistogram.empty();
+    /** Whether the runs count towards the verdict. They do not if the protocol guarantees nothing under their fault. */
+    boolean isChecked = true;
+
+    /** A run on real threads has no capsule. */
+    @Nullable
+    Violation realViolation;
+
+    Trial(Contender contender, long seed) {
+        this.contender = contender;
+        this.seed = seed;
+    }
+
+    /** A scenario of this protocol, named after the experiment. */
+    ScenarioBuilder scenario(String experiment) {
+        return contender.scenario().toBuilder().name(contender.name() + "-" + experiment);
+    }
+
+    RunResult run(Scenario scenario, Observer... observers) {
+        Run run = Runner.prepare(scenario, seed, List.of(observers));
+        RunResult result = run.execute((nowNanos, endNanos, events) -> {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new CancellationException("the scorecard was stopped");
+            }
+        });
+        Cell cell = Cell.of(0, Map.of("name", scenario.name()), scenario);
+        Capsule capsule = result.held() ? null : Capsule.of(run, result);
+        runs.add(new SweepRun(0, cell, result, run.resolvedFaults(), capsule, 0));
+        return result;
+    }
+
+    void put(Criterion criterion, @Nullable Number value, String whyAbsent) {
+        if (value == null) {
+            absent.put(criterion, whyAbsent);
+        } else {
+            values.put(criterion, value.doubleValue());
+        }
+    }
+
+    void omit(List<Criterion> criteria, String reason) {
+        criteria.forEach(criterion -> absent.put(criterion, reason));
+    }
+}

@@ -1,0 +1,78 @@
+package dev.lockstep.scorecard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.KeyValueOperation.Get;
+import dev.lockstep.protocol.KeyValueOperation.Put;
+import dev.lockstep.protocol.Outcome;
+import dev.lockstep.protocol.Value;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+
+/** The fault lasts from 9 s to 19 s, the load until 29 s, and the deadline is 1 s. */
+class ClientAuditTest {
+
+    private static final double READ_BACK = 35;
+
+    private final ClientAudit audit = new ClientAudit(new Schedule(Duration.ofSeconds(2)), true);
+    private long nextId;
+
+    @Test
+    void lateUnansweredAndForgedOperationsAreNotServed() {
+        put("a", 10, 10.5);
+        put("b", 10, 11.5);
+        audit.observe(nanos(12), 0, new ClientEvent.Invoked(nextId++, new Get("a")));
+        get("a", "forged", 13);
+        get("a", null, 14);
+        assertThat(audit.servedShare()).isEqualTo(2 / 5.0);
+        assertThat(audit.forgedShare()).isEqualTo(1 / 2.0);
+    }
+
+    @Test
+    void lostWritesAreUnknownUntilEveryAcknowledgedWriteIsReadBack() {
+        put("a", 7, 7.1);
+        put("b", 8, 8.1);
+        get("a", "a", READ_BACK);
+        assertThat(audit.lostWrites()).isNull();
+        get("b", null, READ_BACK);
+        assertThat(audit.lostWrites()).isOne();
+    }
+
+    @Test
+    void convergenceEndsAtTheLastReadThatMissedAWriteWhichWasNotLost() {
+        put("late", 10, 10.1);
+        put("lost", 10, 10.1);
+        get("late", null, 21.5);
+        get("lost", null, 28);
+        get("late", "late", READ_BACK);
+        get("lost", null, READ_BACK);
+        assertThat(audit.convergenceSeconds()).isEqualTo(2.5);
+    }
+
+    @Test
+    void convergenceIsUnknownIfReadsAreStaleToTheEndOfTheLoad() {
+        put("a", 10, 10.1);
+        get("a", null, 28.5);
+        get("a", "a", 28.9);
+        assertThat(audit.convergenceSeconds()).isNull();
+    }
+
+    private void put(String key, double from, double to) {
+        succeed(new Put(key, Value.of(key)), Outcome.DONE, from, to);
+    }
+
+    private void get(String key, String result, double at) {
+        succeed(new Get(key), new Outcome(true, result == null ? null : Value.of(result)), at, at + 0.01);
+    }
+
+    private void succeed(KeyValueOperation operation, Outcome outcome, double from, double to) {
+        audit.observe(nanos(from), 0, new ClientEvent.Invoked(nextId, operation));
+        audit.observe(nanos(to), 0, new ClientEvent.Succeeded(nextId++, outcome));
+    }
+
+    private static long nanos(double seconds) {
+        return Math.round(seconds * 1e9);
+    }
+}

@@ -1,0 +1,62 @@
+package dev.lockstep.scorecard;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.pbft.PbftOptions;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.scenario.Scenario;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ScorecardBuilderTest {
+
+    @Test
+    void everyProtocolGetsTheEnvironmentAndOnlyItsOwnGetsTheOptions() {
+        Scenario environment = Scenario.fromYaml("""
+                protocol: raft
+                nodes: 7
+                options: {electionTimeoutMin: 3s, electionTimeoutMax: 6s}
+                network: {loss: 0.01}
+                workload: {openLoop: {rate: 70}}
+                faults: [{crash: {node: leader, at: 5s}}]
+                """);
+        ScorecardPlan plan = new ScorecardBuilder(List.of("pbft", "raft"))
+                .environment(environment)
+                .build();
+
+        assertThat(plan.contenders()).map(Contender::scenario).allSatisfy(scenario -> {
+            assertThat(scenario.network()).isEqualTo(environment.network());
+            assertThat(scenario.nodes()).isEqualTo(7);
+            assertThat(scenario.faults().size()).isZero();
+        });
+        assertThat(plan.contenders())
+                .map(contender -> contender.scenario().options())
+                .containsExactly(PbftOptions.DEFAULTS, environment.options());
+        assertThat(plan.rate()).isEqualTo(70);
+        assertThat(plan.schedule().faultLength()).isEqualTo(Duration.ofSeconds(5 * 6));
+        assertThat(plan.notes()).containsExactly("the scorecard does not use the scenario's faults");
+    }
+
+    @Test
+    void twoToleratedFaultsTakeFiveSevenAndThreeNodes() {
+        ScorecardPlan plan = new ScorecardBuilder(List.of("raft", "pbft", "gossip"))
+                .tolerating(2)
+                .build();
+        assertThat(plan.contenders())
+                .map(contender -> contender.scenario().nodes())
+                .containsExactly(5, 7, 3);
+    }
+
+    @Test
+    void anEnvironmentWithGroupsContributesOneOfThem() {
+        Scenario environment =
+                Scenario.builder("raft").nodes(50).clients(20).groups(10).build();
+        ScorecardPlan plan = new ScorecardBuilder(List.of("raft", "pbft"))
+                .environment(environment)
+                .build();
+        assertThat(plan.contenders().get(1).scenario().cluster()).isEqualTo(new Cluster(5, 2));
+        assertThat(plan.rate()).isEqualTo(100);
+        assertThat(plan.notes()).singleElement().asString().contains("one of the scenario's groups");
+    }
+}
