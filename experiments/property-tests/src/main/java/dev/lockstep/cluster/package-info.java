@@ -3,6 +3,8 @@
  *
  * <p>Start with {@link dev.lockstep.cluster.TestCluster}. {@link dev.lockstep.cluster.ClusterTest} repeats a JUnit test over
  * seeds.
+ *
+ * <p>Its types are for users.
  */
 @NullMarked
 package dev.lockstep.cluster;
