@@ -207,7 +207,10 @@ public final class ScorecardReport {
             addPair(table, fault.label(), Criterion.SERVED.under(fault), Criterion.RECOVERY.under(fault));
         }
         addRow(table, Criterion.FORGED_READS.under(Disruption.BYZANTINE_LEADER), "  forged reads (%)");
-        result.criteria(Section.CONSISTENCY).forEach(criterion -> addRow(table, criterion));
+        addRow(table, Criterion.STALE_READS);
+        addRow(table, Criterion.STALENESS_P99);
+        addRow(table, Criterion.LOST_WRITES);
+        addRow(table, Criterion.CONVERGENCE);
         return table;
     }
 

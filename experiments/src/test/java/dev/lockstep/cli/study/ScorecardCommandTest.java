@@ -35,7 +35,7 @@ class ScorecardCommandTest {
         assertThat(output.out)
                 .containsPattern("majority partition +0 %, .* 100 %, 0 s")
                 .containsPattern("leader crash +\\d[^,]*, 1\\.\\d")
-                .containsPattern("p50 staleness \\(ms\\) +no stale reads")
+                .containsPattern("p99 staleness \\(ms\\) +no stale reads")
                 .contains("gossip has the lowest median latency", "raft stops", "raft had no stale read")
                 .contains("not checked: linearizability of gossip; Byzantine runs of raft, gossip");
         String html = Files.readString(directory.resolve("scorecard.html"));

@@ -21,7 +21,8 @@ public record Criterion(String name, String label, String unit) {
     public static final Criterion MESSAGES = new Criterion("messagesPerOperation", "messages per operation", "");
     public static final Criterion BYTES = new Criterion("bytesPerOperation", "bytes per operation", "");
     public static final Criterion FSYNCS = new Criterion("fsyncsPerOperation", "fsyncs per operation", "");
-    public static final Criterion STATE = new Criterion("storedBytesPerNode", "bytes on disk per node", "");
+    public static final Criterion DISK_STATE = new Criterion("storedBytesPerNode", "bytes on disk per node", "");
+    public static final Criterion MEMORY_STATE = new Criterion("memoryBytesPerNode", "bytes in memory per node", "");
 
     public static final Criterion STALE_READS = new Criterion(StaleReads.SHARE, "stale reads", PERCENT);
     public static final Criterion STALENESS_P50 = new Criterion(StaleReads.P50, "p50 staleness", "ms");

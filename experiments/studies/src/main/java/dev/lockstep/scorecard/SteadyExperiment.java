@@ -2,12 +2,18 @@ package dev.lockstep.scorecard;
 
 import dev.lockstep.measure.StaleReads;
 import dev.lockstep.metric.MetricValues;
+import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalDouble;
+import java.util.stream.IntStream;
 
 /** Measures latency, cost and stale reads at the environment's load, without faults. */
 final class SteadyExperiment {
@@ -19,7 +25,8 @@ final class SteadyExperiment {
             Criterion.MESSAGES,
             Criterion.BYTES,
             Criterion.FSYNCS,
-            Criterion.STATE);
+            Criterion.DISK_STATE,
+            Criterion.MEMORY_STATE);
     static final List<Criterion> STALENESS =
             List.of(Criterion.STALE_READS, Criterion.STALENESS_P50, Criterion.STALENESS_P99);
 
@@ -34,14 +41,16 @@ final class SteadyExperiment {
                 .checks(trial.contender.checks())
                 .build();
         StaleReads staleReads = new StaleReads();
-        RunResult result = trial.run(scenario, staleReads);
+        Run run = Runner.prepare(scenario, trial.seed, List.of(staleReads));
+        RunResult result = trial.run(run);
         if (!result.held() || result.operations().succeeded() == 0) {
             String reason = result.held() ? Trial.NO_SUCCESS : Trial.CHECK_FAILED;
             trial.omit(COSTS, reason);
             trial.omit(STALENESS, reason);
             return;
         }
-        Map<String, Number> metrics = MetricValues.of(result);
+        Map<String, Number> metrics = new HashMap<>(MetricValues.of(result));
+        memoryBytesPerNode(run).ifPresent(bytes -> metrics.put(Criterion.MEMORY_STATE.name(), bytes));
         COSTS.forEach(criterion -> trial.put(criterion, metrics.get(criterion.name()), "not measured"));
         String whyNot = metrics.containsKey(StaleReads.SHARE) ? "no stale reads" : "n/a: no reads examined";
         STALENESS.forEach(criterion -> trial.put(criterion, metrics.get(criterion.name()), whyNot));
@@ -50,6 +59,14 @@ final class SteadyExperiment {
             trial.notes.add(trial.contender.name() + " does not sustain the offered load, so its latency and costs"
                     + " are those of the operations that succeeded");
         }
+    }
+
+    private static OptionalDouble memoryBytesPerNode(Run run) {
+        return IntStream.range(0, run.scenario().nodes())
+                .mapToObj(node -> StateSize.of(run.simulation().node(node)))
+                .filter(Objects::nonNull)
+                .mapToLong(Long::longValue)
+                .average();
     }
 
     /** Measures latency and messages of another cluster under the same load, in a shorter run. */

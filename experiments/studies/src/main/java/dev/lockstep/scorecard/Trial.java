@@ -55,7 +55,11 @@ final class Trial {
     }
 
     RunResult run(Scenario scenario, Observer... observers) {
-        Run run = Runner.prepare(scenario, seed, List.of(observers));
+        return run(Runner.prepare(scenario, seed, List.of(observers)));
+    }
+
+    RunResult run(Run run) {
+        Scenario scenario = run.scenario();
         RunResult result = run.execute((nowNanos, endNanos, events) -> {
             if (Thread.currentThread().isInterrupted()) {
                 throw new CancellationException("the scorecard was stopped");
