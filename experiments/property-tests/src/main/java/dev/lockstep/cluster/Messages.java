@@ -28,8 +28,12 @@ public final class Messages {
     private final String text;
     private final List<String> kinds;
 
-    /** A message with its sender and receiver. */
-    public record Envelope(int from, int to, Message message) {}
+    /**
+     * A message with its sender and receiver.
+     *
+     * @param message the protocol's own object: the body of a {@link QuorumRpc} message, or a hosted library's message
+     */
+    public record Envelope(int from, int to, Object message) {}
 
     Messages(TestCluster cluster) {
         this(cluster, arrival -> true, "messages", List.of());
@@ -142,7 +146,7 @@ public final class Messages {
     }
 
     private static Envelope envelope(Arrival arrival) {
-        return new Envelope(arrival.from(), arrival.to(), arrival.message());
+        return new Envelope(arrival.from(), arrival.to(), payload(arrival.message()));
     }
 
     private static Object as(Class<?> type, Message message) {

@@ -155,13 +155,16 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
         return roles.leader(group);
     }
 
-    /** Waits until another replica leads the group of this one, and returns its id. */
+    /**
+     * Waits until another replica leads the group of this one, and returns its id. Some protocols, such as PBFT, replace their
+     * leader only while an operation is pending.
+     */
     public int awaitLeaderOtherThan(int node) {
         int group = roles.groupOf(requireNode(node));
-        await("no leader other than node " + node + " was elected", () -> {
-            int leader = roles.leader(group);
-            return leader >= 0 && leader != node;
-        });
+        if (!advance(() -> roles.leader(group) >= 0 && roles.leader(group) != node, timeLimit)) {
+            throw error("no leader other than node " + node + " was elected within " + DurationText.format(timeLimit)
+                    + " of virtual time; some protocols replace their leader only while an operation is pending");
+        }
         return roles.leader(group);
     }
 

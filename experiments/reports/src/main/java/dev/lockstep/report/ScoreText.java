@@ -1,12 +1,14 @@
 package dev.lockstep.report;
 
+import com.google.common.primitives.Ints;
 import dev.lockstep.data.FigureText;
 import dev.lockstep.scorecard.Criterion;
 import dev.lockstep.scorecard.Score;
 import dev.lockstep.sweep.Estimate;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
-/** The cells of a scorecard as text. */
+/** The cells of a scorecard as text. Fractions become percentages. */
 final class ScoreText {
 
     private static final int DIGITS = 3;
@@ -15,39 +17,26 @@ final class ScoreText {
 
     private ScoreText() {}
 
-    /** The mean and its interval, or the reason why there is none. Fractions become percentages. */
+    /** The mean and its interval, or the reason why there is none. */
     static String of(Score score) {
-        return of(score, "", DIGITS);
+        return of(score, score.estimate(), "");
     }
 
     static String withUnit(Score score) {
-        return of(score, unit(score), DIGITS);
+        return of(score, score.estimate(), unit(score));
     }
 
-    /** With its unit and a digit less, for a cell that holds two scores. */
-    static String brief(Score score) {
-        return of(score, unit(score), DIGITS - 1);
-    }
-
-    private static String unit(Score score) {
-        String unit = score.criterion().unit();
-        return unit.isEmpty() ? "" : " " + unit;
-    }
-
-    private static String of(Score score, String unit, int digits) {
+    /** The mean and its unit, for a cell that has no room for the interval. */
+    static String meanOnly(Score score) {
         Estimate estimate = score.estimate();
-        if (estimate == null) {
-            return score.whyAbsent();
-        }
-        String missing = score.isComplete()
-                ? ""
-                : " (" + score.whyAbsent() + " in "
-                        + (score.seeds() - score.values().size()) + " of " + score.seeds() + ")";
-        int finest = score.criterion().unit().equals("s") ? -SECONDS_DECIMALS : -MOST_DECIMALS;
-        return (score.isLowerBound() ? ">= " : "")
-                + of(estimate, scale(score.criterion()), digits, finest)
-                + unit
-                + missing;
+        return of(
+                score,
+                estimate == null ? null : new Estimate(estimate.runs(), estimate.mean(), null, null),
+                unit(score));
+    }
+
+    static String of(Estimate ratio) {
+        return of(ratio, 1, MOST_DECIMALS);
     }
 
     /** The factor from stored to displayed values. */
@@ -55,28 +44,35 @@ final class ScoreText {
         return criterion.unit().equals(Criterion.PERCENT) ? 100 : 1;
     }
 
-    static String of(Estimate ratio) {
-        return of(ratio, 1, DIGITS, -MOST_DECIMALS);
+    private static String unit(Score score) {
+        String unit = score.criterion().unit();
+        return unit.isEmpty() ? "" : " " + unit;
     }
 
-    /** Rounds to significant digits, but keeps none below the second digit of the interval, which is omitted if it rounds to 0. */
-    private static String of(Estimate estimate, double scale, int digits, int finest) {
+    private static String of(Score score, @Nullable Estimate estimate, String unit) {
+        if (estimate == null) {
+            return score.whyAbsent();
+        }
+        int absent = score.seeds() - score.values().size();
+        int decimals = score.criterion().unit().equals("s") ? SECONDS_DECIMALS : MOST_DECIMALS;
+        return (score.isLowerBound() ? ">= " : "")
+                + of(estimate, scale(score.criterion()), decimals)
+                + unit
+                + (absent == 0 ? "" : " (" + score.whyAbsent() + " in " + absent + " of " + score.seeds() + ")");
+    }
+
+    /** Three significant digits, but none below the second digit of the interval, which is omitted if it rounds to 0. */
+    private static String of(Estimate estimate, double scale, int mostDecimals) {
         double mean = scale * estimate.mean();
         double halfWidth = scale * Objects.requireNonNullElse(estimate.halfWidth(), 0.0);
-        if (Math.max(Math.abs(mean), halfWidth) < Math.pow(10, finest) / 2) {
+        double size = Math.max(Math.abs(mean), halfWidth);
+        if (size < Math.pow(10, -mostDecimals) / 2) {
             return "0";
         }
-        int place = magnitude(Math.max(Math.abs(mean), halfWidth)) - (digits - 1);
-        if (halfWidth > 0) {
-            place = Math.max(place, magnitude(halfWidth) - 1);
-        }
-        place = Math.max(place, finest);
+        int ofInterval = halfWidth > 0 ? magnitude(halfWidth) - 1 : -mostDecimals;
+        int place = Ints.max(magnitude(size) - (DIGITS - 1), ofInterval, -mostDecimals);
         boolean isExact = Math.round(halfWidth / Math.pow(10, place)) == 0;
-        if (!isExact && estimate.isCut() && digits == DIGITS) {
-            int last = place;
-            return estimate.text(value -> rounded(scale * value, last));
-        }
-        return rounded(mean, place) + (isExact ? "" : " ± " + rounded(halfWidth, place));
+        return isExact ? rounded(mean, place) : estimate.text(value -> rounded(scale * value, place));
     }
 
     private static int magnitude(double value) {

@@ -158,15 +158,17 @@ public final class ScorecardReport {
     }
 
     private String legend() {
-        return "means ± 95 % confidence intervals; for each fault: operations served within "
-                + DurationText.format(plan.schedule().deadline()) + ", time to recover";
+        return "± is the 95 % confidence interval. Faults, at " + FigureText.significant(plan.faultRate(), 3)
+                + " op/s: mean served within "
+                + DurationText.format(plan.schedule().deadline()) + ", mean time to recover";
     }
 
     private String method(Section section) {
         Schedule schedule = plan.schedule();
         return switch (section) {
             case PERFORMANCE ->
-                "Values are means over the seeds ± 95 % confidence intervals. Closed-loop clients double their operations"
+                "Values are means over the seeds ± 95 % confidence intervals. " + plan.saturatingClients()
+                        + " closed-loop clients double their operations"
                         + " in flight until throughput peaks. The other rows are from "
                         + DurationText.format(schedule.steadyLength()) + " of the steady load. CPU, messages, bytes and"
                         + " fsyncs are totals over the cluster.";
@@ -240,7 +242,7 @@ public final class ScorecardReport {
                 table,
                 label,
                 column -> Stream.of(first, second)
-                        .map(criterion -> ScoreText.brief(column.score(criterion)))
+                        .map(criterion -> ScoreText.meanOnly(column.score(criterion)))
                         .distinct()
                         .collect(Collectors.joining(", ")));
     }

@@ -82,6 +82,7 @@ final class TradeOffs {
         }
         List<String> best = new ArrayList<>(List.of(ranked.get(0).name()));
         List<String> behind = new ArrayList<>();
+        List<String> outranked = new ArrayList<>();
         for (ProtocolScores other : ranked.subList(1, ranked.size())) {
             Estimate ratio = lead.apply(other);
             if (ratio == null) {
@@ -89,15 +90,15 @@ final class TradeOffs {
             }
             Double low = ratio.low();
             if (low != null && low > 1 && ratio.mean() >= SMALLEST_RATIO) {
+                outranked.add(other.name());
                 behind.add(clause.apply(ScoreText.of(ratio), other.name()));
             } else {
                 best.add(other.name());
             }
         }
         if (best.size() > 1) {
-            String others =
-                    behind.isEmpty() ? "" : " " + best.get(0) + " leads the rest" + separator + and(behind) + ".";
-            return "These seeds do not show which of " + and(best) + " has the " + superlative + "." + others;
+            String tie = "These seeds do not show which of " + and(best) + " has the " + superlative + ".";
+            return behind.isEmpty() ? tie : tie + " It is not " + String.join(" or ", outranked) + ".";
         }
         return best.get(0) + " has the " + superlative + separator + and(behind) + ".";
     }

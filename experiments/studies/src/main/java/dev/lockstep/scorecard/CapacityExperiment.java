@@ -9,7 +9,6 @@ import dev.lockstep.workload.Workload;
 import dev.lockstep.workload.Workloads;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -75,8 +74,10 @@ final class CapacityExperiment {
 
     /** Measures the curve and the peak throughput of the contender's own cluster. */
     static void run(ScorecardPlan plan, Trial trial) {
-        CapacityExperiment experiment =
-                new CapacityExperiment(plan, trial, trial.scenario("load").build());
+        CapacityExperiment experiment = new CapacityExperiment(
+                plan,
+                trial,
+                trial.scenario("load").clients(plan.saturatingClients()).build());
         trial.curve.addAll(experiment.climb(false));
         experiment.record(Criterion.THROUGHPUT, trial.curve);
     }
@@ -86,13 +87,11 @@ final class CapacityExperiment {
      * the most expensive measurement of all.
      */
     static void scale(ScorecardPlan plan, Trial trial, int nodes) {
-        // every replica gets a client, in case clients stay with one
-        int clients = Math.max(trial.contender.scenario().clients(), Collections.max(plan.sizes()));
         Scenario cluster;
         try {
             cluster = trial.scenario("nodes-" + nodes)
                     .nodes(nodes)
-                    .clients(clients)
+                    .clients(plan.saturatingClients())
                     .build();
         } catch (IllegalArgumentException rejected) {
             trial.omit(SCALING.stream().map(criterion -> criterion.at(nodes)).toList(), "n/a: size rejected");

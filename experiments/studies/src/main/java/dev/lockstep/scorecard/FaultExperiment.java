@@ -28,12 +28,7 @@ final class FaultExperiment {
     static final List<Criterion> AVAILABILITY = List.of(Criterion.SERVED, Criterion.RECOVERY);
     static final List<Criterion> CONSISTENCY = List.of(Criterion.LOST_WRITES, Criterion.CONVERGENCE);
 
-    /** Operations per second. More would add little precision, because outages vary more between seeds. */
-    private static final double HIGHEST_RATE = 100;
-
-    /** Keeps the cost of a run independent of the timeouts that its length follows. */
-    private static final double MOST_OPERATIONS = 10_000;
-
+    private static final String NO_EFFECT = "fault had no effect";
     private static final long KIND = ContentHash.hash("scorecard operation");
     private static final long KEY = ContentHash.hash("scorecard key");
     private static final double MICROS_PER_SECOND = 1e6;
@@ -42,7 +37,6 @@ final class FaultExperiment {
     private final Schedule schedule;
     private final Trial trial;
     private final Disruption disruption;
-    private final double loadSeconds;
     private final double rate;
     private final boolean canAudit;
 
@@ -51,8 +45,7 @@ final class FaultExperiment {
         this.schedule = plan.schedule();
         this.trial = trial;
         this.disruption = disruption;
-        this.loadSeconds = schedule.loadStop().minus(schedule.loadStart()).toMillis() / 1e3;
-        this.rate = Math.min(Math.min(plan.rate(), HIGHEST_RATE), MOST_OPERATIONS / loadSeconds);
+        this.rate = plan.faultRate();
         this.canAudit = plan.allSupport(OperationKind.GET) && plan.allSupport(OperationKind.PUT);
     }
 
@@ -83,14 +76,17 @@ final class FaultExperiment {
             trial.omit(criteria(disruption), Trial.CHECK_FAILED);
         } else if (result.operations().succeeded() == 0) {
             trial.omit(criteria(disruption), Trial.NO_SUCCESS);
-        } else if (result.faultImpacts().isEmpty()) {
-            trial.omit(criteria(disruption), "fault had no effect");
         } else {
-            record(audit);
+            recordAvailability(audit, !result.faultImpacts().isEmpty());
+            recordConsistency(audit, !result.faultImpacts().isEmpty());
         }
     }
 
-    private void record(ClientAudit audit) {
+    private void recordAvailability(ClientAudit audit, boolean hadEffect) {
+        if (!hadEffect) {
+            AVAILABILITY.forEach(criterion -> put(criterion, null, NO_EFFECT));
+            return;
+        }
         put(Criterion.SERVED, audit.servedShare(), "no operations");
         put(
                 Criterion.RECOVERY,
@@ -98,13 +94,20 @@ final class FaultExperiment {
                 audit.isThroughputLost()
                         ? "not in " + DurationText.format(schedule.faultLength().plus(schedule.afterFault()))
                         : "not measured");
+    }
+
+    /** A benign fault without effect still counts towards the totals: it lost nothing. */
+    private void recordConsistency(ClientAudit audit, boolean hadEffect) {
         if (!canAudit) {
             audited(disruption).forEach(criterion -> put(criterion, null, "n/a: needs get and put"));
         } else if (Disruption.BENIGN.contains(disruption)) {
             put(Criterion.LOST_WRITES, audit.lostWrites(), "read-back failed");
             put(Criterion.CONVERGENCE, audit.convergenceSeconds(), "not observed");
         } else {
-            put(Criterion.FORGED_READS, audit.forgedShare(), "no read succeeded");
+            put(
+                    Criterion.FORGED_READS,
+                    hadEffect ? audit.forgedShare() : null,
+                    hadEffect ? "no read succeeded" : NO_EFFECT);
         }
     }
 
@@ -138,7 +141,7 @@ final class FaultExperiment {
     private Trace auditedLoad() {
         StringBuilder csv = new StringBuilder("at_us,kind,key\n");
         int keys = 0;
-        for (int i = 0; i < rate * loadSeconds; i++) {
+        for (int i = 0; i < rate * schedule.loadSeconds(); i++) {
             boolean isPut = keys == 0 || Draws.happens(Mix.key(trial.seed, KIND, i, 0, 0), 0.5);
             long key = isPut ? keys++ : Draws.below(Mix.key(trial.seed, KEY, i, 0, 0), keys);
             addRow(csv, i / rate, isPut ? "put" : "get", key);

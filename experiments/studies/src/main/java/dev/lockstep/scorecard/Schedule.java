@@ -56,6 +56,10 @@ public record Schedule(Duration unit) {
         return healed().plus(afterFault());
     }
 
+    double loadSeconds() {
+        return loadStop().minus(loadStart()).toMillis() / 1e3;
+    }
+
     /** When all keys are read again, after a quiet period. */
     Duration readBack() {
         return loadStop().plus(units(3));

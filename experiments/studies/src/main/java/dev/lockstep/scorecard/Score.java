@@ -31,7 +31,8 @@ public record Score(
     }
 
     Score without(String reason) {
-        return new Score(criterion, values, whyAbsent.isEmpty() ? reason : whyAbsent, seeds + 1, isLowerBound);
+        boolean replaces = whyAbsent.isEmpty() || reason.equals(Trial.CHECK_FAILED);
+        return new Score(criterion, values, replaces ? reason : whyAbsent, seeds + 1, isLowerBound);
     }
 
     Score asLowerBound() {
@@ -43,10 +44,10 @@ public record Score(
         return seeds > 0 && values.size() == seeds;
     }
 
-    /** The mean with its 95 % confidence interval, or null if no seed has a value. */
+    /** The mean with its 95 % confidence interval, or null if no seed has a value or a check failed with one. */
     public @Nullable Estimate estimate() {
         boolean isFraction = criterion.unit().equals(Criterion.PERCENT);
-        return values.isEmpty()
+        return values.isEmpty() || whyAbsent.equals(Trial.CHECK_FAILED)
                 ? null
                 : Estimate.ofMetric(
                         isFraction ? Metric.Unit.FRACTION : Metric.Unit.NUMBER, statistics(values.values()));

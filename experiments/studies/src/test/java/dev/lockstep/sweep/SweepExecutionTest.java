@@ -93,7 +93,10 @@ class SweepExecutionTest {
                 RunFigures.LATENCY_DEGRADATION,
                 "outageMaxSeconds",
                 "recoveryMaxSeconds",
-                "peakRecoverySeconds"));
+                "peakRecoverySeconds",
+                "staleReadShare",
+                "stalenessP50Millis",
+                "stalenessP99Millis"));
         assertThat(cell.measures().keySet()).containsExactlyElementsOf(expected);
     }
 
