@@ -13,9 +13,11 @@ import java.util.stream.Stream;
 /** A file of Jupyter, format 4: cells with text or code, and what came of executing them. */
 record Notebook(String name, JsonNode root) {
 
+    private static final Path DIRECTORY = Path.of("..", "notebooks");
+
     /** The notebooks of the project. */
     static Stream<Notebook> all() throws IOException {
-        try (Stream<Path> files = Files.list(Path.of("..", "notebooks"))) {
+        try (Stream<Path> files = Files.list(DIRECTORY)) {
             return files
                     .filter(file -> file.toString().endsWith(".ipynb"))
                     .sorted()
@@ -23,6 +25,11 @@ record Notebook(String name, JsonNode root) {
                     .toList()
                     .stream();
         }
+    }
+
+    /** The notebook of the project with this file name. */
+    static Notebook named(String name) {
+        return read(DIRECTORY.resolve(name));
     }
 
     /** A notebook with these cells of code. */

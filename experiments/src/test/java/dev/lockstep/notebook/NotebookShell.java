@@ -24,6 +24,8 @@ final class NotebookShell implements AutoCloseable {
 
     NotebookShell() {
         shell.addToClasspath(System.getProperty("java.class.path"));
+        // the Jupyter kernel predefines this method; here it prints what would be displayed
+        evaluate("void display(String type, Object content) { System.out.println(type + \" \" + content); }");
     }
 
     /**

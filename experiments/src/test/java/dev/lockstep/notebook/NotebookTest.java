@@ -30,21 +30,68 @@ class NotebookTest {
     }
 
     @Test
-    void theFirstSimulationRunsAndShowsItsPictures() throws IOException {
-        Notebook notebook = notebooks()
-                .filter(each -> each.name().equals("first-simulation.ipynb"))
-                .findFirst()
-                .orElseThrow();
+    void everyNotebookIsExecutedByATestOfThisClass() throws IOException {
+        assertThat(notebooks().map(Notebook::name))
+                .as("add a test that runs the new notebook, and then list it here")
+                .containsExactly(
+                        "failing-seed.ipynb",
+                        "first-simulation.ipynb",
+                        "real-threads.ipynb",
+                        "sweep-pictures.ipynb",
+                        "three-protocols.ipynb");
+    }
+
+    @Test
+    void theThreeProtocolsHaveTheMessageDelaysThatTheTextStates() {
+        String delaysPerOperation = """
+                for (String protocol : protocols) {
+                    var median = result.where("protocol", protocol).where("delay", 50).estimate(Metrics.LATENCY_P50);
+                    System.out.println(protocol + " takes " + Math.round(median.mean() / 50));
+                }""";
+
+        List<Output> outputs = NotebookShell.run(
+                Notebook.named("three-protocols.ipynb").withCellBehind("XYChart chart =", delaysPerOperation));
+
+        assertThat(charts(outputs)).isEqualTo(1);
+        assertThat(printed(outputs)).contains("leader crash", "gossip takes 2", "raft takes 4", "pbft takes 5");
+    }
+
+    @Test
+    void aFailingSeedIsReplayedShrunkExplainedAndFixed() {
+        List<Output> outputs = NotebookShell.run(Notebook.named("failing-seed.ipynb"));
+
+        assertThat(printed(outputs))
+                .containsSubsequence(
+                        "violation of reads-are-current",
+                        "reproduced: true",
+                        "steps left",
+                        "the clock of node 0 runs 50 % slow",
+                        "reads-are-current is violated",
+                        "text/html <iframe",
+                        "10 runs with ReadIndex: PASSED");
+    }
+
+    @Test
+    void aScenarioRunsInVirtualTimeAndOnRealThreads() {
+        List<Output> outputs = NotebookShell.run(Notebook.named("real-threads.ipynb"));
+
+        assertThat(charts(outputs)).isEqualTo(1);
+        assertThat(printed(outputs))
+                .contains("simulated: checks PASSED", "real threads: checks", "latency p99")
+                .doesNotContain("FAILED");
+    }
+
+    @Test
+    void theFirstSimulationRunsAndShowsItsPictures() {
+        Notebook notebook = Notebook.named("first-simulation.ipynb");
         // a twentieth of the load makes it quick
         String fewerOperations =
                 "scenario = ScenarioTree.of(scenario).with(List.of(\"workload.openLoop.rate=100\")).bind();";
 
         List<Output> outputs = NotebookShell.run(notebook.withCellBehind("Scenario scenario =", fewerOperations));
 
-        assertThat(outputs)
-                .filteredOn(output -> output.value().startsWith("BufferedImage@"))
-                .hasSize(4);
-        String printed = outputs.stream().map(Output::printed).collect(Collectors.joining());
+        assertThat(charts(outputs)).isEqualTo(4);
+        String printed = printed(outputs);
         assertThat(printed).contains("all checks held", "leads in term 1");
         List<String> fingerprints = printed.lines()
                 .filter(line -> line.startsWith("seed "))
@@ -55,17 +102,12 @@ class NotebookTest {
     }
 
     @Test
-    void thePicturesOfASweepAreDrawnFromItsFile() throws IOException {
-        Notebook notebook = notebooks()
-                .filter(each -> each.name().equals("sweep-pictures.ipynb"))
-                .findFirst()
-                .orElseThrow();
+    void thePicturesOfASweepAreDrawnFromItsFile() {
+        Notebook notebook = Notebook.named("sweep-pictures.ipynb");
 
         List<Output> outputs = NotebookShell.run(notebook.withCellBehind("String seeds =", "seeds = \"1..2\";"));
 
-        assertThat(outputs)
-                .filteredOn(output -> output.value().startsWith("BufferedImage@"))
-                .hasSize(3);
+        assertThat(charts(outputs)).isEqualTo(3);
         assertThat(outputs).extracting(Output::printed).contains("24 runs\n");
     }
 
@@ -102,5 +144,15 @@ class NotebookTest {
         assertThatThrownBy(() -> NotebookShell.run(Notebook.ofCells("int f() { return g(); }")))
                 .isInstanceOf(AssertionError.class)
                 .hasMessageContaining("RECOVERABLE");
+    }
+
+    private static long charts(List<Output> outputs) {
+        return outputs.stream()
+                .filter(output -> output.value().startsWith("BufferedImage@"))
+                .count();
+    }
+
+    private static String printed(List<Output> outputs) {
+        return outputs.stream().map(Output::printed).collect(Collectors.joining());
     }
 }
