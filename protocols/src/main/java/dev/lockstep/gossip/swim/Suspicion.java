@@ -2,12 +2,17 @@ package dev.lockstep.gossip.swim;
 
 import dev.lockstep.gossip.swim.SwimOptions.Lifeguard;
 import java.util.Arrays;
+import java.util.stream.IntStream;
 
 /**
  * One member that is suspected. With Lifeguard's dynamic suspicion its time shrinks with the logarithm of the number of
  * others that suspect it, too, from {@code maxFactor} times the plain one down to the plain one.
  */
 final class Suspicion {
+
+    /** Of the usual numbers of witnesses. On JDK 17, each strict logarithm is a native call. */
+    private static final double[] LOGARITHMS =
+            IntStream.range(0, 16).mapToDouble(StrictMath::log).toArray();
 
     private final int member;
     private final long beganNanos;
@@ -17,6 +22,7 @@ final class Suspicion {
     private final int[] by;
 
     private int suspecting = 1;
+    private long deadlineNanos;
 
     /**
      * Begins a suspicion.
@@ -32,6 +38,7 @@ final class Suspicion {
         this.longestNanos = (long) (shortestNanos * lifeguard.factor(members));
         this.by = new int[lifeguard.isConfirmed(members) ? lifeguard.confirmations() + 1 : 1];
         Arrays.fill(this.by, by);
+        this.deadlineNanos = computeDeadlineNanos();
     }
 
     int member() {
@@ -57,14 +64,24 @@ final class Suspicion {
             }
         }
         by[suspecting++] = another;
+        deadlineNanos = computeDeadlineNanos();
         return true;
     }
 
+    /** Only a confirmation changes it, and only to an earlier time. */
     long deadlineNanos() {
+        return deadlineNanos;
+    }
+
+    private long computeDeadlineNanos() {
         if (by.length == 1) {
             return beganNanos + shortestNanos;
         }
-        double progress = StrictMath.log(suspecting) / StrictMath.log(by.length);
+        double progress = log(suspecting) / log(by.length);
         return beganNanos + Math.max(shortestNanos, (long) (longestNanos - (longestNanos - shortestNanos) * progress));
+    }
+
+    private static double log(int count) {
+        return count < LOGARITHMS.length ? LOGARITHMS[count] : StrictMath.log(count);
     }
 }
