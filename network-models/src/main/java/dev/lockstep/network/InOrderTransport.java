@@ -32,6 +32,9 @@ import java.util.TreeMap;
  */
 final class InOrderTransport implements Transport {
 
+    /** An arrival in the past delays no later message. The margin is for real threads, whose sends are not ordered by time. */
+    private static final long EXPIRY_NANOS = 1_000_000_000;
+
     private final Line line;
     private final RoundTrips roundTrips;
     private final PairTable lastArrival = new PairTable();
@@ -46,6 +49,7 @@ final class InOrderTransport implements Transport {
 
     @Override
     public void carry(Transmission transmission, Flight flight) {
+        lastArrival.expireBefore(transmission.sentNanos() - EXPIRY_NANOS);
         line.pass(flight);
         if (flight.arrives()) {
             long atNanos = lastArrival.advance(flight.from(), flight.to(), flight.arrivalNanos());

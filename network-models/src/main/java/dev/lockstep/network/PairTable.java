@@ -5,7 +5,8 @@ import java.util.Arrays;
 
 /**
  * A time for each directed pair of nodes that has one: open addressing over primitive arrays, so that a large cluster of
- * which few pairs talk takes little memory, and asking allocates nothing.
+ * which few pairs talk takes little memory, and asking allocates nothing. Pairs whose time has expired are dropped whenever the
+ * table fills up, so its size follows the messages in flight and not the pairs that ever talked.
  */
 final class PairTable {
 
@@ -17,9 +18,22 @@ final class PairTable {
     /** The time of a pair that is held. */
     static final long HELD = Long.MIN_VALUE;
 
-    private long[] keys = filled(64);
-    private long[] values = new long[64];
+    private static final int FEWEST_SLOTS = 64;
+
+    private long[] keys = filled(FEWEST_SLOTS);
+    private long[] values = new long[FEWEST_SLOTS];
     private int used;
+    private long expiredBeforeNanos;
+
+    /** Guarantees that no time before this one will be passed in again, so that earlier ones are as good as {@link #NONE}. */
+    void expireBefore(long timeNanos) {
+        expiredBeforeNanos = timeNanos;
+    }
+
+    /** The number of pairs that it has room for. */
+    int capacity() {
+        return keys.length / 2;
+    }
 
     /** Raises the pair's time to at least this one and to more than it was, and returns it; HELD if the pair is held. */
     long advance(int from, int to, long atLeast) {
@@ -43,7 +57,7 @@ final class PairTable {
 
     /** Gives the pair a time, whatever it had. */
     void release(int from, int to, long timeNanos) {
-        // the slot first: a table that grows for it has other values
+        // the slot first: a table that is rebuilt for it has other values
         int slot = slotFor(from, to);
         values[slot] = timeNanos;
     }
@@ -63,7 +77,7 @@ final class PairTable {
         int slot = slotOf(key);
         if (keys[slot] == EMPTY) {
             if (2 * (used + 1) > keys.length) {
-                grow();
+                rebuild();
                 slot = slotOf(key);
             }
             used++;
@@ -84,18 +98,27 @@ final class PairTable {
         return slot;
     }
 
-    private void grow() {
+    /** Keeps the pairs that still matter, in a table that is at most a quarter full. */
+    private void rebuild() {
         long[] oldKeys = keys;
         long[] oldValues = values;
-        keys = filled(2 * oldKeys.length);
+        used = 0;
+        for (int i = 0; i < oldKeys.length; i++) {
+            used += matters(oldKeys[i], oldValues[i]) ? 1 : 0;
+        }
+        keys = filled(Math.max(FEWEST_SLOTS, Integer.highestOneBit(Math.max(1, 8 * used - 1))));
         values = new long[keys.length];
         for (int i = 0; i < oldKeys.length; i++) {
-            if (oldKeys[i] != EMPTY) {
+            if (matters(oldKeys[i], oldValues[i])) {
                 int slot = slotOf(oldKeys[i]);
                 keys[slot] = oldKeys[i];
                 values[slot] = oldValues[i];
             }
         }
+    }
+
+    private boolean matters(long key, long value) {
+        return key != EMPTY && (value == HELD || (value != NONE && value >= expiredBeforeNanos));
     }
 
     private static long[] filled(int length) {
