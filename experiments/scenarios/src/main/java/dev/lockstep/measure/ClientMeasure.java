@@ -1,7 +1,6 @@
 package dev.lockstep.measure;
 
 import com.google.common.collect.ImmutableSortedMap;
-import com.google.common.collect.Maps;
 import dev.lockstep.data.NameOrder;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
@@ -13,13 +12,15 @@ import dev.lockstep.protocol.Operation;
 import dev.lockstep.statistics.ObservationSeries;
 import dev.lockstep.statistics.SteadyState;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.HdrHistogram.Histogram;
-import org.HdrHistogram.IntCountsHistogram;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,11 +34,14 @@ public final class ClientMeasure implements Observer {
     /** More kinds of errors than these are counted together. */
     private static final int MOST_ERRORS = 100;
 
+    /** A histogram takes some 60 kB, so with more clients than this, each keeps its own packed. */
+    private static final int MOST_UNPACKED = 64;
+
     private final Cluster cluster;
     private final long fromNanos;
     private final OperationsUnderWay underWay = new OperationsUnderWay();
-    /** By client; null of one that got no answer, as there may be thousands and each takes tens of kilobytes. */
-    private final @Nullable IntCountsHistogram[] latencies;
+    /** By client. */
+    private final LatencyCounts[] latencies;
 
     private final SecondCounter successes = new SecondCounter();
     private final ObservationSeries series = new ObservationSeries();
@@ -69,7 +73,8 @@ public final class ClientMeasure implements Observer {
         this.intervals = new IntervalLatencies(until.toNanos());
         this.oneByOne = new AskedOneByOne(cluster.clients());
         this.phases = milestones == null ? null : new PhaseLatencies(milestones);
-        this.latencies = new IntCountsHistogram[cluster.clients()];
+        this.latencies = new LatencyCounts[cluster.clients()];
+        Arrays.setAll(latencies, client -> new LatencyCounts(cluster.clients() > MOST_UNPACKED));
     }
 
     @Override
@@ -124,7 +129,7 @@ public final class ClientMeasure implements Observer {
         }
         if (isSuccess) {
             succeeded++;
-            latenciesOf(client, endNanos - startNanos).recordValue(endNanos - startNanos);
+            latencies[client].add(endNanos - startNanos);
             series.add(endNanos, endNanos - startNanos);
             intervals.record(endNanos, endNanos - startNanos);
             if (phases != null) {
@@ -138,15 +143,6 @@ public final class ClientMeasure implements Observer {
             countError("abandoned: " + abandon.reason());
         }
         kinds.ended(cluster.replicas() + client, operation, completion, startNanos, endNanos, phases);
-    }
-
-    private IntCountsHistogram latenciesOf(int client, long latencyNanos) {
-        IntCountsHistogram known = latencies[client];
-        if (known == null) {
-            known = Histograms.around(latencyNanos);
-            latencies[client] = known;
-        }
-        return known;
     }
 
     private void countError(String kind) {
@@ -221,7 +217,7 @@ public final class ClientMeasure implements Observer {
      * @param groupOf the name of the group that a client belongs to, by its node id
      */
     public SortedMap<String, LatencySummary> latencyBy(IntFunction<String> groupOf) {
-        return ImmutableSortedMap.copyOf(Maps.transformValues(groups(groupOf), LatencySummary::of), NameOrder.INSTANCE);
+        return ImmutableSortedMap.copyOf(byGroup(groupOf, LatencySummary::of), NameOrder.INSTANCE);
     }
 
     /** Every latency over all clients, for plots. */
@@ -245,7 +241,7 @@ public final class ClientMeasure implements Observer {
      * @param groupOf the name of the group that a client belongs to, by its node id
      */
     public SortedMap<String, LatencyDistribution> distributionBy(IntFunction<String> groupOf) {
-        return ImmutableSortedMap.copyOf(Maps.transformValues(groups(groupOf), LatencyDistribution::of));
+        return ImmutableSortedMap.copyOf(byGroup(groupOf, LatencyDistribution::of));
     }
 
     /**
@@ -259,24 +255,26 @@ public final class ClientMeasure implements Observer {
 
     private Histogram total() {
         Histogram total = new Histogram(Histograms.DIGITS);
-        for (IntCountsHistogram ofClient : latencies) {
-            if (ofClient != null) {
-                total.add(ofClient);
-            }
+        for (LatencyCounts ofClient : latencies) {
+            ofClient.addTo(total);
         }
         return total;
     }
 
-    private Map<String, Histogram> groups(IntFunction<String> groupOf) {
-        Map<String, Histogram> groups = new TreeMap<>();
+    /** Summarizes one group at a time, because each client may be a group of its own. */
+    private <T> Map<String, T> byGroup(IntFunction<String> groupOf, Function<Histogram, T> summary) {
+        Map<String, List<LatencyCounts>> members = new TreeMap<>();
         for (int client = 0; client < latencies.length; client++) {
-            Histogram group = groups.computeIfAbsent(
-                    groupOf.apply(cluster.replicas() + client), name -> new Histogram(Histograms.DIGITS));
-            IntCountsHistogram ofClient = latencies[client];
-            if (ofClient != null) {
-                group.add(ofClient);
-            }
+            members.computeIfAbsent(groupOf.apply(cluster.replicas() + client), name -> new ArrayList<>())
+                    .add(latencies[client]);
         }
-        return groups;
+        Map<String, T> summaries = new TreeMap<>();
+        Histogram group = new Histogram(Histograms.DIGITS);
+        members.forEach((name, clients) -> {
+            clients.forEach(ofClient -> ofClient.addTo(group));
+            summaries.put(name, summary.apply(group));
+            group.reset();
+        });
+        return summaries;
     }
 }

@@ -7,7 +7,7 @@ import org.HdrHistogram.IntCountsHistogram;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Latencies of an interval. While they are few, they are kept as they are: to go through a histogram of some thousand counts takes
+ * Latencies of an interval or a client. While they are few, they are kept as they are: to go through a histogram of some thousand counts takes
  * longer than a short run has to give.
  */
 final class LatencyCounts {
@@ -22,10 +22,24 @@ final class LatencyCounts {
     /** The same in HdrHistogram's encoding, which takes a hundredth of the memory. */
     private byte @Nullable [] packed;
 
+    private final boolean staysPacked;
+
+    LatencyCounts() {
+        this(false);
+    }
+
+    /** One that stays packed takes a few kilobytes at most, and a little longer to add to. */
+    LatencyCounts(boolean staysPacked) {
+        this.staysPacked = staysPacked;
+    }
+
     void add(long latencyNanos) {
         if (size == FEW) {
             // counted together, their cache misses overlap
             unpacked();
+            if (staysPacked) {
+                pack();
+            }
         } else if (size == few.length) {
             few = Arrays.copyOf(few, Math.min(FEW, 2 * size));
         }
