@@ -1,7 +1,6 @@
 package dev.lockstep.raft.invariants;
 
 import dev.lockstep.protocol.Cluster;
-import dev.lockstep.raft.LongList;
 import dev.lockstep.raft.RaftEvent;
 
 /**
@@ -10,11 +9,7 @@ import dev.lockstep.raft.RaftEvent;
  */
 final class ReadsAreCurrent extends RaftInvariant {
 
-    /** So many operations behind the newest one a read is forgotten; an answer that comes so late is not checked. */
-    private static final long OPERATIONS_KEPT = 1 << 18;
-
-    // by operation: the commit index when the client asked
-    private final LongList committedBefore = new LongList();
+    private final ReadsInFlight committedBefore = new ReadsInFlight();
     private long committedIndex;
 
     ReadsAreCurrent(Cluster cluster) {
@@ -31,17 +26,21 @@ final class ReadsAreCurrent extends RaftInvariant {
         if (event instanceof RaftEvent.CommitAdvanced advanced) {
             committedIndex = Math.max(committedIndex, advanced.commitIndex());
         } else if (event instanceof RaftEvent.ReadBegun begun) {
-            committedBefore.set(begun.operationId(), committedIndex);
-            committedBefore.forgetBefore(begun.operationId() - OPERATIONS_KEPT);
-        } else if (event instanceof RaftEvent.ReadAnswered answered
-                && answered.index() < committedBefore.get(answered.operationId())) {
+            committedBefore.put(begun.operationId(), committedIndex);
+        } else if (event instanceof RaftEvent.ReadAnswered answered) {
+            checkCurrent(node, answered, committedBefore.take(answered.operationId()));
+        }
+    }
+
+    private void checkCurrent(int node, RaftEvent.ReadAnswered answered, long committed) {
+        if (answered.index() < committed) {
             throw violation("stale read: read " + answered.operationId() + " of client " + node
                             + " was served from the state at entry " + answered.index() + ", but entry "
-                            + committedBefore.get(answered.operationId()) + " was committed before it was invoked")
+                            + committed + " was committed before it was invoked")
                     .rule("stale-read")
                     .nodes(node)
                     .operation(answered.operationId())
-                    .index(answered.index(), committedBefore.get(answered.operationId()));
+                    .index(answered.index(), committed);
         }
     }
 }
