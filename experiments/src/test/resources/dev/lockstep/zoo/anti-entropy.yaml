@@ -14,8 +14,8 @@ mutants:
     known: model of Demers et al. 1987, section 2; scylladb/scylladb issue 3560
     edits:
       - in: gossip/antientropy/ReplicaMap
-        replace: leaf.put(entry.key(), entry);
-        by: "if (entry.isCertificate()) { leaf.remove(entry.key()); } else { leaf.put(entry.key(), entry); }"
+        replace: table.put(entry);
+        by: "if (entry.isCertificate()) { table.remove(entry.key()); } else { table.put(entry); }"
   - name: digest-without-versions
     fault: takes two maps for equal that have the same values in other versions
     known: model of Demers et al. 1987, section 1.3

@@ -1,17 +1,11 @@
 package dev.lockstep.gossip.antientropy;
 
 import dev.lockstep.host.NodeLifecycle;
-import dev.lockstep.node.LookupOnly;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Measure;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What became of deleted keys and of the certificates of their deaths. A key is back if a replica that is up has a value of
@@ -20,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class DeletionMeasure implements Measure {
 
-    private final List<Map<String, Version>> values;
+    private final ReplicaVersions values;
     /** The newest deletion of each key that a client deleted. */
     private final SortedMap<String, Version> deleted = new TreeMap<>();
 
@@ -30,8 +24,7 @@ final class DeletionMeasure implements Measure {
     private long forgotten;
 
     DeletionMeasure(Cluster cluster) {
-        values =
-                Stream.generate(DeletionMeasure::none).limit(cluster.replicas()).toList();
+        values = new ReplicaVersions(cluster);
     }
 
     @Override
@@ -42,20 +35,20 @@ final class DeletionMeasure implements Measure {
             asleep += some.certificates();
         } else if (event instanceof AntiEntropyEvent.CertificateAwakened certificate) {
             awakened++;
-            values.get(node).remove(certificate.key());
+            values.put(node, certificate.key(), null);
         } else if (event instanceof AntiEntropyEvent.CertificatesForgotten some) {
             forgotten += some.certificates();
-        } else if (event instanceof NodeLifecycle.Crashed && node < values.size()) {
-            values.get(node).clear();
+        } else if (event instanceof NodeLifecycle.Crashed) {
+            values.clear(node);
         }
     }
 
     private void stored(int node, AntiEntropyEvent.Stored stored) {
         if (!stored.isCertificate()) {
-            values.get(node).put(stored.key(), stored.version());
+            values.put(node, stored.key(), stored.version());
             return;
         }
-        values.get(node).remove(stored.key());
+        values.put(node, stored.key(), null);
         if (stored.isWrite()) {
             deletes++;
             deleted.merge(stored.key(), stored.version(), (one, other) -> one.compareTo(other) > 0 ? one : other);
@@ -65,21 +58,12 @@ final class DeletionMeasure implements Measure {
     @Override
     public void report(long endNanos, Report report) {
         long back = deleted.entrySet().stream()
-                .filter(death -> values.stream().anyMatch(map -> isOlder(map.get(death.getKey()), death.getValue())))
+                .filter(death -> values.hasOlder(death.getKey(), death.getValue()))
                 .count();
         report.put("deletes", deletes);
         report.put("deletedKeysThatAreBack", back);
         report.put("certificatesAsleep", asleep);
         report.put("certificatesAwakened", awakened);
         report.put("certificatesForgotten", forgotten);
-    }
-
-    private static boolean isOlder(@Nullable Version value, Version death) {
-        return value != null && value.compareTo(death) < 0;
-    }
-
-    @LookupOnly("versions are found by key")
-    private static Map<String, Version> none() {
-        return new HashMap<>();
     }
 }

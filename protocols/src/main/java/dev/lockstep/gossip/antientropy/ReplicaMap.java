@@ -4,7 +4,6 @@ import dev.lockstep.gossip.antientropy.AntiEntropyMessage.KeyVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,8 +16,7 @@ final class ReplicaMap {
     private final Certificates rule;
     private final int self;
     private final int replicas;
-    /** The entries of each leaf, by key; made when the leaf gets its first. */
-    private final @Nullable TreeMap<String, Entry>[] leaves;
+    private final EntryTable table = new EntryTable();
 
     /** Certificates that are or were in the map and are not there for ever. */
     private final PriorityQueue<Entry> certificates = DormantCertificates.byActivation();
@@ -37,13 +35,11 @@ final class ReplicaMap {
     }
 
     /** An empty map of one of so many replicas. */
-    @SuppressWarnings({"unchecked", "rawtypes"})
     ReplicaMap(int treeDepth, Certificates rule, int self, int replicas) {
         this.tree = new HashTree(treeDepth);
         this.rule = rule;
         this.self = self;
         this.replicas = replicas;
-        this.leaves = new TreeMap[1 << (4 * treeDepth)];
     }
 
     HashTree tree() {
@@ -52,8 +48,7 @@ final class ReplicaMap {
 
     @Nullable
     Entry find(String key) {
-        TreeMap<String, Entry> leaf = leaves[leafOf(key)];
-        return leaf == null ? null : leaf.get(key);
+        return table.get(key);
     }
 
     /** A version that is newer than all that this replica has seen. */
@@ -95,10 +90,9 @@ final class ReplicaMap {
                 oldest != null && rule.isOver(oldest, clockNanos);
                 oldest = certificates.peek()) {
             certificates.remove();
-            int index = leafOf(oldest.key());
-            TreeMap<String, Entry> leaf = leaves[index];
-            if (leaf != null && leaf.remove(oldest.key(), oldest)) {
-                tree.toggle(index, oldest.contentHash());
+            if (oldest.equals(table.get(oldest.key()))) {
+                table.remove(oldest.key());
+                tree.toggle(leafOf(oldest.key()), oldest.contentHash());
                 if (rule.isRetentionSite(oldest, self, replicas)) {
                     dormant.add(oldest);
                     asleep++;
@@ -117,22 +111,14 @@ final class ReplicaMap {
     List<Entry> entries(int[] ofLeaves) {
         List<Entry> entries = new ArrayList<>();
         for (int index : ofLeaves) {
-            TreeMap<String, Entry> leaf = leaves[index];
-            if (leaf != null) {
-                entries.addAll(leaf.values());
-            }
+            table.collect(index, tree.leafBits(), entries);
         }
         return entries;
     }
 
     private void put(Entry entry, @Nullable Entry before) {
         int index = leafOf(entry.key());
-        TreeMap<String, Entry> leaf = leaves[index];
-        if (leaf == null) {
-            leaf = new TreeMap<>();
-            leaves[index] = leaf;
-        }
-        leaf.put(entry.key(), entry);
+        table.put(entry);
         if (before != null) {
             tree.toggle(index, before.contentHash());
         }

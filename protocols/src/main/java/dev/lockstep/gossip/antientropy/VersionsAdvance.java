@@ -3,14 +3,9 @@ package dev.lockstep.gossip.antientropy;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.host.NodeLifecycle;
-import dev.lockstep.node.LookupOnly;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import java.util.BitSet;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
 
 /**
  * No replica replaces what it has of a key by something older, so no deleted key comes back. Not checked where death
@@ -26,14 +21,13 @@ final class VersionsAdvance implements Invariant {
     /** The replicas that have stored a newer version since they told their digest. */
     private final BitSet advanced = new BitSet();
 
-    private final List<Map<String, Version>> versions;
+    private final ReplicaVersions versions;
     private long updates;
 
     VersionsAdvance(Cluster cluster, boolean isChecked) {
         this.isChecked = isChecked;
         this.digests = new long[cluster.replicas()];
-        this.versions =
-                Stream.generate(VersionsAdvance::none).limit(cluster.replicas()).toList();
+        this.versions = new ReplicaVersions(cluster);
     }
 
     @Override
@@ -52,7 +46,7 @@ final class VersionsAdvance implements Invariant {
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof AntiEntropyEvent.Stored stored && isChecked) {
             updates++;
-            Version before = versions.get(node).put(stored.key(), stored.version());
+            Version before = versions.put(node, stored.key(), stored.version());
             if (before != null && before.compareTo(stored.version()) > 0) {
                 throw violation("node " + node + " replaced " + before + " of key " + stored.key() + " by the older "
                                 + stored.version())
@@ -71,14 +65,9 @@ final class VersionsAdvance implements Invariant {
             }
             advanced.clear(node);
             digests[node] = changed.digest();
-        } else if (event instanceof NodeLifecycle.Crashed && node < versions.size()) {
+        } else if (event instanceof NodeLifecycle.Crashed && node < digests.length) {
             advanced.clear(node);
-            versions.get(node).clear();
+            versions.clear(node);
         }
-    }
-
-    @LookupOnly("versions are found by key")
-    private static Map<String, Version> none() {
-        return new HashMap<>();
     }
 }

@@ -1,0 +1,87 @@
+package dev.lockstep.gossip.antientropy;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The entries of a replica by key, in four bytes per slot, because every replica has every key. It uses linear probing from the
+ * leading bits of the key's hash. Those also select the leaf of the {@link HashTree}, so a leaf's entries are adjacent.
+ */
+final class EntryTable {
+
+    private static final int FEWEST_BITS = 3;
+    private static final Comparator<Entry> BY_KEY = Comparator.comparing(Entry::key);
+
+    private int bits = FEWEST_BITS;
+    private @Nullable Entry[] slots = new Entry[1 << FEWEST_BITS];
+    private int size;
+
+    @Nullable
+    Entry get(String key) {
+        return slots[slotOf(key)];
+    }
+
+    /** Adds an entry, or replaces that of its key. */
+    void put(Entry entry) {
+        int slot = slotOf(entry.key());
+        size += slots[slot] == null ? 1 : 0;
+        slots[slot] = entry;
+        if (3L * size > 2L * slots.length) {
+            @Nullable Entry[] old = slots;
+            slots = new Entry[1 << ++bits];
+            for (Entry moved : old) {
+                if (moved != null) {
+                    slots[slotOf(moved.key())] = moved;
+                }
+            }
+        }
+    }
+
+    void remove(String key) {
+        int slot = slotOf(key);
+        size -= slots[slot] == null ? 0 : 1;
+        slots[slot] = null;
+        // the rest of the cluster may have been probed past this slot
+        for (int later = next(slot); slots[later] != null; later = next(later)) {
+            Entry moved = Objects.requireNonNull(slots[later]);
+            slots[later] = null;
+            slots[slotOf(moved.key())] = moved;
+        }
+    }
+
+    /** Appends the entries whose key hash begins with these bits, sorted by key. */
+    void collect(int prefix, int prefixBits, List<Entry> into) {
+        int first = into.size();
+        int slot = home((long) prefix << (Long.SIZE - prefixBits));
+        int homes = 1 << Math.max(0, bits - prefixBits);
+        for (int seen = 0; seen < slots.length && (seen < homes || slots[slot] != null); seen++) {
+            Entry entry = slots[slot];
+            if (entry != null && Entry.keyHash(entry.key()) >>> (Long.SIZE - prefixBits) == prefix) {
+                into.add(entry);
+            }
+            slot = next(slot);
+        }
+        if (into.size() - first > 1) {
+            into.subList(first, into.size()).sort(BY_KEY);
+        }
+    }
+
+    /** The slot that has this key, or the free one where it belongs. */
+    private int slotOf(String key) {
+        int slot = home(Entry.keyHash(key));
+        for (Entry entry = slots[slot]; entry != null && !entry.key().equals(key); entry = slots[slot]) {
+            slot = next(slot);
+        }
+        return slot;
+    }
+
+    private int home(long keyHash) {
+        return (int) (keyHash >>> (Long.SIZE - bits));
+    }
+
+    private int next(int slot) {
+        return (slot + 1) & (slots.length - 1);
+    }
+}
