@@ -27,9 +27,9 @@ final class AnsweredOrder<O, R, S> {
         this.writes = order(operations.writes(), operations.unknown());
     }
 
-    /** Whether there is only one. */
-    boolean isKnown() {
-        return writes != null;
+    /** Positions in the history, or null if responses allow more than one order. */
+    int @Nullable [] writes() {
+        return writes;
     }
 
     /** What answers show in their order, and behind it those that took place and that no answer shows. */

@@ -1,9 +1,11 @@
 package dev.lockstep.check;
 
+import dev.lockstep.node.Internal;
 import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -108,6 +110,35 @@ public final class History<O, R> {
         return new Entries();
     }
 
+    /** Whether the history has an operation of this id. */
+    @Internal
+    public boolean contains(long id) {
+        return find(id) >= 0;
+    }
+
+    /** Removes all other operations. */
+    @Internal
+    public void retainOnly(Predicate<Entry<O, R>> isNeeded) {
+        int count = 0;
+        for (int position = 0; position < size; position++) {
+            if (isNeeded.test(entry(position))) {
+                ids[count] = ids[position];
+                clients[count] = clients[position];
+                operations[count] = operations[position];
+                invokedNanos[count] = invokedNanos[position];
+                completions[count] = completions[position];
+                results[count] = results[position];
+                completedNanos[count++] = completedNanos[position];
+            }
+        }
+        Arrays.fill(operations, count, size, null);
+        Arrays.fill(results, count, size, null);
+        Arrays.fill(completions, count, size, (byte) Completion.PENDING.ordinal());
+        size = count;
+        Arrays.fill(places, 0);
+        index();
+    }
+
     int size() {
         return size;
     }
@@ -200,6 +231,10 @@ public final class History<O, R> {
         results = Arrays.copyOf(results, capacity);
         completedNanos = Arrays.copyOf(completedNanos, capacity);
         places = new int[Math.multiplyExact(2, capacity)];
+        index();
+    }
+
+    private void index() {
         for (int position = 0; position < size; position++) {
             places[place(ids[position])] = position + 1;
         }

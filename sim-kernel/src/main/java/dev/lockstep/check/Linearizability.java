@@ -2,11 +2,14 @@ package dev.lockstep.check;
 
 import dev.lockstep.check.History.Completion;
 import dev.lockstep.check.Judgement.Open;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.LookupOnly;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +82,23 @@ public final class Linearizability<O, R, S> {
             }
         }
         return new Judgement<>(null, open);
+    }
+
+    /** As {@link #judge}, but reports every part, with its linearization if it has one. */
+    @Internal
+    public void judgeEach(History<O, R> history, long @Nullable [] order, Consumer<PartJudgement<O, R>> results) {
+        int[] ranks = order == null ? null : ranks(history, order);
+        for (PartOperations part : parts(history)) {
+            PartCheck<O, R, S> check = new PartCheck<>(history, model, part, configurationLimit);
+            Contradiction<O, R> contradiction = check.isProvenBy(ranks) ? null : check.decide();
+            results.accept(new PartJudgement<>(
+                    part.part(),
+                    contradiction,
+                    check.gaveUp() ? new Open(part.part(), part.count(), check.looked()) : null,
+                    Arrays.stream(check.linearization())
+                            .mapToObj(history::entry)
+                            .toList()));
+        }
     }
 
     /** By position in the history: the place in the order, from 1, or 0 if the operation is not there. */

@@ -1,8 +1,10 @@
 package dev.lockstep.check;
 
 import dev.lockstep.node.LookupOnly;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +94,23 @@ final class LinearizationSearch<O, R, S> {
         return unexplained;
     }
 
+    /** After a successful search: positions in the history, in the order that was found. */
+    int[] linearization() {
+        Deque<Integer> order = new ArrayDeque<>();
+        for (int i = frames.size() - 1; i > 0; i--) {
+            order.push(open.position(frames.get(i).placed));
+            Frame<S> before = frames.get(i - 1);
+            // the two frames share the array, and arrays are compared by identity
+            int way = before.used.indexOf(frames.get(i).used.get(0));
+            while (way > 0) {
+                Origin origin = before.origins.get(way - 1);
+                way = origin.way();
+                order.push(unknown.next(origin.kind(), before.used.get(way)));
+            }
+        }
+        return order.stream().mapToInt(Integer::intValue).toArray();
+    }
+
     /** Gives a place to the next operation that can have one, or returns null if all were tried. */
     private @Nullable Frame<S> next(Frame<S> frame) {
         while (frame.way < frame.states.size() || reachMore(frame)) {
@@ -164,6 +183,7 @@ final class LinearizationSearch<O, R, S> {
                         ? model.step(state, unknown.operation(kind), null)
                         : null;
                 if (next != null && frame.reach(next, UnknownOperations.with(used, kind))) {
+                    frame.origins.add(new Origin(frame.expanded - 1, kind));
                     looked++;
                 }
             }
@@ -172,6 +192,9 @@ final class LinearizationSearch<O, R, S> {
     }
 
     private record Configuration<S>(OpenOperations.Placed placed, S state) {}
+
+    /** A state of a frame results from an earlier one by an unknown operation of this kind. */
+    private record Origin(int way, int kind) {}
 
     /** One step of the order, and what may follow. */
     private static final class Frame<S> {
@@ -182,6 +205,8 @@ final class LinearizationSearch<O, R, S> {
         private final List<S> states = new ArrayList<>(1);
 
         private final List<int[]> used = new ArrayList<>(1);
+        /** For each state but the first. */
+        private final List<Origin> origins = new ArrayList<>(0);
         /** Whether what follows a state is known: a read, with which all others may wait. */
         private final BitSet settled = new BitSet();
 

@@ -4,6 +4,7 @@ import dev.lockstep.check.LinearizationSearch.End;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Decides one part of the state: by an order that is said to be right, by what the values tell, or by a search. */
@@ -15,6 +16,7 @@ final class PartCheck<O, R, S> {
     private final int limit;
     private long looked;
     private boolean gaveUp;
+    private Supplier<int[]> linearization = () -> new int[0];
 
     PartCheck(History<O, R> history, SequentialModel<O, R, S> model, PartOperations operations, int limit) {
         this.history = history;
@@ -31,6 +33,11 @@ final class PartCheck<O, R, S> {
     /** Whether the search was too costly. */
     boolean gaveUp() {
         return gaveUp;
+    }
+
+    /** Positions in the history, in the order that proved the part linearizable; empty if none did. */
+    int[] linearization() {
+        return linearization.get();
     }
 
     /**
@@ -65,7 +72,12 @@ final class PartCheck<O, R, S> {
     }
 
     private boolean explains(int[] order) {
-        return new WitnessReplay<>(history, model, order, operations.reads()).succeeds(operations.part());
+        WitnessReplay<O, R, S> replay = new WitnessReplay<>(history, model, order, operations.reads());
+        boolean succeeds = replay.succeeds(operations.part());
+        if (succeeds) {
+            linearization = replay::linearization;
+        }
+        return succeeds;
     }
 
     /** Returns what contradicts, or null if the part is linearizable, or too costly to decide. */
@@ -79,8 +91,9 @@ final class PartCheck<O, R, S> {
                 return found;
             }
             AnsweredOrder<O, R, S> order = new AnsweredOrder<>(history, values, operations);
-            if (order.isKnown()) {
-                return order.contradiction();
+            int[] writes = order.writes();
+            if (writes != null) {
+                return explains(writes) ? null : order.contradiction();
             }
         }
         LinearizationSearch<O, R, S> search =
@@ -88,6 +101,9 @@ final class PartCheck<O, R, S> {
         End end = search.run(operations.part());
         looked = search.looked();
         gaveUp = end == End.GAVE_UP;
+        if (end == End.ORDERED) {
+            linearization = search::linearization;
+        }
         return end == End.IMPOSSIBLE
                 ? new Contradiction<>(operations.part(), history.entry(search.unexplained()), "", List.of())
                 : null;

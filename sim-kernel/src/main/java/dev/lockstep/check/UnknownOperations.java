@@ -15,23 +15,26 @@ import java.util.Map;
 final class UnknownOperations<O> {
 
     private final List<O> kinds = new ArrayList<>();
-    /** By kind: when each was invoked, the first one first. */
-    private final List<long[]> invokedNanos = new ArrayList<>();
+    /** By kind: positions in the history, in the order of invocation. */
+    private final List<int[]> members = new ArrayList<>();
+
+    private final History<O, ?> history;
 
     @LookupOnly("kinds are numbered in the order of the history")
     UnknownOperations(History<O, ?> history, int[] positions) {
+        this.history = history;
         Map<O, Integer> known = new HashMap<>();
         for (int position : positions) {
             O operation = history.operation(position);
             int kind = known.computeIfAbsent(operation, unseen -> kinds.size());
             if (kind == kinds.size()) {
                 kinds.add(operation);
-                invokedNanos.add(new long[] {history.invokedNanos(position)});
+                members.add(new int[] {position});
             } else {
-                long[] earlier = invokedNanos.get(kind);
-                long[] all = Arrays.copyOf(earlier, earlier.length + 1);
-                all[earlier.length] = history.invokedNanos(position);
-                invokedNanos.set(kind, all);
+                int[] earlier = members.get(kind);
+                int[] all = Arrays.copyOf(earlier, earlier.length + 1);
+                all[earlier.length] = position;
+                members.set(kind, all);
             }
         }
     }
@@ -48,12 +51,18 @@ final class UnknownOperations<O> {
 
     /** Whether one more of a kind may take place before this time, beside those that did. */
     boolean isAvailable(int kind, int[] used, long beforeNanos) {
+        int position = next(kind, used);
+        return position >= 0 && history.invokedNanos(position) <= beforeNanos;
+    }
+
+    /** The position in the history of the first operation of a kind that has not taken place, or -1. */
+    int next(int kind, int[] used) {
         int count = 0;
         for (int other : used) {
             count += other == kind ? 1 : 0;
         }
-        long[] invoked = invokedNanos.get(kind);
-        return count < invoked.length && invoked[count] <= beforeNanos;
+        int[] positions = members.get(kind);
+        return count < positions.length ? positions[count] : -1;
     }
 
     /** Those that took place, with one more. */

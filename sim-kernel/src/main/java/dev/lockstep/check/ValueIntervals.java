@@ -98,7 +98,7 @@ final class ValueIntervals<O, R> {
                 continue;
             }
             if (life.writers == 0 && !derived) {
-                return contradiction(life.firstEnd, "it observes a value that was never written", life.firstEnd);
+                return contradiction(life.firstEnd, PartJudgement.NEVER_WRITTEN, life.firstEnd);
             }
             if (life.writer >= 0 && life.endNanos < history.invokedNanos(life.writer)) {
                 return contradiction(

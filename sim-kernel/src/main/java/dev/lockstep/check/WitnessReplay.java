@@ -85,6 +85,20 @@ final class WitnessReplay<O, R, S> {
         return places;
     }
 
+    /** After a successful replay: the positions of writes and reads, merged into one order. */
+    int[] linearization() {
+        long[] sorted = new long[reads.length];
+        Arrays.setAll(sorted, read -> ((long) places[read] << Integer.SIZE) + read);
+        Arrays.sort(sorted);
+        int[] order = new int[writes.length + reads.length];
+        int read = 0;
+        for (int i = 0; i < order.length; i++) {
+            boolean isRead = read < reads.length && places[(int) sorted[read]] == i - read;
+            order[i] = isRead ? reads[(int) sorted[read++]] : writes[i - read];
+        }
+        return order;
+    }
+
     /** Gives this place to the reads that can have it. Returns false if one waits that cannot have any later one. */
     private boolean placeReads(S state, int placed, long begunNanos) {
         while (nextRead < reads.length && history.invokedNanos(reads[nextRead]) <= othersEndNanos[placed]) {

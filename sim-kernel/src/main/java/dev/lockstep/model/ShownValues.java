@@ -9,10 +9,13 @@ import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,12 +36,15 @@ final class ShownValues implements SequentialModel<Operation, Outcome, Cell> {
     private final Map<Value, @Nullable Value> next;
     /** By piece that answers show behind others: what it was appended to. */
     private final Map<Value, Value> before;
+    /** The pieces of what indeterminate compare-and-sets expect: no response shows them, but one may depend on them. */
+    private final Set<Value> expectedPieces;
 
     @LookupOnly("values are found by what they are")
     ShownValues(KeyValueModel model, List<Operation> operations, List<@Nullable Outcome> results) {
         this.model = model;
         this.next = new HashMap<>();
         this.before = new HashMap<>();
+        this.expectedPieces = new HashSet<>();
         List<Value> pieces = new ArrayList<>();
         List<Value> shown = new ArrayList<>();
         List<Value> compared = new ArrayList<>();
@@ -60,6 +66,12 @@ final class ShownValues implements SequentialModel<Operation, Outcome, Cell> {
         TextPieces texts = new TextPieces(pieces.stream().map(Value::text).toList());
         shown.forEach(value -> takeApart(value, texts, pieces, true));
         compared.forEach(value -> takeApart(value, texts, pieces, false));
+        for (int i = 0; i < results.size(); i++) {
+            if (results.get(i) == null && operations.get(i) instanceof CompareAndSet swap && swap.expected() != null) {
+                Arrays.stream(texts.parse(swap.expected().text()))
+                        .forEach(piece -> expectedPieces.add(pieces.get(piece)));
+            }
+        }
     }
 
     /**
@@ -110,7 +122,10 @@ final class ShownValues implements SequentialModel<Operation, Outcome, Cell> {
     /** Whether no answer tells that the operation took place. */
     private boolean isUnseen(Operation operation) {
         Value written = KeyValueModel.valueOf(operation);
-        return written != null && !before.containsKey(written) && !next.containsKey(written);
+        return written != null
+                && !before.containsKey(written)
+                && !next.containsKey(written)
+                && !expectedPieces.contains(written);
     }
 
     @Override

@@ -1,7 +1,9 @@
 package dev.lockstep.protocol;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.random.Mix;
 import java.util.Arrays;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,7 +48,7 @@ public final class ExecutedRequests {
     /** A client got the answer to a request, which it had sent for this operation. */
     public void answered(long operationId, int client, long first, long second) {
         if (2 * (answers + 1) > answered.length) {
-            grow();
+            rehash(2 * answered.length, id -> true);
         }
         long mark = mark(client, first, second);
         int place = place(mark);
@@ -68,6 +70,34 @@ public final class ExecutedRequests {
         }
     }
 
+    /** Forgets the answered operations whose ids are not needed: see {@link ExecutionOrder#retainOnly}. */
+    public void retainOnly(LongPredicate isNeeded) {
+        int count = 0;
+        for (int i = 0; i < size; i++) {
+            int place = place(requests[i]);
+            if (answered[place] == 0 || isNeeded.test(operationIds[place])) {
+                requests[count] = requests[i];
+                clients[count] = clients[i];
+                operations[count++] = operations[i];
+            }
+        }
+        truncate(count);
+        rehash(answered.length, isNeeded);
+    }
+
+    /** The number of executed requests that are retained. */
+    @Internal
+    public int size() {
+        return size;
+    }
+
+    /** Retracts all executed requests after the first {@code count}. */
+    @Internal
+    public void truncate(int count) {
+        Arrays.fill(operations, count, size, null);
+        size = count;
+    }
+
     /** Two requests with the same mark are next to impossible, and would make the order wrong and nothing else. */
     private static long mark(int client, long first, long second) {
         return Mix.mix(Mix.mix(client, first), second) | 1;
@@ -81,13 +111,15 @@ public final class ExecutedRequests {
         return place;
     }
 
-    private void grow() {
+    private void rehash(int capacity, LongPredicate isNeeded) {
         long[] oldMarks = answered;
         long[] oldIds = operationIds;
-        answered = new long[2 * oldMarks.length];
-        operationIds = new long[2 * oldMarks.length];
+        answered = new long[capacity];
+        operationIds = new long[capacity];
+        answers = 0;
         for (int i = 0; i < oldMarks.length; i++) {
-            if (oldMarks[i] != 0) {
+            if (oldMarks[i] != 0 && isNeeded.test(oldIds[i])) {
+                answers++;
                 int place = place(oldMarks[i]);
                 answered[place] = oldMarks[i];
                 operationIds[place] = oldIds[i];

@@ -1,6 +1,7 @@
 package dev.lockstep.protocol;
 
 import dev.lockstep.host.Observer;
+import java.util.function.LongPredicate;
 
 /**
  * Follows, by a protocol's events, in which order it carries out what clients ask for, so that the answers of a run can be
@@ -12,8 +13,23 @@ import dev.lockstep.host.Observer;
  */
 public interface ExecutionOrder extends Observer {
 
-    /** Tells all operations of the run that took place, in their order. Called once, when the run is over. */
+    /** Tells all operations of the run that took place, in their order. Called once, when the run is over, unless the order {@link #isIncremental}. */
     void tell(Listener listener);
+
+    /**
+     * Whether {@link #tell} may be called repeatedly during the run, each time reporting the order so far. Only then does the
+     * linearizability check discard verified operations; otherwise it retains all of them until the run ends.
+     */
+    default boolean isIncremental() {
+        return false;
+    }
+
+    /**
+     * Allows an incremental order to forget the answered operations that the check has discarded.
+     *
+     * @param isNeeded whether the operation with this id must still be reported
+     */
+    default void retainOnly(LongPredicate isNeeded) {}
 
     /** Takes note of operations, one after the other. */
     interface Listener {

@@ -4,6 +4,7 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.ExecutedRequests;
 import dev.lockstep.protocol.ExecutionOrder;
+import java.util.function.LongPredicate;
 import org.example.microraft.MicroRaftEvent.Applied;
 
 /** Writes in the order of the log, as the first server tells it that carries one out. */
@@ -27,5 +28,15 @@ final class LogOrder implements ExecutionOrder {
     @Override
     public void tell(Listener listener) {
         requests.tell(listener);
+    }
+
+    @Override
+    public boolean isIncremental() {
+        return true;
+    }
+
+    @Override
+    public void retainOnly(LongPredicate isNeeded) {
+        requests.retainOnly(isNeeded);
     }
 }

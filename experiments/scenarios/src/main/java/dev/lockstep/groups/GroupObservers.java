@@ -13,6 +13,7 @@ import dev.lockstep.protocol.Roles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -158,6 +159,16 @@ class GroupObservers<T extends Observer> implements Observer {
 
         OfOrder(GroupIds ids, List<ExecutionOrder> parts) {
             super(ids, parts);
+        }
+
+        @Override
+        public boolean isIncremental() {
+            return parts.stream().allMatch(ExecutionOrder::isIncremental);
+        }
+
+        @Override
+        public void retainOnly(LongPredicate isNeeded) {
+            parts.forEach(part -> part.retainOnly(isNeeded));
         }
 
         @Override

@@ -7,11 +7,10 @@ import dev.lockstep.check.History.Entry;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Judgement;
-import dev.lockstep.check.Linearizability;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.host.NodeLifecycle;
-import dev.lockstep.model.KeyValueModel;
+import dev.lockstep.model.IncrementalLinearizability;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
@@ -20,13 +19,15 @@ import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.Outcome;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What clients saw is what one copy of the data would have shown them, with each operation taking place between its
- * invocation and its completion. It looks at answers only, at the end of the run. Where the protocol tells in which order it
- * carried out operations, that order is tried first; nothing is believed without a proof. Until then it keeps every
- * operation, about 100 bytes each. A run with a Byzantine client is not judged: what that one wrote is in no history.
+ * invocation and its completion. It looks at answers only, and reports at the end of the run. Where the protocol tells in which order it
+ * carried out operations, that order is tried first; nothing is believed without a proof. A long history is checked in
+ * batches, and its verified prefix is discarded. A run with a Byzantine client is not judged: what that one wrote is in no history.
  */
 public final class LinearizableClients implements Invariant {
 
@@ -36,9 +37,14 @@ public final class LinearizableClients implements Invariant {
     /** Some hundred bytes each; runs under faults need about one for each operation on a key. */
     private static final int CONFIGURATION_LIMIT = 1_000_000;
 
+    /** Shorter histories are checked as a whole. A batch takes about 25 MB. */
+    private static final int BATCH_OPERATIONS = 1 << 17;
+
     private final HistoryRecorder recorder = new HistoryRecorder();
-    private final Linearizability<Operation, Outcome, KeyValueModel.Cell> checker =
-            new Linearizability<>(new KeyValueModel(), CONFIGURATION_LIMIT);
+    private final History<Operation, Outcome> history = recorder.history();
+    private final IncrementalLinearizability checker = new IncrementalLinearizability(history, CONFIGURATION_LIMIT);
+    /** By client that has crashed: the operations that it invoked before this time are lost. */
+    private final Map<Integer, Long> lostBeforeNanos = new TreeMap<>();
 
     private final Cluster cluster;
     private final @Nullable ExecutionOrder order;
@@ -47,6 +53,10 @@ public final class LinearizableClients implements Invariant {
     private boolean isFinished;
     private List<Undecided> undecided = List.of();
     private long responses;
+    private long invocations;
+    private final int batchOperations;
+    /** The number of invocations at which the next batch is checked. */
+    private long nextBatch;
 
     /** A check for one run, without any help of the protocol. */
     public LinearizableClients(Cluster cluster) {
@@ -59,8 +69,14 @@ public final class LinearizableClients implements Invariant {
      * @param order in which the protocol carries out operations, fresh for this run; null if it does not tell
      */
     public LinearizableClients(Cluster cluster, @Nullable ExecutionOrder order) {
+        this(cluster, order, BATCH_OPERATIONS);
+    }
+
+    LinearizableClients(Cluster cluster, @Nullable ExecutionOrder order, int batchOperations) {
         this.cluster = cluster;
         this.order = order;
+        this.batchOperations = batchOperations;
+        this.nextBatch = order == null || order.isIncremental() ? batchOperations : Long.MAX_VALUE;
     }
 
     @Override
@@ -89,6 +105,10 @@ public final class LinearizableClients implements Invariant {
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof NodeLifecycle.Compromised && node >= cluster.replicas()) {
             liar = node;
+        } else if (event instanceof NodeLifecycle.Crashed && node >= cluster.replicas()) {
+            lostBeforeNanos.put(node, Long.MAX_VALUE);
+        } else if (event instanceof NodeLifecycle.Started) {
+            lostBeforeNanos.replace(node, timeNanos);
         }
         if (liar < 0) {
             responses += event instanceof ClientEvent.Succeeded ? 1 : 0;
@@ -96,7 +116,35 @@ public final class LinearizableClients implements Invariant {
             if (order != null) {
                 order.observe(timeNanos, node, event);
             }
+            if (event instanceof ClientEvent.Invoked && ++invocations == nextBatch) {
+                compact();
+            }
         }
+    }
+
+    /** The newest quarter stays, so that a violation can name the recent operations that it contradicts. */
+    private void compact() {
+        List<Entry<Operation, Outcome>> entries = history.entries();
+        long horizonNanos =
+                entries.get(entries.size() - 1 - batchOperations / 4).invokedNanos();
+        checker.compact(
+                executionOrder(),
+                horizonNanos,
+                entry -> entry.invokedNanos() < lostBeforeNanos.getOrDefault(entry.client(), Long.MIN_VALUE));
+        if (order != null) {
+            order.retainOnly(history::contains);
+        }
+        // at least doubling keeps the total work linear when little can be discarded
+        nextBatch = invocations + Math.max(batchOperations - retained(), retained());
+    }
+
+    /** The number of operations in memory. */
+    int retained() {
+        return history.entries().size();
+    }
+
+    private long @Nullable [] executionOrder() {
+        return order == null ? null : OrderInHistory.of(history, order);
     }
 
     /** Whether the history was checked, and is linearizable. */
@@ -111,32 +159,31 @@ public final class LinearizableClients implements Invariant {
      */
     @Override
     public void finish(long endNanos) {
-        History<Operation, Outcome> history = recorder.history();
         isFinished = true;
         if (liar >= 0) {
             undecided = List.of(new Undecided(
                     NAME,
                     "all keys",
-                    history.entries().size(),
+                    invocations,
                     "client " + liar + " is Byzantine, so its writes are missing from the operation history"));
             responses = 0;
             return;
         }
         if (responses == 0) {
-            undecided =
-                    List.of(new Undecided(NAME, "all keys", history.entries().size(), "no operation succeeded"));
+            undecided = List.of(new Undecided(NAME, "all keys", invocations, "no operation succeeded"));
             return;
         }
-        Judgement<Operation, Outcome> judgement =
-                checker.judge(history, order == null ? null : OrderInHistory.of(history, order));
+        Judgement<Operation, Outcome> judgement = checker.judge(executionOrder());
         isProven = judgement.isLinearizable();
         undecided = judgement.open().stream()
                 .map(open -> new Undecided(
                         NAME,
                         "key " + open.part(),
                         open.operations(),
-                        "the search tried " + open.configurations() + " orderings and stopped at its limit of "
-                                + CONFIGURATION_LIMIT))
+                        checker.isAmbiguous(open.part())
+                                ? "its responses can only be explained by reordering operations that were already verified and discarded"
+                                : "the search tried " + open.configurations()
+                                        + " orderings and stopped at its limit of " + CONFIGURATION_LIMIT))
                 .toList();
         Contradiction<Operation, Outcome> contradiction = judgement.contradiction();
         if (contradiction != null) {

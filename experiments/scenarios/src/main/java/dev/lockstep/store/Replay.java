@@ -1,6 +1,7 @@
 package dev.lockstep.store;
 
 import dev.lockstep.data.DurationText;
+import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.scenario.CheckpointText;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Violation;
@@ -29,7 +30,7 @@ public record Replay(RunResult result, List<String> differences) {
                             + capsule.violation().event() + "; in the new run no check failed up to its end at event "
                             + result.events());
         } else if (!result.held()) {
-            compareViolations(capsule.violation(), result.violations().get(0), differences);
+            compareViolations(capsule, result.violations().get(0), differences);
         }
         if (!capsule.fingerprint().equals(result.fingerprint())) {
             differences.add("fingerprint: " + capsule.fingerprint() + " in the capsule, " + result.fingerprint()
@@ -56,13 +57,19 @@ public record Replay(RunResult result, List<String> differences) {
         }
     }
 
-    private static void compareViolations(Violation before, Violation now, List<String> differences) {
+    private static void compareViolations(Capsule capsule, Violation now, List<String> differences) {
+        Violation before = capsule.violation();
         compare("invariant", before.invariant(), now.invariant(), differences);
         compare("event", before.event(), now.event(), differences);
         compare("timeNanos", before.timeNanos(), now.timeNanos(), differences);
         compare("node", before.node(), now.node(), differences);
+        // which of several unexplained operations is named depends on how a version divides a long history into batches
+        boolean mayNameAnother = before.invariant().equals(LinearizableClients.NAME)
+                && !capsule.lockstepVersion().equals(LockstepVersion.current());
         // messages and throw sites change with the source; older capsules have no rule
-        if (!before.facts().rule().isEmpty() && !now.facts().rule().isEmpty()) {
+        if (!mayNameAnother
+                && !before.facts().rule().isEmpty()
+                && !now.facts().rule().isEmpty()) {
             compare("rule", before.facts().rule(), now.facts().rule(), differences);
         }
     }

@@ -42,6 +42,21 @@ class LinearizableClientsTest {
     }
 
     @Test
+    void anAppendThatOnlyAnUnansweredCompareAndSetDependsOnIsNotPlacedTooEarly() {
+        invoke(0, 0, new Put("k", Value.of("x")));
+        succeed(1, 0, Outcome.DONE);
+        invoke(10, 1, new Put("k", A));
+        invoke(11, 2, new Append("k", B));
+        succeed(20, 1, Outcome.DONE);
+        succeed(21, 2, Outcome.DONE);
+        invoke(30, 3, new CompareAndSet("k", A.append(B), Value.of("c")));
+        invoke(40, 4, new Get("k"));
+        succeed(50, 4, new Outcome(true, Value.of("c")));
+        check.finish(60);
+        assertThat(check.isProven()).isTrue();
+    }
+
+    @Test
     void aRunWithAByzantineClientIsNotJudged() {
         check.observe(5, 3, new NodeLifecycle.Compromised("conflicting-requests"));
         invoke(10, 0, new Put("k", A));

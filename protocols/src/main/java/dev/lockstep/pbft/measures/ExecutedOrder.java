@@ -11,6 +11,7 @@ import dev.lockstep.protocol.ExecutionOrder;
 import java.util.BitSet;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -66,6 +67,7 @@ public final class ExecutedOrder implements ExecutionOrder {
 
     @Override
     public void tell(Listener listener) {
+        int committed = requests.size();
         tentative.forEach((sequence, digest) -> {
             TreeMap<Long, Batch> candidates = accepted.get(sequence);
             Batch batch = candidates == null ? null : candidates.get(digest);
@@ -74,6 +76,17 @@ public final class ExecutedOrder implements ExecutionOrder {
             }
         });
         requests.tell(listener);
+        requests.truncate(committed);
+    }
+
+    @Override
+    public boolean isIncremental() {
+        return true;
+    }
+
+    @Override
+    public void retainOnly(LongPredicate isNeeded) {
+        requests.retainOnly(isNeeded);
     }
 
     /** Notes what a batch did; all of it, if nobody tells what had been done before. */

@@ -9,6 +9,7 @@ import dev.lockstep.statemachine.Command;
 import dev.lockstep.statemachine.Result;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.LongPredicate;
 
 /**
  * Operations in the order of the log, as the first server tells it that applies an entry; what the others apply, and what
@@ -41,6 +42,16 @@ public final class AppliedOrder implements ExecutionOrder {
     @Override
     public void tell(Listener listener) {
         requests.tell(listener);
+    }
+
+    @Override
+    public boolean isIncremental() {
+        return true;
+    }
+
+    @Override
+    public void retainOnly(LongPredicate isNeeded) {
+        requests.retainOnly(isNeeded);
     }
 
     private void applied(RaftEvent.EntriesApplied applied) {
