@@ -48,6 +48,7 @@ final class Architecture {
             "tuning",
             "bottleneck",
             "bench",
+            "growth",
             "explore",
             "shrink",
             "story",

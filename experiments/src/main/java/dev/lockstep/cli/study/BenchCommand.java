@@ -29,12 +29,13 @@ import picocli.CommandLine.Option;
             "  lockstep bench --list",
             "  lockstep bench --quick --category latency --category faults",
             "  lockstep bench --case raft-sustained",
+            "  lockstep bench --growth --protocol swim --condition partitioned",
             "",
             "--quick takes less than a minute on two cores. The full suite adds long-running cases, run",
             "sequentially: about half an hour of CPU time, mostly for those that simulate a day. For the",
             "format of a custom suite, see dev/lockstep/bench/standard-suite.yaml.",
             "",
-            "The exit code is 1 if a case misses its critical threshold or a check fails."
+            "The exit code is 1 if a case misses its critical threshold, a check fails, or --growth flags a row."
         })
 public final class BenchCommand extends Subcommand {
 
@@ -53,12 +54,19 @@ public final class BenchCommand extends Subcommand {
     @Option(names = "--list", description = "List the cases without running them.")
     private boolean list;
 
+    @Mixin
+    private final GrowthOptions growth = new GrowthOptions();
+
     public BenchCommand(Terminal terminal) {
         super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
 
     @Override
     protected int execute() {
+        growth.validate(session);
+        if (growth.isEnabled()) {
+            return growth.run(session, selection.protocols(), changes.assignments());
+        }
         if (csv != null) {
             OptionValues.requireWritable(csv);
         }

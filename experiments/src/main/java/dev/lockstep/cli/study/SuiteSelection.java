@@ -63,6 +63,10 @@ final class SuiteSelection {
         return file == null ? "standard suite" : file;
     }
 
+    List<String> protocols() {
+        return List.copyOf(protocols);
+    }
+
     /** The cases that were asked for. */
     BenchSuite suite() {
         BenchSuite all = file == null ? BenchSuite.standard() : BenchSuite.read(file);

@@ -1,13 +1,18 @@
 package dev.lockstep.sweep;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ProgressListener;
 import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryPoolMXBean;
+import java.lang.management.MemoryType;
+import java.lang.management.MemoryUsage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.DoubleSupplier;
 
 /** Looks at the heap at each hundredth of a run that takes place alone in its JVM. */
-final class HeapSampler implements ProgressListener {
+@Internal
+public final class HeapSampler implements ProgressListener {
 
     private static final double MEBIBYTE = 1 << 20;
 
@@ -37,9 +42,16 @@ final class HeapSampler implements ProgressListener {
         return new HeapUse(samples);
     }
 
-    private static double liveMebibytes() {
+    /** Forces a collection, and returns the heap that survived it. */
+    public static double liveMebibytes() {
         // what is garbage is not in use; the bean waits for the collection to end
         ManagementFactory.getMemoryMXBean().gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / MEBIBYTE;
+        long bytes = 0;
+        for (MemoryPoolMXBean pool : ManagementFactory.getMemoryPoolMXBeans()) {
+            // current usage would include the allocation buffers taken since, which have megabytes
+            MemoryUsage usage = pool.getType() == MemoryType.HEAP ? pool.getCollectionUsage() : null;
+            bytes += usage == null ? 0 : usage.getUsed();
+        }
+        return bytes / MEBIBYTE;
     }
 }

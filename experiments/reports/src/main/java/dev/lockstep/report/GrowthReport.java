@@ -1,0 +1,173 @@
+package dev.lockstep.report;
+
+import dev.lockstep.data.DurationText;
+import dev.lockstep.data.FigureText;
+import dev.lockstep.growth.GrowthRow;
+import dev.lockstep.growth.GrowthRow.Aspect;
+import dev.lockstep.growth.GrowthRow.Comparison;
+import dev.lockstep.growth.GrowthRow.Grade;
+import dev.lockstep.growth.Size;
+import dev.lockstep.growth.Usage;
+import dev.lockstep.network.LinkOrdering;
+import dev.lockstep.node.Internal;
+import dev.lockstep.page.Cell;
+import dev.lockstep.page.Page;
+import dev.lockstep.page.Tone;
+import dev.lockstep.page.Verdict;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** The result of the growth benchmark. */
+@Internal
+public final class GrowthReport {
+
+    private final List<GrowthRow> rows;
+    private final int planned;
+    private final double wallSeconds;
+
+    /** A report of the rows that were measured, which are fewer than {@code planned} after an interruption. */
+    public GrowthReport(List<GrowthRow> rows, int planned, double wallSeconds) {
+        this.rows = List.copyOf(rows);
+        this.planned = planned;
+        this.wallSeconds = wallSeconds;
+    }
+
+    /** Whether a row was flagged or a run failed. */
+    public boolean hasFailed() {
+        return count(Grade.FLAGGED) + count(Grade.FAILED) > 0;
+    }
+
+    public void print(PrintStream out) {
+        content().print(out);
+        Origin.lines().forEach(out::println);
+    }
+
+    public Page page(String command) {
+        return content().page("Growth benchmark", Figures.counted(rows.size(), "row"), command);
+    }
+
+    public Map<String, Object> toJson() {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("origin", Origin.fields());
+        json.put("complete", rows.size() == planned);
+        json.put("wallSeconds", wallSeconds);
+        json.put("rows", rows.stream().map(GrowthReport::toJson).toList());
+        return json;
+    }
+
+    private static Map<String, Object> toJson(GrowthRow row) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("protocol", row.protocol());
+        json.put("condition", row.condition().label());
+        json.put("links", row.links());
+        json.put("nodes", row.nodes());
+        json.put("duration", row.duration());
+        json.put("grade", row.grade());
+        json.put("runs", row.runs());
+        json.put("comparisons", row.comparisons());
+        json.put("problems", row.problems());
+        return json;
+    }
+
+    private Report content() {
+        return new Report(Report.RESULT)
+                .table(table())
+                .gap()
+                .prose(
+                        "ns/unit: CPU time per unit of work (an event, or 64 bytes sent) with 10n nodes for 10t.",
+                        "vs. n, vs. t, vs. calm: its ratio to the run with n nodes, of duration t, and without faults.",
+                        "MiB: live heap with 10n nodes for 10t; at n, at t: in the two smaller runs.")
+                .gap()
+                .findings(rows.stream().flatMap(row -> findings(row).stream()).toList())
+                .verdict(verdict())
+                .cost(List.of("wall time    " + FigureText.fixed(wallSeconds, 1) + " s"));
+    }
+
+    private TextTable table() {
+        TextTable table = new TextTable()
+                .text("protocol", "condition", "links")
+                .figures("n", "t", "ns/unit", "vs. n", "vs. t", "vs. calm", "MiB", "at n", "at t")
+                .text("grade");
+        for (GrowthRow row : rows) {
+            Usage full = row.runs().get(Size.FULL);
+            table.row(
+                    Cell.of(row.protocol()),
+                    Cell.of(row.condition().label()),
+                    Cell.of(label(row.links())),
+                    Cell.of(Figures.whole(row.nodes())),
+                    Cell.of(DurationText.format(row.duration())),
+                    Cell.of(full == null ? Figures.NONE : Figures.whole(Math.round(full.nanosPerUnit()))),
+                    ratio(row, Aspect.CPU_BY_NODES),
+                    ratio(row, Aspect.CPU_BY_TIME),
+                    ratio(row, Aspect.CPU_BY_FAULT),
+                    heap(row, Size.FULL),
+                    heap(row, Size.SMALL),
+                    heap(row, Size.SHORT),
+                    grade(row.grade()));
+        }
+        return table;
+    }
+
+    private static Cell ratio(GrowthRow row, Aspect aspect) {
+        return row.comparisons().stream()
+                .filter(comparison -> comparison.aspect() == aspect)
+                .map(ratio -> new Cell(FigureText.fixed(ratio.value(), 1), ratio.isFlagged() ? Tone.BAD : Tone.PLAIN))
+                .findFirst()
+                .orElse(Cell.of(Figures.NONE));
+    }
+
+    private static Cell heap(GrowthRow row, Size size) {
+        Usage run = row.runs().get(size);
+        return Cell.of(run == null ? Figures.NONE : FigureText.fixed(run.heapMebibytes(), 1));
+    }
+
+    private static Cell grade(Grade grade) {
+        return switch (grade) {
+            case OK -> new Cell("ok", Tone.GOOD);
+            case UNDECIDED -> new Cell(grade.name(), Tone.WARNING);
+            case FLAGGED, FAILED -> new Cell(grade.name(), Tone.BAD);
+        };
+    }
+
+    private static List<String> findings(GrowthRow row) {
+        String name = row.protocol() + ", " + row.condition().label() + ", " + label(row.links()) + ": ";
+        List<String> lines = new ArrayList<>();
+        row.flags().forEach(flag -> lines.add(name + text(flag)));
+        row.problems().forEach(problem -> lines.add(name + problem));
+        return lines;
+    }
+
+    private static String text(Comparison flag) {
+        String value = FigureText.fixed(flag.value(), 1);
+        String limit = FigureText.fixed(flag.limit(), 1);
+        String cpu = "a unit of work costs " + value + " times as much ";
+        String heap = "the live heap grows to " + value + " MiB ";
+        return switch (flag.aspect()) {
+            case CPU_BY_NODES -> cpu + "with 10n nodes (limit " + limit + ")";
+            case CPU_BY_TIME -> cpu + "in a run of 10t (limit " + limit + ")";
+            case CPU_BY_FAULT -> cpu + "as when calm (limit " + limit + ")";
+            case HEAP_BY_NODES -> heap + "with 10n nodes (limit " + limit + " MiB)";
+            case HEAP_BY_TIME -> heap + "in a run of 10t (limit " + limit + " MiB)";
+        };
+    }
+
+    private Verdict verdict() {
+        String text = count(Grade.OK) + " ok, " + count(Grade.FLAGGED) + " flagged, " + count(Grade.FAILED)
+                + " failed, " + count(Grade.UNDECIDED) + " undecided"
+                + (rows.size() < planned ? "; interrupted, " + (planned - rows.size()) + " not run" : "");
+        Tone passed = count(Grade.OK) == planned ? Tone.GOOD : Tone.WARNING;
+        return new Verdict(hasFailed() ? Tone.BAD : passed, text);
+    }
+
+    private long count(Grade grade) {
+        return rows.stream().filter(row -> row.grade() == grade).count();
+    }
+
+    public static String label(LinkOrdering links) {
+        return links.name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+}

@@ -1,0 +1,137 @@
+package dev.lockstep.cli.study;
+
+import dev.lockstep.cli.CommandSession;
+import dev.lockstep.cli.ExitCode;
+import dev.lockstep.cli.OptionValues;
+import dev.lockstep.cli.ProgressDisplay;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.Suggestions;
+import dev.lockstep.growth.Condition;
+import dev.lockstep.growth.GrowthBenchmark;
+import dev.lockstep.growth.GrowthRow;
+import dev.lockstep.network.LinkOrdering;
+import dev.lockstep.protocol.Protocol;
+import dev.lockstep.report.GrowthReport;
+import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.StopWatch;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import picocli.CommandLine.Model.OptionSpec;
+import picocli.CommandLine.Option;
+
+/** {@code lockstep bench --growth}: its options and its execution. */
+final class GrowthOptions {
+
+    private static final List<String> OWN = List.of("--growth", "--condition", "--links", "--budget");
+    private static final List<String> SHARED = List.of("--protocol", "--set", "--json", "--report");
+
+    @Option(
+            names = "--growth",
+            description = "Instead of a suite, run each protocol with 10 times the nodes and 10 times the duration,"
+                    + " and flag CPU time or heap that grows faster than the work.")
+    private boolean isEnabled;
+
+    @Option(
+            names = "--condition",
+            paramLabel = "NAME",
+            description = "With --growth, only calm, partitioned, churn or overloaded. Repeatable.")
+    private List<String> conditions = new ArrayList<>();
+
+    @Option(names = "--links", paramLabel = "TYPE", description = "With --growth, only in-order or datagram links.")
+    private List<String> links = new ArrayList<>();
+
+    @Option(
+            names = "--budget",
+            paramLabel = "TIME",
+            description = "With --growth, the CPU time after which a run is stopped. Default: 20s.")
+    private String budget = "20s";
+
+    boolean isEnabled() {
+        return isEnabled;
+    }
+
+    /** Rejects options that would have no effect. */
+    void validate(CommandSession session) {
+        for (OptionSpec option :
+                session.command().commandLine().getParseResult().matchedOptions()) {
+            String name = option.longestName();
+            if (!isEnabled && OWN.contains(name)) {
+                throw new InvalidInputException(name + " requires --growth");
+            }
+            boolean disablesHistory =
+                    name.equals("--history") && session.historyFiles().isEmpty();
+            if (isEnabled && !OWN.contains(name) && !SHARED.contains(name) && !disablesHistory) {
+                throw new InvalidInputException(name + " cannot be combined with --growth");
+            }
+        }
+    }
+
+    private Duration budget() {
+        Duration time = OptionValues.duration("--budget", budget);
+        if (time.isZero() || time.isNegative()) {
+            throw new InvalidInputException("--budget " + budget + " must be positive");
+        }
+        return time;
+    }
+
+    int run(CommandSession session, List<String> protocols, List<String> assignments) {
+        StopWatch watch = StopWatch.start();
+        List<Supplier<GrowthRow>> planned = plan(protocols, assignments);
+        session.status("growth   " + planned.size() + (planned.size() == 1 ? " row" : " rows") + " x 3 runs");
+        List<GrowthRow> rows = measure(session, planned);
+        GrowthReport report = new GrowthReport(rows, planned.size(), watch.wallSeconds());
+        session.print(report::toJson, report::print);
+        session.writeReport(report::page);
+        if (report.hasFailed()) {
+            return ExitCode.FAILED;
+        }
+        return rows.size() < planned.size() ? ExitCode.INTERRUPTED : ExitCode.HELD;
+    }
+
+    private List<Supplier<GrowthRow>> plan(List<String> protocols, List<String> assignments) {
+        List<Condition> chosen = select("--condition", conditions, List.of(Condition.values()), Condition::label);
+        List<LinkOrdering> orderings = select("--links", links, List.of(LinkOrdering.values()), GrowthReport::label);
+        List<Supplier<GrowthRow>> planned = new ArrayList<>();
+        for (Protocol<?> protocol : select("--protocol", protocols, Protocols.all(), Protocol::name)) {
+            GrowthBenchmark benchmark = GrowthBenchmark.of(protocol, assignments, budget());
+            for (Condition condition : chosen) {
+                orderings.forEach(ordering -> planned.add(() -> benchmark.row(condition, ordering)));
+            }
+        }
+        return planned;
+    }
+
+    /** All rows, or those that were completed before Ctrl-C. */
+    private static List<GrowthRow> measure(CommandSession session, List<Supplier<GrowthRow>> planned) {
+        session.onInterrupt(Thread.currentThread()::interrupt);
+        List<GrowthRow> rows = new ArrayList<>();
+        try (ProgressDisplay progress = ProgressDisplay.ofSweep(session)) {
+            for (Supplier<GrowthRow> next : planned) {
+                GrowthRow row = next.get();
+                rows.add(row);
+                progress.reached(3L * rows.size(), 3L * planned.size(), row.protocol());
+            }
+        } catch (CancellationException interrupted) {
+            return rows;
+        }
+        return rows;
+    }
+
+    /** The named values, or all if none is named. */
+    private static <T> List<T> select(String option, List<String> names, List<T> all, Function<T, String> nameOf) {
+        List<String> known = all.stream().map(nameOf).toList();
+        for (String name : names) {
+            if (known.stream().noneMatch(one -> Suggestions.isSameName(one, name))) {
+                throw new InvalidInputException(option + " " + Suggestions.unknown(name, known));
+            }
+        }
+        return all.stream()
+                .filter(value -> names.isEmpty()
+                        || names.stream().anyMatch(name -> Suggestions.isSameName(nameOf.apply(value), name)))
+                .toList();
+    }
+}

@@ -1,0 +1,81 @@
+package dev.lockstep.cli.study;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.cli.Lockstep;
+import dev.lockstep.data.LockstepMapper;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class GrowthCommandTest {
+
+    private static final String ONE_ROW = "bench --growth --condition calm --links datagram --set nodes=2"
+            + " --set duration=3s --set workload.openLoop.rate=20 --protocol ";
+
+    @Test
+    void aPlugInThatLeaksIsFlaggedAndTheSameWithoutTheLeakIsNot() {
+        Output leaking = execute(ONE_ROW + "faulty --set options.bug=LEAK");
+        assertThat(leaking.exitCode).isEqualTo(1);
+        assertThat(leaking.out)
+                .containsPattern("faulty +calm +datagram +2 +3s .* FLAGGED")
+                .containsPattern("faulty, calm, datagram: the live heap grows to [\\d.]+ MiB in a run of 10t")
+                .contains("0 ok, 1 flagged");
+
+        JsonNode row = LockstepMapper.json()
+                .readTree(execute(ONE_ROW + "faulty --json").out)
+                .at("/rows/0");
+        assertThat(row.at("/runs/FULL/nodes").asInt()).isEqualTo(20);
+        assertThat(row.path("comparisons"))
+                .filteredOn(comparison -> comparison.path("aspect").asText().startsWith("HEAP"))
+                .hasSize(2)
+                .noneMatch(comparison -> comparison.required("isFlagged").asBoolean());
+    }
+
+    @Test
+    void aFailedCheckFailsItsRow(@TempDir Path directory) {
+        Path report = directory.resolve("growth.md");
+        Output output = execute(ONE_ROW + "echo --set options.breakAfter=5", "--report", report.toString());
+        assertThat(output.exitCode).isEqualTo(1);
+        assertThat(output.out).contains("FAILED", "10n nodes for t failed a check", "answer-limit");
+        assertThat(report).content().contains("Growth benchmark", "answer-limit");
+    }
+
+    @Test
+    void aRunThatExceedsItsBudgetIsUndecided() {
+        assertThat(execute(ONE_ROW + "echo --budget 1ns").out).contains("exceeded its CPU budget", "1 undecided");
+    }
+
+    @Test
+    void optionsThatWouldHaveNoEffectAreRejected() {
+        assertRejected("bench --condition calm", "--condition requires --growth");
+        assertRejected("bench --growth --quick", "--quick cannot be combined with --growth");
+        assertRejected("bench --growth --condition chrun", "did you mean churn?");
+        assertRejected("bench --growth --budget 0s", "--budget 0s must be positive");
+        assertRejected("bench --growth --set network.ordering=DATAGRAM", "--growth varies them");
+    }
+
+    private static void assertRejected(String command, String message) {
+        Output output = execute(command);
+        assertThat(output.exitCode).isEqualTo(2);
+        assertThat(output.err).contains(message);
+    }
+
+    private static Output execute(String command, String... more) {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        ByteArrayOutputStream err = new ByteArrayOutputStream();
+        int exitCode = Lockstep.execute(
+                Stream.of(command.split(" ", -1), more).flatMap(Arrays::stream).toArray(String[]::new),
+                new PrintStream(out, true, StandardCharsets.UTF_8),
+                new PrintStream(err, true, StandardCharsets.UTF_8));
+        return new Output(exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    }
+
+    private record Output(int exitCode, String out, String err) {}
+}

@@ -1,0 +1,132 @@
+package dev.lockstep.growth;
+
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.Faults;
+import dev.lockstep.network.LinkOrdering;
+import dev.lockstep.protocol.Protocol;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.workload.OpenLoop;
+import dev.lockstep.workload.OperationKinds;
+import dev.lockstep.workload.Rate;
+import dev.lockstep.workload.Workload;
+import dev.lockstep.workload.Workloads;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/**
+ * The scenarios of one protocol.
+ *
+ * @param base the calm scenario with n nodes and duration t
+ */
+record GrowthPlan(Scenario base) {
+
+    /** Faults last until this fraction of a run, when their backlog is largest. */
+    static final double FAULT_END = 0.7;
+
+    private static final double FAULT_START = 0.2;
+    private static final Duration DURATION = Duration.ofSeconds(20);
+    private static final Duration DOWNTIME = Duration.ofSeconds(5);
+    private static final int CLIENTS = 4;
+    /** Few enough that the short run writes most of them. */
+    private static final int KEYS = 16;
+    /** The offered load times n. An operation may reach every replica, so larger clusters get fewer. */
+    private static final double REPLICA_OPERATIONS_PER_SECOND = 40;
+
+    private static final double OVERLOAD_UTILIZATION = 2;
+    private static final double OVERLOAD_RATE_FACTOR = 5;
+
+    /** The plan with n nodes and a multiple of the usual load, unless the assignments set them. */
+    static GrowthPlan of(Protocol<?> protocol, int nodes, double loadFactor, List<String> assignments) {
+        for (String assignment : assignments) {
+            if (assignment.matches("(protocol|faults|randomFaults|network\\.ordering)\\b.*")) {
+                throw new InvalidInputException("--set " + assignment
+                        + " must not change the protocol, faults or link type: --growth varies them");
+            }
+        }
+        OpenLoop load = Workloads.openLoop(loadFactor * REPLICA_OPERATIONS_PER_SECOND / nodes)
+                .withOperations(Workloads.uniformKeys(KEYS));
+        Scenario defaults = Scenario.builder(protocol.name())
+                .name(protocol.name() + "-growth")
+                .nodes(nodes)
+                .clients(CLIENTS)
+                .workload(OperationKinds.restrict(load, OperationKinds.supported(protocol, load)))
+                .duration(DURATION)
+                .unvalidated();
+        return new GrowthPlan(ScenarioTree.of(defaults).with(assignments).bind());
+    }
+
+    /**
+     * The scenario of one run.
+     *
+     * @param calmUtilization of the busiest CPU in the calm run of this size; only an overload depends on it
+     * @throws IllegalArgumentException if the protocol cannot run in it
+     */
+    Scenario scenario(Condition condition, LinkOrdering links, Size size, double calmUtilization) {
+        int nodes = base.nodes() * size.nodeFactor;
+        Duration duration = base.duration().multipliedBy(size.timeFactor);
+        Duration start = fraction(duration, FAULT_START);
+        Duration lasts = fraction(duration, FAULT_END).minus(start);
+        ScenarioBuilder calm = base.toBuilder()
+                .nodes(nodes)
+                .duration(duration)
+                .network(base.network().withOrdering(links));
+        ScenarioBuilder scenario = switch (condition) {
+            case CALM -> calm;
+            case PARTITIONED -> calm.fault(halves(nodes, start, lasts));
+            case CHURN -> calm.faults(churn(nodes, duration));
+            case OVERLOADED ->
+                calm.fault(overload(nodes, start, lasts, calmUtilization)).workload(spike(start, lasts));
+        };
+        return scenario.build();
+    }
+
+    private static Fault halves(int nodes, Duration start, Duration lasts) {
+        return Faults.at(start)
+                .nodes(IntStream.range(0, nodes / 2).toArray())
+                .partitionFrom(IntStream.range(nodes / 2, nodes).toArray())
+                .lasting(lasts);
+    }
+
+    /** Every replica crashes once in 10t. */
+    private FaultPlan churn(int nodes, Duration duration) {
+        Duration interval = base.duration().multipliedBy(Size.FACTOR).dividedBy(nodes);
+        List<Fault> crashes = new ArrayList<>();
+        for (Duration at = interval.dividedBy(2);
+                crashes.size() < nodes && at.compareTo(duration) < 0;
+                at = at.plus(interval)) {
+            crashes.add(Faults.at(at).node(crashes.size()).crash().lasting(DOWNTIME));
+        }
+        return new FaultPlan(crashes);
+    }
+
+    private static Fault overload(int nodes, Duration start, Duration lasts, double calmUtilization) {
+        if (calmUtilization <= 0) {
+            throw new IllegalArgumentException("the calm run used no CPU time, so there is nothing to overload");
+        }
+        return Faults.at(start)
+                .overload(nodes, lasts)
+                .withCpuFactor(Math.max(1, OVERLOAD_UTILIZATION / calmUtilization));
+    }
+
+    private Workload spike(Duration start, Duration lasts) {
+        if (base.workload() instanceof OpenLoop load
+                && !load.equals(OperationKinds.IDLE)
+                && load.rate() instanceof Rate.Steady steady
+                && load.start().compareTo(start) <= 0) {
+            double rate = steady.perSecond();
+            Rate spike = new Rate.Spike(rate, OVERLOAD_RATE_FACTOR * rate, start.minus(load.start()), lasts);
+            return new OpenLoop(load.arrivals(), spike, load.start(), load.stop(), load.operations());
+        }
+        return base.workload();
+    }
+
+    private static Duration fraction(Duration duration, double fraction) {
+        return Duration.ofNanos(Math.round(duration.toNanos() * fraction));
+    }
+}

@@ -1,0 +1,130 @@
+package dev.lockstep.growth;
+
+import dev.lockstep.metric.Grader;
+import dev.lockstep.metric.Relation;
+import dev.lockstep.network.LinkOrdering;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One protocol under one condition on one link type, and its grade.
+ *
+ * @param nodes n
+ * @param duration t
+ * @param runs those that could be measured
+ * @param calm the full run without faults, or null if this row is calm or that run could not be measured
+ * @param problems why runs are missing or incomplete
+ * @param hasFailed whether a check failed in one of the runs
+ */
+public record GrowthRow(
+        String protocol,
+        Condition condition,
+        LinkOrdering links,
+        int nodes,
+        Duration duration,
+        Map<Size, Usage> runs,
+        @Nullable Usage calm,
+        List<String> problems,
+        boolean hasFailed) {
+
+    /** A scan of all nodes or of a backlog approaches a ratio of 10. Cache misses alone can reach 4. */
+    public static final double CPU_GROWTH_LIMIT = 6;
+    /** Faults run other code than the calm path, so this limit is wider. */
+    public static final double CPU_FAULT_LIMIT = 10;
+
+    /** Below this, the resolution of the clock and the compiler decide a ratio. */
+    private static final double CPU_FLOOR_SECONDS = 0.1;
+    /** Arrays and hash tables grow by doubling. */
+    private static final double HEAP_TOLERANCE = 2;
+
+    private static final double HEAP_FLOOR_MEBIBYTES = 4;
+    private static final double BYTES_PER_REPLICATED_OPERATION = 128;
+    private static final double BYTES_PER_QUEUED_ITEM = 256;
+    private static final double BYTES_PER_PAIR = 128;
+    private static final double MEBIBYTE = 1 << 20;
+
+    public enum Grade {
+        OK,
+        /** Nothing was flagged, but a run is missing or incomplete. */
+        UNDECIDED,
+        FLAGGED,
+        /** A check failed. */
+        FAILED
+    }
+
+    /** What the full run is compared in, and with. */
+    public enum Aspect {
+        CPU_BY_NODES,
+        CPU_BY_TIME,
+        CPU_BY_FAULT,
+        HEAP_BY_NODES,
+        HEAP_BY_TIME
+    }
+
+    /** A ratio of CPU time per unit of work, or the live heap in mebibytes, with its limit. */
+    public record Comparison(Aspect aspect, double value, double limit, boolean isFlagged) {}
+
+    /** Those for which both runs were measured. */
+    public List<Comparison> comparisons() {
+        List<Comparison> all = new ArrayList<>();
+        Usage full = runs.get(Size.FULL);
+        if (full != null) {
+            Optional<Usage> small = complete(runs.get(Size.SMALL));
+            Optional<Usage> brief = complete(runs.get(Size.SHORT));
+            small.ifPresent(base -> all.add(cpu(Aspect.CPU_BY_NODES, full, base, CPU_GROWTH_LIMIT)));
+            brief.ifPresent(base -> all.add(cpu(Aspect.CPU_BY_TIME, full, base, CPU_GROWTH_LIMIT)));
+            complete(calm).ifPresent(base -> all.add(cpu(Aspect.CPU_BY_FAULT, full, base, CPU_FAULT_LIMIT)));
+            small.ifPresent(base -> all.add(heap(Aspect.HEAP_BY_NODES, full, Size.FACTOR * base.heapMebibytes())));
+            brief.ifPresent(base -> all.add(heap(Aspect.HEAP_BY_TIME, full, base.heapMebibytes())));
+        }
+        return all;
+    }
+
+    public List<Comparison> flags() {
+        return comparisons().stream().filter(Comparison::isFlagged).toList();
+    }
+
+    public Grade grade() {
+        if (hasFailed) {
+            return Grade.FAILED;
+        } else if (!flags().isEmpty()) {
+            return Grade.FLAGGED;
+        }
+        return problems.isEmpty() ? Grade.OK : Grade.UNDECIDED;
+    }
+
+    private static Optional<Usage> complete(@Nullable Usage usage) {
+        return Optional.ofNullable(usage).filter(Usage::isComparable);
+    }
+
+    private static Comparison cpu(Aspect aspect, Usage full, Usage base, double limit) {
+        double ratio = full.nanosPerUnit() / base.nanosPerUnit();
+        return new Comparison(aspect, ratio, limit, full.cpuSeconds() >= CPU_FLOOR_SECONDS && exceeds(ratio, limit));
+    }
+
+    private Comparison heap(Aspect aspect, Usage full, double expectedMebibytes) {
+        double limit = HEAP_TOLERANCE * expectedMebibytes + HEAP_FLOOR_MEBIBYTES + retainedBytes(full) / MEBIBYTE;
+        return new Comparison(aspect, full.heapMebibytes(), limit, exceeds(full.heapMebibytes(), limit));
+    }
+
+    /**
+     * What the work justifies keeping: each operation on each replica, as in a log before compaction; operations and messages
+     * that may be waiting; and under faults, each node's view of every other. Events as such justify nothing.
+     */
+    private double retainedBytes(Usage run) {
+        double pairs = condition == Condition.CALM ? 0 : (double) run.nodes() * run.nodes();
+        // an operation does not reach a replica without work
+        double replicated = Math.min((double) run.operations() * run.nodes(), (double) run.work());
+        long waiting = run.backlog() + (condition == Condition.CALM ? 0 : run.operations());
+        return BYTES_PER_REPLICATED_OPERATION * replicated + BYTES_PER_QUEUED_ITEM * waiting + BYTES_PER_PAIR * pairs;
+    }
+
+    private static boolean exceeds(double value, double limit) {
+        return !Grader.meets(OptionalDouble.of(value), Relation.AT_MOST, limit);
+    }
+}

@@ -1,0 +1,94 @@
+package dev.lockstep.growth;
+
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.network.LinkOrdering;
+import dev.lockstep.protocol.Protocol;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Chooses n and the load for a protocol. It counts the work of calm short runs, so the choice is the same on every machine. */
+final class PlanSizing {
+
+    private static final List<Integer> NODE_COUNTS = List.of(4, 10, 30, 100);
+    /** The full run has ten times the work of a short one, and takes about a second at this limit. */
+    private static final long MOST_WORK = 150_000;
+    /** With less, fixed costs hide those of the work. */
+    private static final long LEAST_WORK = 20_000;
+
+    private static final double LOAD_STEP = 4;
+    private static final double HIGHEST_LOAD_FACTOR = 1_024;
+
+    private final Protocol<?> protocol;
+    private final List<String> assignments;
+    private final Map<GrowthPlan, Long> work = new HashMap<>();
+
+    PlanSizing(Protocol<?> protocol, List<String> assignments) {
+        this.protocol = protocol;
+        this.assignments = assignments;
+    }
+
+    GrowthPlan plan() {
+        int nodes = nodes();
+        if (work(plan(nodes, 1)) > MOST_WORK) {
+            return plan(nodes, 1 / LOAD_STEP);
+        }
+        double load = 1;
+        while (load < HIGHEST_LOAD_FACTOR && work(plan(nodes, load)) < LEAST_WORK) {
+            load *= LOAD_STEP;
+        }
+        return plan(nodes, load);
+    }
+
+    /** The largest affordable n, or else the smallest valid one. */
+    private int nodes() {
+        int chosen = 0;
+        List<String> obstacles = new ArrayList<>();
+        for (int candidate : NODE_COUNTS) {
+            try {
+                // the assignments may override the candidate
+                int nodes = plan(Math.max(candidate, protocol.fewestReplicas()), 1)
+                        .base()
+                        .nodes();
+                if (chosen > 0 && work(plan(nodes, 1)) > MOST_WORK) {
+                    break;
+                }
+                chosen = nodes;
+            } catch (IllegalArgumentException rejected) {
+                obstacles.add(rejected.getMessage());
+            }
+        }
+        if (chosen == 0) {
+            throw new InvalidInputException(protocol.name() + ": " + obstacles.get(0));
+        }
+        return chosen;
+    }
+
+    private GrowthPlan plan(int nodes, double loadFactor) {
+        return GrowthPlan.of(protocol, nodes, loadFactor, assignments);
+    }
+
+    private long work(GrowthPlan plan) {
+        return work.computeIfAbsent(plan, PlanSizing::pilot);
+    }
+
+    /** A pilot that is rejected or stops early counts as unaffordable. The benchmark itself reports why. */
+    private static long pilot(GrowthPlan plan) {
+        Scenario scenario;
+        try {
+            scenario = plan.scenario(Condition.CALM, LinkOrdering.IN_ORDER, Size.SHORT, 0);
+        } catch (IllegalArgumentException rejected) {
+            return Long.MAX_VALUE;
+        }
+        Run run = Runner.prepare(scenario.toBuilder().eventLimit(MOST_WORK).build(), UsageMeter.SEED);
+        return run.findViolation(ProgressListener.NONE).isPresent()
+                ? Long.MAX_VALUE
+                : Usage.work(
+                        run.simulation().events(), run.simulation().traffic().bytes());
+    }
+}

@@ -1,0 +1,68 @@
+package dev.lockstep.growth;
+
+/**
+ * The work of one run, which its scenario determines, and the resources that it used on this machine.
+ *
+ * @param bytes the total size of all messages sent
+ * @param operations the number invoked
+ * @param backlog the sum of the longest inbox of each node
+ * @param utilization of the busiest simulated CPU
+ * @param progress the fraction of the run that was executed; below 1 if it exceeded its budget
+ * @param cpuSeconds of the simulating thread, without setup and garbage collection
+ * @param heapMebibytes the most live heap that was seen, less what was live before the run
+ */
+public record Usage(
+        int nodes,
+        long events,
+        long bytes,
+        long operations,
+        long backlog,
+        double utilization,
+        double progress,
+        double cpuSeconds,
+        double heapMebibytes) {
+
+    /** A message with a batch of entries or updates is more work than an empty one. */
+    static final int BYTES_PER_UNIT = 64;
+
+    private static final double NANOS_PER_SECOND = 1e9;
+
+    /** One unit for each event, and one for each {@value #BYTES_PER_UNIT} bytes sent. */
+    public long work() {
+        return work(events, bytes);
+    }
+
+    static long work(long events, long bytes) {
+        return events + bytes / BYTES_PER_UNIT;
+    }
+
+    public double nanosPerUnit() {
+        return cpuSeconds * NANOS_PER_SECOND / Math.max(1, work());
+    }
+
+    public boolean isComplete() {
+        return progress >= 1;
+    }
+
+    /** Whether another run can be compared with this one. */
+    boolean isComparable() {
+        return isComplete() && work() > 0 && cpuSeconds > 0;
+    }
+
+    /** The better of two measurements of the same run: noise only adds CPU time and heap. */
+    Usage best(Usage other) {
+        if (progress != other.progress) {
+            return progress > other.progress ? this : other;
+        }
+        return new Usage(
+                nodes,
+                events,
+                bytes,
+                operations,
+                backlog,
+                utilization,
+                progress,
+                Math.min(cpuSeconds, other.cpuSeconds),
+                Math.min(heapMebibytes, other.heapMebibytes));
+    }
+}

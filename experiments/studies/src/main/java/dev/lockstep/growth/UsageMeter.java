@@ -1,0 +1,89 @@
+package dev.lockstep.growth;
+
+import dev.lockstep.kernel.Simulation;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.StopWatch;
+import dev.lockstep.sweep.HeapSampler;
+import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import java.util.stream.IntStream;
+
+/** Measures one run, which must be alone in its JVM. */
+final class UsageMeter implements ProgressListener {
+
+    static final long SEED = 1;
+
+    /** A check failed, so the run ended early. */
+    static final class CheckFailedException extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        CheckFailedException(String message) {
+            super(message);
+        }
+    }
+
+    private final Simulation simulation;
+    private final double budgetSeconds;
+    private final StopWatch watch = StopWatch.start();
+    private double progress;
+    private double cpuSeconds;
+    private double peakMebibytes;
+    private boolean isOver;
+
+    private UsageMeter(Simulation simulation, Duration budget) {
+        this.simulation = simulation;
+        this.budgetSeconds = budget.toNanos() / 1e9;
+    }
+
+    /** Runs the scenario until it ends or has used its budget of CPU time. */
+    static Usage measure(Scenario scenario, Duration budget) {
+        double before = HeapSampler.liveMebibytes();
+        Run run = Runner.prepare(scenario, SEED);
+        Simulation simulation = run.simulation();
+        UsageMeter meter = new UsageMeter(simulation, budget);
+        RunResult result = run.execute(meter);
+        if (!result.held()) {
+            throw new CheckFailedException(result.violations().get(0).text());
+        }
+        long busiestNanos = IntStream.range(0, scenario.nodes())
+                .mapToLong(simulation::cpuNanos)
+                .max()
+                .orElse(0);
+        return new Usage(
+                scenario.nodes(),
+                result.events(),
+                simulation.traffic().bytes(),
+                result.operations().invoked(),
+                IntStream.range(0, simulation.nodeCount())
+                        .mapToLong(simulation::longestInbox)
+                        .sum(),
+                busiestNanos / (double) Math.max(1, simulation.nowNanos()),
+                meter.progress,
+                meter.cpuSeconds,
+                Math.max(0, meter.peakMebibytes - before));
+    }
+
+    @Override
+    public void reached(long nowNanos, long endNanos, long events) {
+        if (Thread.interrupted()) {
+            throw new CancellationException("the growth benchmark was stopped");
+        } else if (isOver) {
+            return;
+        }
+        boolean wasFaulty = progress < GrowthPlan.FAULT_END;
+        progress = nowNanos / (double) endNanos;
+        cpuSeconds = watch.cpuSeconds();
+        isOver = progress >= 1 || cpuSeconds > budgetSeconds;
+        // a collection costs as much as a small run, so sample only where the heap is likely to peak
+        if (isOver || (wasFaulty && progress >= GrowthPlan.FAULT_END)) {
+            peakMebibytes = Math.max(peakMebibytes, HeapSampler.liveMebibytes());
+        }
+        if (isOver && progress < 1) {
+            simulation.stop();
+        }
+    }
+}

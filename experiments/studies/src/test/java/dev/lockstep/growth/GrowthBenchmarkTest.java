@@ -1,0 +1,183 @@
+package dev.lockstep.growth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.growth.GrowthRow.Aspect;
+import dev.lockstep.growth.GrowthRow.Comparison;
+import dev.lockstep.growth.GrowthRow.Grade;
+import dev.lockstep.network.LinkOrdering;
+import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.Scenario;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+
+/** Grades given measurements, so that nothing depends on timing. */
+class GrowthBenchmarkTest {
+
+    private static final GrowthPlan PLAN = GrowthPlan.of(Protocols.named("echo"), 100, 1, List.of());
+
+    @Test
+    void costInProportionToTheWorkPasses() {
+        GrowthRow row = row(Condition.CHURN, run -> run);
+        assertThat(row.grade()).isEqualTo(Grade.OK);
+        assertThat(row.comparisons()).extracting(Comparison::aspect).containsExactly(Aspect.values());
+    }
+
+    @Test
+    void aScanOfAllNodesIsFlagged() {
+        assertFlags(Condition.CALM, run -> run.cpuTimes(run.nodes), Aspect.CPU_BY_NODES);
+    }
+
+    @Test
+    void aScanOfTheHistoryIsFlagged() {
+        assertFlags(Condition.CALM, run -> run.cpuTimes(run.seconds), Aspect.CPU_BY_TIME);
+    }
+
+    @Test
+    void aFaultThatIsExpensiveAtEverySizeIsFlagged() {
+        assertFlags(Condition.PARTITIONED, run -> run.cpuTimes(run.isFaulty ? 190 : 1), Aspect.CPU_BY_FAULT);
+    }
+
+    @Test
+    void largerMessagesAreMoreWork() {
+        assertFlags(
+                Condition.PARTITIONED, run -> run.isFaulty ? run.cpuTimes(50).bytesPerEvent(3_200) : run);
+    }
+
+    @Test
+    void aRunOfAFewMillisecondsIsNotFlaggedForCpuTime() {
+        assertFlags(Condition.CALM, run -> run.cpuTimes(run.nodes * 1e-5));
+    }
+
+    @Test
+    void heapThatGrowsWithTheEventsIsFlagged() {
+        assertFlags(Condition.CALM, run -> run.heap(run.events * 40e-6), Aspect.HEAP_BY_TIME);
+    }
+
+    @Test
+    void heapForEveryPairOfNodesIsFlaggedOnlyWhenCalm() {
+        Function<Run, Run> views = run -> run.heap(run.nodes * run.nodes * 64e-6);
+        assertFlags(Condition.CALM, views, Aspect.HEAP_BY_NODES);
+        assertFlags(Condition.PARTITIONED, views);
+    }
+
+    @Test
+    void aBacklogAndALogJustifyHeap() {
+        assertFlags(Condition.CALM, run -> run.heap(run.events * 100e-6).backlog(run.events / 2));
+        assertFlags(Condition.CALM, run -> run.heap(run.events * 100e-6).operations(run.events / run.nodes));
+    }
+
+    @Test
+    void aFlagThatDoesNotRepeatIsNoise() {
+        AtomicInteger runs = new AtomicInteger();
+        assertFlags(Condition.CALM, run -> run.cpuTimes(runs.getAndIncrement() == 0 ? 20 : 1));
+        assertThat(runs).hasValue(4);
+    }
+
+    @Test
+    void aRunOverItsBudgetIsUndecidedUnlessItsPartIsFlagged() {
+        GrowthRow row = row(Condition.CALM, run -> run.isFull() ? run.progress(0.5) : run);
+        assertThat(row.grade()).isEqualTo(Grade.UNDECIDED);
+        assertThat(row.problems()).containsExactly("10n nodes for 10t exceeded its CPU budget at 50 %");
+        assertFlags(
+                Condition.CALM,
+                run -> run.isFull() ? run.progress(0.5).cpuTimes(20) : run,
+                Aspect.CPU_BY_NODES,
+                Aspect.CPU_BY_TIME);
+    }
+
+    @Test
+    void aFaultyRowWithoutItsCalmRunIsUndecided() {
+        GrowthRow row = row(Condition.CHURN, run -> run.isFull() && !run.isFaulty ? run.progress(0.5) : run);
+        assertThat(row.grade()).isEqualTo(Grade.UNDECIDED);
+        assertThat(row.problems()).containsExactly("there is no complete calm run to compare with");
+    }
+
+    @Test
+    void aSizeThatTheProtocolRejectsIsUndecided() {
+        GrowthPlan plan = GrowthPlan.of(Protocols.named("echo"), 20, 1, List.of("options.throwAfter=1000000"));
+        GrowthRow row = new GrowthBenchmark(
+                        plan, Duration.ofSeconds(1), (scenario, budget) -> new Run(scenario).usage())
+                .row(Condition.CALM, LinkOrdering.IN_ORDER);
+        assertThat(row.grade()).isEqualTo(Grade.UNDECIDED);
+        assertThat(row.problems()).first().asString().startsWith("10n nodes for 10t cannot run: options.throwAfter");
+    }
+
+    private static void assertFlags(Condition condition, Function<Run, Run> system, Aspect... aspects) {
+        GrowthRow row = row(condition, system);
+        assertThat(row.flags()).extracting(Comparison::aspect).containsExactly(aspects);
+        assertThat(row.grade()).isEqualTo(aspects.length == 0 ? Grade.OK : Grade.FLAGGED);
+    }
+
+    private static GrowthRow row(Condition condition, Function<Run, Run> system) {
+        return new GrowthBenchmark(
+                        PLAN,
+                        Duration.ofSeconds(1),
+                        (scenario, budget) -> system.apply(new Run(scenario)).usage())
+                .row(condition, LinkOrdering.IN_ORDER);
+    }
+
+    /** Five events per node and second, at a microsecond each, in a constant heap per node. */
+    private static final class Run {
+        final int nodes;
+        final long seconds;
+        final long events;
+        final boolean isFaulty;
+        private long bytes;
+        private long operations;
+        private long backlog;
+        private double progress = 1;
+        private double cpuSeconds;
+        private double heapMebibytes;
+
+        Run(Scenario scenario) {
+            nodes = scenario.nodes();
+            seconds = scenario.duration().toSeconds();
+            events = 5 * nodes * seconds;
+            isFaulty = scenario.faults().size() > 0;
+            cpuSeconds = events * 1e-6;
+            heapMebibytes = nodes * 0.01;
+        }
+
+        boolean isFull() {
+            return events == 1_000_000;
+        }
+
+        Run cpuTimes(double factor) {
+            cpuSeconds *= factor;
+            return this;
+        }
+
+        Run bytesPerEvent(long size) {
+            bytes = size * events;
+            return this;
+        }
+
+        Run heap(double mebibytes) {
+            heapMebibytes = mebibytes;
+            return this;
+        }
+
+        Run backlog(long messages) {
+            backlog = messages;
+            return this;
+        }
+
+        Run operations(long count) {
+            operations = count;
+            return this;
+        }
+
+        Run progress(double fraction) {
+            progress = fraction;
+            return this;
+        }
+
+        Usage usage() {
+            return new Usage(nodes, events, bytes, operations, backlog, 0.01, progress, cpuSeconds, heapMebibytes);
+        }
+    }
+}

@@ -1,0 +1,48 @@
+package dev.lockstep.growth;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.network.LinkOrdering;
+import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class GrowthPlanTest {
+
+    private static final Duration UNLIMITED = Duration.ofDays(1);
+    private static final GrowthPlan SWIM = GrowthPlan.of(Protocols.named("swim"), 4, 1, List.of("duration=4s"));
+
+    @Test
+    void everyFaultHasAnEffect() {
+        for (Condition condition : List.of(Condition.PARTITIONED, Condition.CHURN, Condition.OVERLOADED)) {
+            Scenario scenario = SWIM.scenario(condition, LinkOrdering.DATAGRAM, Size.FULL, 0.001);
+            assertThat(scenario.nodes()).isEqualTo(40);
+            assertThat(scenario.duration()).hasSeconds(40);
+            assertThat(scenario.network().ordering()).isEqualTo(LinkOrdering.DATAGRAM);
+            assertThat(Runner.run(scenario, 1).faults()).isNotEmpty().allMatch(FaultWindow::hadEffect);
+        }
+    }
+
+    @Test
+    void anOverloadBuildsABacklogWithoutClients() {
+        Usage calm = measure(Condition.CALM, 0);
+        assertThat(measure(Condition.OVERLOADED, calm.utilization()).backlog()).isGreaterThan(3 * calm.backlog());
+    }
+
+    @Test
+    void aProtocolWithCheapOperationsGetsManyNodesAndMoreLoad() {
+        Scenario base =
+                new PlanSizing(Protocols.named("echo"), List.of()).plan().base();
+        assertThat(base.nodes()).isEqualTo(100);
+        assertThat(Runner.run(base, 1).operations().succeeded()).isGreaterThan(5_000);
+    }
+
+    private static Usage measure(Condition condition, double calmUtilization) {
+        return UsageMeter.measure(
+                SWIM.scenario(condition, LinkOrdering.DATAGRAM, Size.FULL, calmUtilization), UNLIMITED);
+    }
+}
