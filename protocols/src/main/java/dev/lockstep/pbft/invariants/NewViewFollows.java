@@ -53,14 +53,7 @@ final class NewViewFollows extends PbftInvariant {
         if (isNull && isQuorum(silent(viewChanges, chosen.sequence()))) {
             return;
         }
-        int most = 0;
-        for (ViewChange viewChange : viewChanges) {
-            Prepared claim = claim(viewChange, chosen.sequence());
-            if (claim != null && claim.digest() == chosen.digest()) {
-                most = Math.max(most, agreeing(viewChanges, claim));
-            }
-        }
-        if (!isQuorum(most)) {
+        if (!isSupported(viewChanges, chosen)) {
             throw wrongChoice(node, begun, chosen, "no quorum supports").rule("no-quorum");
         }
         Set<Long> acceptedThere = accepted.get(chosen.sequence());
@@ -72,6 +65,17 @@ final class NewViewFollows extends PbftInvariant {
             throw wrongChoice(node, begun, chosen, "no correct replica accepted in that slot")
                     .rule("never-accepted");
         }
+    }
+
+    /** Whether a quorum agrees with some claim for the chosen batch. */
+    private boolean isSupported(List<ViewChange> viewChanges, Chosen chosen) {
+        for (ViewChange viewChange : viewChanges) {
+            Prepared claim = claim(viewChange, chosen.sequence());
+            if (claim != null && claim.digest() == chosen.digest() && isQuorum(agreeing(viewChanges, claim))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private InvariantViolation wrongChoice(int node, PbftEvent.NewViewAccepted begun, Chosen chosen, String reason) {
