@@ -1,24 +1,27 @@
 package dev.lockstep.realtime;
 
 import dev.lockstep.host.Observer;
-import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All that observers were told in a run, in that order: times never go back, and what made something else happen comes
- * before it. Kept to be replayed to checkers when the run is over.
+ * before it. It is either retained, to be replayed when the run is over, or streamed to an observer and discarded.
  */
 public final class EventRecord {
 
     private static final int CHUNK = 4096;
 
     private final List<Chunk> chunks = new ArrayList<>();
+    private final @Nullable RecordReader reader;
     private long size;
-    private boolean isForgotten;
 
-    EventRecord() {}
+    /** A record that hands its events to the reader, or retains them if that is null. */
+    EventRecord(@Nullable RecordReader reader) {
+        this.reader = reader;
+    }
 
     /** Number of events. */
     public long size() {
@@ -28,10 +31,10 @@ public final class EventRecord {
     /**
      * Tells an observer of all events, in order, on the calling thread.
      *
-     * @throws IllegalStateException if they were forgotten
+     * @throws IllegalStateException if they were streamed instead of retained
      */
     public void replay(Observer observer) {
-        if (isForgotten) {
+        if (reader != null) {
             throw new IllegalStateException("the event record was discarded");
         }
         for (Chunk chunk : chunks) {
@@ -39,23 +42,25 @@ public final class EventRecord {
         }
     }
 
-    /** Lets the events go when nobody needs them any more. Their number stays known. */
-    @Internal
-    public void forget() {
-        chunks.clear();
-        isForgotten = true;
+    /** Hands the buffered events to the reader, if there is one. */
+    void flush() {
+        if (reader != null) {
+            chunks.forEach(reader::submit);
+            chunks.clear();
+        }
     }
 
     void add(long timeNanos, int node, ProtocolEvent event) {
         int within = (int) (size % CHUNK);
         if (within == 0) {
+            flush();
             chunks.add(new Chunk());
         }
         chunks.get(chunks.size() - 1).set(within, timeNanos, node, event);
         size++;
     }
 
-    private static final class Chunk {
+    static final class Chunk {
         private final long[] times = new long[CHUNK];
         private final int[] nodes = new int[CHUNK];
         private final ProtocolEvent[] events = new ProtocolEvent[CHUNK];

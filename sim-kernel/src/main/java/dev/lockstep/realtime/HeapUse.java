@@ -6,8 +6,8 @@ import java.lang.management.ManagementFactory;
 /**
  * Heap in use when a run has ended, after full collections.
  *
- * @param bytes all of it: nodes, messages, what observers have measured, and the record of the run
- * @param recordBytes the record, which is kept for the checks and grows with each event
+ * @param bytes all of it: nodes, messages, and the state of observers and checks
+ * @param recordBytes the part that is a retained event record; 0 if the events were checked and discarded during the run
  */
 public record HeapUse(long bytes, long recordBytes) {
 

@@ -48,6 +48,7 @@ public final class RealTimeHost implements Host, AutoCloseable {
     private final RunWatch watch;
     private final boolean deliversDirectly;
     private final @Nullable EventRecord record;
+    private final @Nullable RecordReader reader;
     private final Ownership ownership = new Ownership();
 
     RealTimeHost(RealTimeHostBuilder builder) {
@@ -55,7 +56,8 @@ public final class RealTimeHost implements Host, AutoCloseable {
         threadKind = builder.threads;
         threads = new NodeThreads(builder.threads);
         deliversDirectly = builder.deliversDirectly;
-        record = builder.keepsRecord ? new EventRecord() : null;
+        reader = builder.recordObserver == null ? null : new RecordReader(builder.recordObserver);
+        record = builder.keepsRecord || reader != null ? new EventRecord(reader) : null;
         timekeepers = new Timekeepers(run, threads, builder.networkThreads);
         transport = builder.transport;
         disks = builder.disks;
@@ -127,7 +129,11 @@ public final class RealTimeHost implements Host, AutoCloseable {
             watch.open();
             conduct(duration.toNanos());
         } finally {
-            ownership.end();
+            try {
+                finishRecord();
+            } finally {
+                ownership.end();
+            }
         }
         Ending.Failure failure = run.ending().failure();
         if (failure != null) {
@@ -326,6 +332,10 @@ public final class RealTimeHost implements Host, AutoCloseable {
 
             transport.open(members.size(), post);
             threads.start();
+            if (reader != null) {
+                reader.thread().start();
+                meter.addObserverThread(reader.thread());
+            }
             meter.open();
             run.clock().start();
             members.forEach(NodeHandle::start);
@@ -344,6 +354,13 @@ public final class RealTimeHost implements Host, AutoCloseable {
             } finally {
                 closeMachinery();
             }
+        }
+    }
+
+    private void finishRecord() {
+        if (record != null && reader != null) {
+            record.flush();
+            reader.finish();
         }
     }
 

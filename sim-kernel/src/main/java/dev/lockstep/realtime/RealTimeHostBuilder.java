@@ -42,6 +42,10 @@ public final class RealTimeHostBuilder {
 
     long restartAfterNanos = Long.MAX_VALUE;
     boolean keepsRecord;
+
+    @Nullable
+    Observer recordObserver;
+
     boolean watchesGarbage;
     long measureFromNanos;
 
@@ -197,6 +201,16 @@ public final class RealTimeHostBuilder {
     /** Whether all events are kept, for {@link RealTimeHost#record()}; they are not if not set. */
     public RealTimeHostBuilder keepRecord(boolean keep) {
         keepsRecord = keep;
+        return this;
+    }
+
+    /**
+     * Streams all events to an observer on a separate thread instead of retaining them. It lags behind the run, and has seen
+     * every event when {@link RealTimeHost#run} returns. {@link RealTimeHost#record()} then only counts events.
+     */
+    @Internal
+    public RealTimeHostBuilder streamRecordTo(Observer observer) {
+        recordObserver = observer;
         return this;
     }
 

@@ -5,6 +5,7 @@ import dev.lockstep.realtime.ResourceUse.NodeUse;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Measures what a run uses, from the time it is told to until the end. Its methods are called by the conductor. */
@@ -15,7 +16,9 @@ final class ResourceMeter {
     private final HostClock clock;
     private final Transport transport;
     private final SystemMeter system = new SystemMeter();
-    private volatile @Nullable Thread conductor;
+    /** The conductor, and any thread that runs observers for it. */
+    private final List<Thread> observers = new CopyOnWriteArrayList<>();
+
     private @Nullable GarbageMeter garbage;
     private @Nullable Reading before;
 
@@ -50,9 +53,13 @@ final class ResourceMeter {
         replicas.add(new Replica(node, meter, crew));
     }
 
+    void addObserverThread(Thread thread) {
+        observers.add(thread);
+    }
+
     /** The calling thread is the one that conducts. A first reading loads classes, which must not hold up the run. */
     void open() {
-        conductor = Thread.currentThread();
+        addObserverThread(Thread.currentThread());
         read(system);
     }
 
@@ -101,7 +108,7 @@ final class ResourceMeter {
                 processCpuNanos(),
                 replicas.stream().map(Replica::read).toList(),
                 clients == null ? null : ThreadUse.of(clients.threads().get(0)),
-                conductor == null ? ThreadUse.UNKNOWN : ThreadUse.of(conductor),
+                observers.isEmpty() ? ThreadUse.UNKNOWN : ThreadUse.sum(observers),
                 ThreadUse.sum(networkThreads()),
                 meterOfCaller.read());
     }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param processCpuNanos CPU time of the whole JVM, with its compiler and collector
  * @param replicas one for each replica, in the order of their ids
  * @param clients the thread that all clients share, or null if there are no clients
- * @param conductor the thread that acts as the workload and tells observers
+ * @param conductor the threads that drive the workload and run observers and checks
  * @param garbage what the collector did
  * @param network the threads that carry messages, added up
  * @param system what the operating system tells: compiler and collector, and threads that waited for a core

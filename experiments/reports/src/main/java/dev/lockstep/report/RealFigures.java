@@ -122,7 +122,7 @@ final class RealFigures {
         HeapGrowth.of(real)
                 .ifPresent(growth -> sentences.add(String.format(
                         Locale.ROOT,
-                        "The heap after GC, excluding the event log, changed by %+.2f ± %.2f MiB per minute: %s.",
+                        "The heap after GC changed by %+.2f ± %.2f MiB per minute: %s.",
                         growth.mebibytesPerMinute(),
                         growth.error(),
                         growth.isCertain() ? "it is growing" : "no sign of a leak")));

@@ -204,8 +204,10 @@ public final class RealReport {
         lines.add("heap         " + collections(garbage));
         HeapUse heap = real.heap();
         if (heap != null) {
-            lines.add("             " + mebibytes(heap.bytes()) + " at the end, " + mebibytes(heap.recordBytes())
-                    + " of which is the event log for the checks");
+            lines.add("             " + mebibytes(heap.bytes()) + " at the end, "
+                    + (heap.recordBytes() == 0
+                            ? "including the state of the checks"
+                            : mebibytes(heap.recordBytes()) + " of which is the event log for the checks"));
         }
         lines.add(String.format(
                 Locale.ROOT,

@@ -38,7 +38,7 @@ public final class LinearizableClients implements Invariant {
     private static final int CONFIGURATION_LIMIT = 1_000_000;
 
     /** Shorter histories are checked as a whole. A batch takes about 25 MB. */
-    private static final int BATCH_OPERATIONS = 1 << 17;
+    public static final int BATCH_OPERATIONS = 1 << 17;
 
     private final HistoryRecorder recorder = new HistoryRecorder();
     private final History<Operation, Outcome> history = recorder.history();

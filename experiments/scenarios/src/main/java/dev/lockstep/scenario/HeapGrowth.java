@@ -1,5 +1,6 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.ResourceFigure;
 import dev.lockstep.realtime.ResourceSample;
@@ -8,7 +9,7 @@ import java.util.Optional;
 import org.apache.commons.math3.stat.regression.SimpleRegression;
 
 /**
- * How much more heap was in use from one collection to the next, without the record that is kept for the checks: a straight line
+ * How much more heap was in use from one collection to the next, without the event record that older results include: a straight line
  * through what was left after each, from the time on when the run was measured.
  *
  * @param mebibytesPerMinute how steep it is
@@ -26,11 +27,22 @@ public record HeapGrowth(double mebibytesPerMinute, double error, int collection
     /** A sample of all resources and the latencies of a second take about 2 KiB, and this leaves a margin. */
     private static final double SERIES_MEBIBYTES_PER_MINUTE = 0.2;
 
+    /** The linearizability check's batch fills and empties, so up to this much growth over a run may be that batch. */
+    private static final double BATCH_MEBIBYTES = 32;
+
+    private static final double BATCH_MEBIBYTES_PER_OPERATION = BATCH_MEBIBYTES / LinearizableClients.BATCH_OPERATIONS;
+
     /** The growth in a run; nothing if there were too few collections to tell. */
     public static Optional<HeapGrowth> of(RealResult result) {
         HeapUse heap = result.heap();
         double perEvent = heap == null ? 0 : heap.recordBytes() / MEBIBYTE / Math.max(1, result.events());
-        return of(result.samples(), result.measuredFromSeconds(), perEvent);
+        Optional<HeapGrowth> growth = of(result.samples(), result.measuredFromSeconds(), perEvent);
+        if (perEvent > 0 || !result.verdicts().containsKey(LinearizableClients.NAME)) {
+            return growth;
+        }
+        double minutes = (result.seconds() - result.measuredFromSeconds()) / SECONDS_PER_MINUTE;
+        double batch = Math.min(BATCH_MEBIBYTES, result.operations().invoked() * BATCH_MEBIBYTES_PER_OPERATION);
+        return growth.map(fit -> new HeapGrowth(fit.mebibytesPerMinute, fit.error + batch / minutes, fit.collections));
     }
 
     /**

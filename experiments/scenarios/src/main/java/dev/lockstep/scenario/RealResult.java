@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  * @param measures the protocol's own measures, under names that say their unit
  * @param resources what the run used of the machine, or null if it was stopped before measuring began
  * @param lateness how late messages were delivered, compared with what the network said
- * @param heap heap in use at the end, with and without the record; null if there is no record
+ * @param heap heap in use at the end; null if no check ran
  * @param samples what was used in each second of the whole run
  * @param latencyHistogram every latency, as text that {@link dev.lockstep.measure.LatencyHistogram} reads; empty if it was not kept
  * @param latencyOverTime latency as the run went on, with operations that did not succeed

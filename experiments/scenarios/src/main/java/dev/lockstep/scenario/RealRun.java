@@ -20,12 +20,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a scenario on real threads: the same nodes, network, workload and faults as in virtual time, against the wall
- * clock. The cost model is not used: what nodes compute costs what it costs on this machine. Checks are made when the run
- * is over, on the record of all that happened. It can be executed once.
+ * clock. The cost model is not used: what nodes compute costs what it costs on this machine. Checks follow the events on a
+ * separate thread, and a violation is reported when the run is over. It can be executed once.
  */
 public final class RealRun {
 
@@ -36,6 +35,7 @@ public final class RealRun {
     private final Machinery machinery;
     private final Duration warmUp;
     private final List<Invariant> invariants;
+    private final RecordCheck recordCheck;
     private final RealTimeHost host;
     private final OperationTally tally = new OperationTally();
     private volatile boolean isStopped;
@@ -77,15 +77,18 @@ public final class RealRun {
         this.machinery = machinery;
         this.warmUp = warmUp;
         this.invariants = checks.active();
+        this.recordCheck = new RecordCheck(invariants, seed);
         RealTimeHostBuilder builder = hostOn(machinery)
                 .seed(seed)
                 .network(assembly.network())
-                .keepRecord(!invariants.isEmpty())
                 .watchGarbage(instruments.isSampled())
                 .stacks(instruments.stacks())
                 .probes(instruments.probes())
                 .operations(() -> tally.counts().succeeded())
                 .measureFrom(warmUp);
+        if (!invariants.isEmpty()) {
+            builder.streamRecordTo(recordCheck);
+        }
         if (instruments.isSampled()) {
             builder.sample(sample -> sampled.accept(sample));
         }
@@ -163,37 +166,19 @@ public final class RealRun {
         } catch (IllegalStateException e) {
             throw new RunFailedException(assembly.scenario().name(), assembly.seed(), host.nowNanos(), recorded(), e);
         }
-        long heapBytes = invariants.isEmpty() ? 0 : HeapUse.collected();
-        RecordCheck replay = new RecordCheck(invariants, assembly.seed());
-        InvariantViolation violation = invariants.isEmpty() ? null : replay.check(host, failure == null);
+        HeapUse heap = invariants.isEmpty() ? null : new HeapUse(HeapUse.collected(), 0);
+        InvariantViolation violation = recordCheck.finish(host.nowNanos(), failure == null);
         violation = violation == null ? failure : violation;
-        CheckLedger ledger =
-                violation != null ? checks.cutShort(replay, violation) : checks.completed(replay, this::atEnd);
+        CheckLedger ledger = violation != null
+                ? checks.cutShort(recordCheck, violation)
+                : checks.completed(recordCheck, this::atEnd);
         MeasuredFigures measured = MeasuredFigures.of(assembly.measures(), host.nowNanos());
         if (measured.failure() != null && ledger.violation() == null) {
             ledger = ledger.failing(atEnd(measured.failure()));
         }
         String stopped = ledger.violation() != null ? "VIOLATION" : isStopped ? "STOPPED" : "TIME_LIMIT";
         return new ResultCollector(assembly, host.traffic(), host.nowNanos())
-                .real(
-                        host,
-                        machinery.toString(),
-                        warmUp,
-                        recorded(),
-                        stopped,
-                        ledger,
-                        measured.figures(),
-                        heap(heapBytes));
-    }
-
-    /** Tells the record from the rest of the heap by letting it go, as the checks are made. */
-    private @Nullable HeapUse heap(long bytes) {
-        if (invariants.isEmpty()) {
-            return null;
-        }
-        long before = HeapUse.collected();
-        host.record().forget();
-        return new HeapUse(bytes, Math.max(0, before - HeapUse.collected()));
+                .real(host, machinery.toString(), warmUp, recorded(), stopped, ledger, measured.figures(), heap);
     }
 
     private InvariantViolation atEnd(InvariantViolation violation) {

@@ -7,11 +7,13 @@ import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.host.Audiences;
 import dev.lockstep.host.Observer;
 import dev.lockstep.node.ProtocolEvent;
-import dev.lockstep.realtime.RealTimeHost;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the record of a run on real threads, as a simulation checks its run while it goes on. */
+/**
+ * Checks the events of a run on real threads as the host streams them, up to the first violation. All other methods are called
+ * after the run, when the host has joined the streaming thread.
+ */
 final class RecordCheck implements Observer, CheckActivity {
 
     private final List<Invariant> invariants;
@@ -19,6 +21,7 @@ final class RecordCheck implements Observer, CheckActivity {
     private final Audiences audiences;
     private long events;
     private @Nullable Observer thrower;
+    private @Nullable InvariantViolation first;
 
     RecordCheck(List<Invariant> invariants, long seed) {
         this.invariants = invariants;
@@ -32,20 +35,20 @@ final class RecordCheck implements Observer, CheckActivity {
      * @param isWhole whether the run came to an end of its own, of which properties may speak, too
      */
     @Nullable
-    InvariantViolation check(RealTimeHost host, boolean isWhole) {
-        try {
-            host.record().replay(this);
-            if (isWhole) {
-                finish(host.nowNanos());
+    InvariantViolation finish(long endNanos, boolean isWhole) {
+        if (isWhole) {
+            for (Invariant invariant : invariants) {
+                check(invariant, endNanos, -1, () -> invariant.finish(endNanos));
             }
-            return null;
-        } catch (InvariantViolation violation) {
-            return violation;
         }
+        return first;
     }
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
+        if (first != null) {
+            return;
+        }
         events++;
         for (Observer invariant : audiences.of(event)) {
             check(invariant, timeNanos, node, () -> invariant.observe(timeNanos, node, event));
@@ -62,21 +65,18 @@ final class RecordCheck implements Observer, CheckActivity {
         return invariant.equals(thrower);
     }
 
-    private void finish(long endNanos) {
-        for (Invariant invariant : invariants) {
-            check(invariant, endNanos, -1, () -> invariant.finish(endNanos));
-        }
-    }
-
     private void check(Observer invariant, long timeNanos, int node, Runnable step) {
+        if (first != null) {
+            return;
+        }
         try {
             step.run();
         } catch (InvariantViolation violation) {
             thrower = invariant;
-            throw violation.at(seed, timeNanos, events, node);
+            first = violation.at(seed, timeNanos, events, node);
         } catch (Throwable thrown) {
             thrower = invariant;
-            throw FailedCode.ofObserver(invariant, thrown).at(seed, timeNanos, events, node);
+            first = FailedCode.ofObserver(invariant, thrown).at(seed, timeNanos, events, node);
         }
     }
 }

@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
                 + " and disk model, and compare the results with the simulation.%n",
         footer = {
             "",
-            "Checks run afterwards on the recorded events; the exit code is 1 if one fails. Real-thread runs",
+            "Checks run on a separate thread; the exit code is 1 if one has failed by the end. Real-thread runs",
             "are not reproducible: the seed determines random values, but not scheduling. Ctrl-C stops the run",
             "and prints the results so far."
         })

@@ -37,7 +37,7 @@ class RealCommandTest {
         assertThat(output.out)
                 .contains("real threads", "virtual time", "latency p99, ms", "node 2", "JVM total")
                 .containsPattern("Real threads reached |The comparison is invalid")
-                .contains("of which is the event log", "all checks held, on the record of ");
+                .contains("including the state of the checks", "all checks held, on the record of ");
     }
 
     @Test

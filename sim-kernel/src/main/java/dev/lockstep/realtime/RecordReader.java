@@ -1,0 +1,67 @@
+package dev.lockstep.realtime;
+
+import dev.lockstep.host.Observer;
+import dev.lockstep.realtime.EventRecord.Chunk;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delivers the chunks of an event record to an observer on a separate thread. The queue is unbounded, because waiting for a slow
+ * observer would delay the workload and distort the latencies that the run measures.
+ */
+final class RecordReader {
+
+    private final Observer observer;
+    private final Thread thread = new Thread(this::read, NodeThreads.PREFIX + "checks");
+    private final BlockingQueue<Chunk> queue = new LinkedBlockingQueue<>();
+    private final Chunk end = new Chunk();
+    private volatile @Nullable Throwable failure;
+
+    RecordReader(Observer observer) {
+        this.observer = observer;
+    }
+
+    Thread thread() {
+        return thread;
+    }
+
+    /** The caller must not modify the chunk afterwards. */
+    void submit(Chunk chunk) {
+        queue.add(chunk);
+    }
+
+    /**
+     * Waits until all submitted events are delivered and the thread has ended, even if the caller is interrupted.
+     *
+     * @throws IllegalStateException if the observer threw an exception, and so missed events
+     */
+    void finish() {
+        queue.add(end);
+        boolean isInterrupted = false;
+        while (thread.isAlive()) {
+            try {
+                thread.join();
+            } catch (InterruptedException e) {
+                isInterrupted = true;
+            }
+        }
+        if (isInterrupted) {
+            Thread.currentThread().interrupt();
+        }
+        if (failure != null) {
+            throw new IllegalStateException("the observer of the event record failed", failure);
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // the end marker is identified by reference
+    private void read() {
+        try {
+            for (Chunk chunk = queue.take(); chunk != end; chunk = queue.take()) {
+                chunk.replay(observer);
+            }
+        } catch (Throwable thrown) {
+            failure = thrown;
+        }
+    }
+}
