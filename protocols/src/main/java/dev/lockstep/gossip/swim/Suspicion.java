@@ -68,6 +68,11 @@ final class Suspicion {
         return true;
     }
 
+    /** Whether {@link #confirm} will never return true again. */
+    boolean hasAllWitnesses() {
+        return suspecting == by.length && by[0] != member;
+    }
+
     /** Only a confirmation changes it, and only to an earlier time. */
     long deadlineNanos() {
         return deadlineNanos;

@@ -14,7 +14,10 @@ final class Suspicions {
     private static final int[] NO_MEMBERS = {};
 
     private final List<Suspicion> open = new ArrayList<>(2);
-    /** The member of each open suspicion, at the same position. */
+    /**
+     * The member of each open suspicion, at the same position; its complement once the suspicion has all its witnesses. Most
+     * confirmations come after that, and then cost no cache miss for the suspicion.
+     */
     private int[] members = NO_MEMBERS;
 
     private long nextDeadlineNanos = NONE;
@@ -30,7 +33,7 @@ final class Suspicions {
 
     /** Ends a suspicion, if there is one. */
     void end(int member) {
-        int position = position(member);
+        int position = position(member, ~member);
         if (position >= 0) {
             remove(position);
         }
@@ -38,11 +41,14 @@ final class Suspicions {
 
     /** Another member suspects, too. Returns whether that is worth passing on: it was one of the first to do so. */
     boolean confirm(int member, int by) {
-        int position = position(member);
+        int position = position(member, member);
         if (position < 0 || !open.get(position).confirm(by)) {
             return false;
         }
         include(open.get(position));
+        if (open.get(position).hasAllWitnesses()) {
+            members[position] = ~member;
+        }
         return true;
     }
 
@@ -55,7 +61,7 @@ final class Suspicions {
     int takeDue(long nowNanos) {
         for (int i = 0; i < open.size() && nextDeadlineNanos <= nowNanos; i++) {
             if (open.get(i).deadlineNanos() <= nowNanos) {
-                int member = members[i];
+                int member = open.get(i).member();
                 remove(i);
                 return member;
             }
@@ -83,9 +89,9 @@ final class Suspicions {
         }
     }
 
-    private int position(int member) {
+    private int position(int either, int or) {
         for (int i = 0, size = open.size(); i < size; i++) {
-            if (members[i] == member) {
+            if (members[i] == either || members[i] == or) {
                 return i;
             }
         }
