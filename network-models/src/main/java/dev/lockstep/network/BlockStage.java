@@ -3,6 +3,7 @@ package dev.lockstep.network;
 import dev.lockstep.host.DropReason;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Drops what is sent over a link that some rule blocks. */
@@ -11,8 +12,8 @@ final class BlockStage implements LinkStage {
     private final LinkCount blocked;
     private final List<ActiveRule> active = new ArrayList<>();
 
-    /** The active rules that have not dropped a message yet; usually none. */
-    private final List<ActiveRule> unused = new ArrayList<>();
+    /** The active rules that have not dropped a message yet; usually none. Concurrent lanes remove from it. */
+    private final List<ActiveRule> unused = new CopyOnWriteArrayList<>();
 
     BlockStage(int nodes) {
         this.blocked = new LinkCount(nodes);
@@ -36,7 +37,7 @@ final class BlockStage implements LinkStage {
     public void pass(Flight flight) {
         if (blocked.contains(flight.from(), flight.to())) {
             flight.drop(DropReason.PARTITION);
-            ActiveRule candidate = oldest(unused, flight);
+            ActiveRule candidate = unused.isEmpty() ? null : oldest(unused, flight);
             if (candidate != null && candidate.equals(oldest(active, flight))) {
                 candidate.markApplied();
                 unused.remove(candidate);
@@ -45,9 +46,9 @@ final class BlockStage implements LinkStage {
     }
 
     private static @Nullable ActiveRule oldest(List<ActiveRule> rules, Flight flight) {
-        for (int i = 0; i < rules.size(); i++) {
-            if (rules.get(i).covers(flight)) {
-                return rules.get(i);
+        for (ActiveRule rule : rules) {
+            if (rule.covers(flight)) {
+                return rule;
             }
         }
         return null;

@@ -9,6 +9,7 @@ import dev.lockstep.random.Distribution;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +25,9 @@ public final class ModeledNetwork implements Network {
     private final @Nullable NetworkCards cards;
     private final BlockStage blocks;
     private final DegradationsStage degradations;
-    private final Transport transport;
+    private final Supplier<Transport> transports;
+    private final Lane lane;
     private final List<ActiveRule> added = new ArrayList<>();
-    private @Nullable Flight flight;
 
     /**
      * A network without rules.
@@ -43,10 +44,12 @@ public final class ModeledNetwork implements Network {
         this.degradations = new DegradationsStage(config);
         LinkDelays delays = delays(config.topology(), cluster);
         Line line = new Line(blocks, stages(config, delays, seed), degradations);
-        this.transport = switch (config.ordering()) {
+        RoundTrips roundTrips = new RoundTrips(delays, config.retransmission());
+        this.transports = () -> switch (config.ordering()) {
             case DATAGRAM -> new DatagramTransport(line);
-            case IN_ORDER -> new InOrderTransport(line, new RoundTrips(delays, config.retransmission()));
+            case IN_ORDER -> new InOrderTransport(line, roundTrips);
         };
+        this.lane = new Lane();
     }
 
     /** The distributions of the propagation delay of all links in use, in nanoseconds. */
@@ -57,26 +60,21 @@ public final class ModeledNetwork implements Network {
 
     @Override
     public void transmit(Transmission transmission) {
-        Flight current = flight;
-        if (current == null) {
-            current = new Flight(transmission);
-            flight = current;
-        }
-        current.begin(transmission);
-        if (cards != null) {
-            cards.pass(current);
-        }
-        DropReason dropped = current.dropped();
-        if (dropped == null) {
-            transport.carry(transmission, current);
-        } else {
-            transmission.drop(dropped);
-        }
+        lane.transmit(transmission);
     }
 
     @Override
     public void disconnect(int node) {
-        transport.disconnect(node);
+        lane.disconnect(node);
+    }
+
+    /**
+     * This network for a set of nodes that talk only to each other. Different lanes may transmit concurrently, but not while
+     * rules change.
+     */
+    @Internal
+    public Network newLane() {
+        return new Lane();
     }
 
     /**
@@ -86,7 +84,7 @@ public final class ModeledNetwork implements Network {
      * @param outage from the first message that was lost on
      */
     public Duration settling(Duration outage) {
-        return Duration.ofNanos(transport.settlingNanos(outage.toNanos()));
+        return Duration.ofNanos(lane.transport.settlingNanos(outage.toNanos()));
     }
 
     /** Time that a node's network card takes to send all that it accepted so far, in nanoseconds; 0 if it is unlimited. */
@@ -155,12 +153,42 @@ public final class ModeledNetwork implements Network {
         return stages;
     }
 
-    private static LinkDelays delays(Topology topology, Cluster cluster) {
+    static LinkDelays delays(Topology topology, Cluster cluster) {
         if (topology instanceof Topology.Regions regions) {
             return new RegionDelays(regions, cluster);
         } else if (topology instanceof Topology.Mesh mesh) {
             return new MeshDelays(mesh);
         }
         throw new IllegalStateException("no delays for " + topology);
+    }
+
+    /** The state that changes with each message, except for the NICs, which belong to one node each. */
+    private final class Lane implements Network {
+        private final Transport transport = transports.get();
+        private @Nullable Flight flight;
+
+        @Override
+        public void transmit(Transmission transmission) {
+            Flight current = flight;
+            if (current == null) {
+                current = new Flight(transmission);
+                flight = current;
+            }
+            current.begin(transmission);
+            if (cards != null) {
+                cards.pass(current);
+            }
+            DropReason dropped = current.dropped();
+            if (dropped == null) {
+                transport.carry(transmission, current);
+            } else {
+                transmission.drop(dropped);
+            }
+        }
+
+        @Override
+        public void disconnect(int node) {
+            transport.disconnect(node);
+        }
     }
 }

@@ -95,6 +95,11 @@ public final class PbftProtocol implements Protocol<PbftOptions> {
     }
 
     @Override
+    public boolean allowsDeferredObservers() {
+        return true;
+    }
+
+    @Override
     public List<Measure> measures(PbftOptions options, Cluster cluster) {
         Quorums quorums = options.quorums(cluster.replicas());
         List<Measure> measures = new ArrayList<>(List.of(

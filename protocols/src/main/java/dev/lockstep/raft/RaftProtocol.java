@@ -120,6 +120,11 @@ public final class RaftProtocol implements Protocol<RaftOptions> {
     }
 
     @Override
+    public boolean allowsDeferredObservers() {
+        return true;
+    }
+
+    @Override
     public List<Measure> measures(RaftOptions options, Cluster cluster) {
         return List.of(
                 new LeadershipMeasure(), new ReplicationMeasure(), new SnapshotMeasure(), new MembershipMeasure());

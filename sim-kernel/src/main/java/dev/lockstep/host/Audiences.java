@@ -5,6 +5,7 @@ import dev.lockstep.node.ProtocolEvent;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** Which of the observers of a run want the events of each class. For one thread. */
 @Internal
@@ -13,28 +14,46 @@ public final class Audiences {
     private final List<Audience> all = new ArrayList<>();
     private final ClassTable<Audience> byClass = new ClassTable<>(this::interestedIn);
 
-    /** A cast to a class is one comparison, one to an array of an interface is a search. */
-    private static final class Audience {
+    private final Predicate<Observer> isDeferrable;
+
+    /** The observers of one class of events, in order. The arrays must not be modified. */
+    public static final class Audience {
+        public final Observer[] all;
+
+        /** Those that cannot be deferred. */
+        public final Observer[] immediate;
+
         private final Class<?> kind;
-        private final Observer[] members;
         private long events;
 
-        Audience(Class<?> kind, Observer[] members) {
+        private Audience(Class<?> kind, List<Observer> members, Predicate<Observer> isDeferrable) {
             this.kind = kind;
-            this.members = members;
+            this.all = members.toArray(new Observer[0]);
+            this.immediate = members.stream().filter(isDeferrable.negate()).toArray(Observer[]::new);
         }
     }
 
     /** Those among these observers. */
     public Audiences(List<Observer> observers) {
+        this(observers, observer -> false);
+    }
+
+    /** Those among these observers, of which some may be deferred. */
+    public Audiences(List<Observer> observers, Predicate<Observer> isDeferrable) {
         this.observers = List.copyOf(observers);
+        this.isDeferrable = isDeferrable;
     }
 
     /** Counts an event and returns its observers, in order. The array must not be modified. */
     public Observer[] of(ProtocolEvent event) {
+        return audienceOf(event).all;
+    }
+
+    /** Counts an event and returns its observers. */
+    public Audience audienceOf(ProtocolEvent event) {
         Audience audience = byClass.get(event.getClass());
         audience.events++;
-        return audience.members;
+        return audience;
     }
 
     /**
@@ -46,7 +65,7 @@ public final class Audiences {
         long events = 0;
         for (Audience audience : all) {
             if ((wantsOnlyLifecycle || !NodeLifecycle.class.isAssignableFrom(audience.kind))
-                    && Arrays.asList(audience.members).contains(observer)) {
+                    && Arrays.asList(audience.all).contains(observer)) {
                 events += audience.events;
             }
         }
@@ -63,7 +82,7 @@ public final class Audiences {
                 }
             }
         }
-        Audience audience = new Audience(kind, interested.toArray(new Observer[0]));
+        Audience audience = new Audience(kind, interested, isDeferrable);
         all.add(audience);
         return audience;
     }

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Values by class, for those who look one up for each event. A {@code HashMap} shares its code with all others of the process, so
- * the compiler knows nothing of its keys; and it would need identity hashes, where this has those of names.
+ * the compiler knows nothing of its keys. The table is never iterated, so the identity hashes of the classes cannot affect a run.
  */
 @Internal
 public final class ClassTable<V> {
@@ -29,7 +29,7 @@ public final class ClassTable<V> {
 
     /** The value of a class. */
     public V get(Class<?> type) {
-        int place = type.getName().hashCode() & (PLACES - 1);
+        int place = type.hashCode() & (PLACES - 1);
         for (Entry<V> entry = places[place]; entry != null; entry = entry.next) {
             if (entry.type == type) {
                 return entry.value;

@@ -28,7 +28,7 @@ final class Callback implements NodeContext, StorageHost {
     private final Agenda agenda;
     private final Observers observers;
     private final Outgoing outgoing = new Outgoing();
-    private final EnumSlots drawSlots = new EnumSlots("purpose");
+    private final EnumSlots drawSlots;
     private int[] drawCounts = new int[0];
 
     private int node = NOBODY;
@@ -37,7 +37,15 @@ final class Callback implements NodeContext, StorageHost {
     private long cpuNanos;
     private long blockedNanos;
 
-    Callback(long seed, NodeTable nodes, TimerTable timers, MessageSlab slab, Agenda agenda, Observers observers) {
+    Callback(
+            long seed,
+            NodeTable nodes,
+            TimerTable timers,
+            MessageSlab slab,
+            Agenda agenda,
+            Observers observers,
+            EnumSlots drawSlots) {
+        this.drawSlots = drawSlots;
         this.seed = seed;
         this.nodes = nodes;
         this.timers = timers;
@@ -50,7 +58,7 @@ final class Callback implements NodeContext, StorageHost {
         drawSlots.ensureNodes(count);
     }
 
-    /** Reads what a draw of a node will read; see {@link Lookahead}. */
+    /** Reads what a draw of a node will read; see {@link Prefetcher}. */
     long touch(int node) {
         int slot = drawSlots.firstSlot(node);
         return slot < 0 || slot >= drawCounts.length ? 0 : drawCounts[slot] + drawSlots.touch(node);

@@ -20,6 +20,14 @@ final class EnumSlots {
         this.what = what;
     }
 
+    /** Slots for other nodes of the same run. The arrays by node are shared, so that a partition costs nothing per node. */
+    EnumSlots sibling() {
+        EnumSlots sibling = new EnumSlots(what);
+        sibling.firstSlot = firstSlot;
+        sibling.kindOfNode = kindOfNode;
+        return sibling;
+    }
+
     /** Number of slots given out. */
     int size() {
         return slots;
@@ -40,7 +48,7 @@ final class EnumSlots {
         return firstSlot[node];
     }
 
-    /** Reads what is kept of a node; see {@link Lookahead}. */
+    /** Reads what is kept of a node; see {@link Prefetcher}. */
     long touch(int node) {
         return (long) firstSlot[node] + kind(node);
     }

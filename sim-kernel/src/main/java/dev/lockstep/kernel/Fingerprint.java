@@ -10,15 +10,16 @@ import java.util.List;
  */
 final class Fingerprint {
 
-    private static final int MAX_CHECKPOINTS = 1 << 12;
+    static final int MAX_CHECKPOINTS = 1 << 12;
 
     private final List<Checkpoint> checkpoints = new ArrayList<>();
     private long every;
     private long value;
-    private long events;
+    private Position position;
     private long nextCheckpoint;
 
-    Fingerprint(long seed, long checkpointEvery) {
+    Fingerprint(long seed, long checkpointEvery, Position position) {
+        this.position = position;
         value = Mix.mix64(seed);
         every = checkpointEvery;
         nextCheckpoint = checkpointEvery;
@@ -29,7 +30,12 @@ final class Fingerprint {
     }
 
     long events() {
-        return events;
+        return position.events;
+    }
+
+    /** Counts events in this position from now on. */
+    void countIn(Position counter) {
+        position = counter;
     }
 
     List<Checkpoint> checkpoints() {
@@ -40,12 +46,13 @@ final class Fingerprint {
     void add(long timeNanos, int node, int kindAndFrom, long contentHash) {
         long where = (long) node << 32 | (kindAndFrom & 0xFFFFFFFFL);
         value = Mix.chain(value, timeNanos, contentHash + where * Mix.GOLDEN);
-        if (++events == nextCheckpoint) {
+        if (++position.events == nextCheckpoint) {
             checkpoint(timeNanos);
         }
     }
 
     private void checkpoint(long timeNanos) {
+        long events = position.events;
         checkpoints.add(new Checkpoint(events, timeNanos, value));
         if (checkpoints.size() == MAX_CHECKPOINTS) {
             every *= 2;

@@ -14,14 +14,18 @@ final class InboxMeter {
     private int[] longest = new int[0];
     private int[] entries = new int[0];
 
+    /** Makes room for this many nodes. */
+    void reserve(int capacity) {
+        waitedNanos = Arrays.copyOf(waitedNanos, capacity);
+        waiting = Arrays.copyOf(waiting, capacity);
+        longest = Arrays.copyOf(longest, capacity);
+        entries = Arrays.copyOf(entries, capacity);
+    }
+
     /** An entry comes to wait at a node. */
     void entered(int node, long nowNanos) {
         if (node >= waiting.length) {
-            int capacity = Math.max(node + 1, 2 * waiting.length);
-            waitedNanos = Arrays.copyOf(waitedNanos, capacity);
-            waiting = Arrays.copyOf(waiting, capacity);
-            longest = Arrays.copyOf(longest, capacity);
-            entries = Arrays.copyOf(entries, capacity);
+            reserve(Math.max(node + 1, 2 * waiting.length));
         }
         waitedNanos[node] -= nowNanos;
         waiting[node]++;

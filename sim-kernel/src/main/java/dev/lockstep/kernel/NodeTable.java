@@ -78,7 +78,15 @@ final class NodeTable {
         return count++;
     }
 
-    /** Reads what each event of a node will read, the header of its object included; see {@link Lookahead}. */
+    /** Allocates now what callbacks would allocate on first use, so that threads can work on different nodes at once. */
+    void allocateAll() {
+        setOutboxHead(count - 1, outboxHead(count - 1));
+        storages = Arrays.copyOf(storages, capacity);
+        pauses = Arrays.copyOf(pauses, capacity);
+        inboxes.reserve(capacity);
+    }
+
+    /** Reads what each event of a node will read, the header of its object included; see {@link Prefetcher}. */
     long touch(int node) {
         long sum = state[node * STRIDE + FLAGS] + state[node * STRIDE + CPU] + outboxHead(node);
         return nodes[node] instanceof Record ? sum + 1 : sum;

@@ -23,25 +23,30 @@ final class Observers implements CheckActivity {
     /** Those of the observers that belong to what is tested. What the others throw is no violation. */
     private final List<Observer> underTest;
 
-    private final Breach breach = new Breach();
+    private final Breach breach;
 
-    /** Whether anybody asks when there was progress. */
-    private boolean watchesProgress;
+    /** Whether {@link #lastProgressNanos} is needed, which costs a call for each event. */
+    private final boolean watchesProgress;
 
     private long lastProgressNanos;
     private @Nullable Observer thrower;
 
-    Observers(
-            long seed,
-            Fingerprint fingerprint,
-            List<Observer> observers,
-            List<Invariant> invariants,
-            List<Observer> underTest) {
-        this.seed = seed;
+    /** Where events wait for the deferrable observers, or null if all observers see them at once. */
+    private @Nullable ObserverLog log;
+
+    Observers(SimulationBuilder builder, Fingerprint fingerprint, Breach breach) {
+        this.seed = builder.seed;
         this.fingerprint = fingerprint;
-        this.audiences = new Audiences(observers);
-        this.invariants = List.copyOf(invariants);
-        this.underTest = List.copyOf(underTest);
+        this.breach = breach;
+        this.audiences = new Audiences(builder.observers, builder.isDeferrable);
+        this.invariants = List.copyOf(builder.invariants);
+        this.underTest = List.copyOf(builder.underTest);
+        this.watchesProgress = builder.watchdogNanos < Long.MAX_VALUE;
+    }
+
+    /** Appends events to this log instead of passing them to the deferrable observers; null ends that. */
+    void deferTo(@Nullable ObserverLog later) {
+        log = later;
     }
 
     void publish(long nowNanos, int node, ProtocolEvent event) {
@@ -52,7 +57,12 @@ final class Observers implements CheckActivity {
         if (watchesProgress && event.isProgress()) {
             lastProgressNanos = nowNanos;
         }
-        Observer[] audience = audiences.of(event);
+        Audiences.Audience interested = audiences.audienceOf(event);
+        Observer[] audience = interested.all;
+        if (log != null && interested.immediate.length < audience.length) {
+            log.add(nowNanos, node, event);
+            audience = interested.immediate;
+        }
         int told = 0;
         try {
             while (told < audience.length) {
@@ -95,11 +105,6 @@ final class Observers implements CheckActivity {
     /** A violation with its place in the run. */
     InvariantViolation at(InvariantViolation violation, long nowNanos, int node) {
         return violation.at(seed, nowNanos, fingerprint.events(), node);
-    }
-
-    /** Keeps {@link #lastProgressNanos} from now on, which costs a call for each event. */
-    void watchProgress() {
-        watchesProgress = true;
     }
 
     long lastProgressNanos() {

@@ -1,19 +1,19 @@
 package dev.lockstep.kernel;
 
 import dev.lockstep.check.CheckActivity;
+import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.DiskModel;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
-import dev.lockstep.machine.MachineLimits;
 import dev.lockstep.machine.SimulatedStorage;
 import dev.lockstep.machine.Traffic;
+import dev.lockstep.machine.TrafficCounter;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
-import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Storage;
@@ -39,19 +39,14 @@ public final class Simulation implements Host {
     private final long eventLimit;
     private final long timeLimitNanos;
     private final long watchdogNanos;
-    private final Agenda agenda;
-    private final MessageSlab slab = new MessageSlab();
-    private final Lookahead lookahead;
-    private final NodeTable nodes = new NodeTable();
-    private final VirtualTimeSender sender;
-    private final ActionList actions = new ActionList();
-    private final Fingerprint fingerprint;
-    private final Observers observers;
-    private final TimerTable timers;
-    private final Callback callback;
-    private final Processor processor;
+    private final SharedState shared;
+    private final NodeTable nodes;
+    private final Position position;
+    private final EventLoop loop;
 
-    private long nowNanos;
+    /** The partition of the global actions; the only one unless the simulation is partitioned. */
+    private final Partition control;
+
     private @Nullable StopReason stopReason;
 
     /** Whether an event is being dispatched; stays so if that ended in an exception. */
@@ -62,19 +57,18 @@ public final class Simulation implements Host {
         eventLimit = builder.eventLimit;
         timeLimitNanos = builder.timeLimitNanos;
         watchdogNanos = builder.watchdogNanos;
-        agenda = new Agenda(builder.shuffleTies, seed);
-        fingerprint = new Fingerprint(seed, builder.checkpointEvery);
-        observers = new Observers(seed, fingerprint, builder.observers, builder.invariants, builder.underTest);
-        if (watchdogNanos < Long.MAX_VALUE) {
-            observers.watchProgress();
+        shared = new SharedState(builder);
+        nodes = shared.nodes;
+        position = shared.position;
+        Partitioning partitioning = builder.partitioning;
+        if (partitioning != null && watchdogNanos < Long.MAX_VALUE) {
+            throw new IllegalArgumentException("a partitioned simulation must not have a watchdog");
         }
-        timers = new TimerTable(agenda);
-        callback = new Callback(seed, nodes, timers, slab, agenda, observers);
-        lookahead = new Lookahead(agenda, slab, nodes, timers, callback);
-        sender = new VirtualTimeSender(seed, builder.network, agenda, slab);
-        NodeWatch watch = new NodeWatch(builder.nodeFailures, builder.restartAfterNanos, agenda, observers);
-        processor = new Processor(nodes, timers, slab, agenda, sender, callback, observers, fingerprint, watch);
-        processor.listen(builder.listener);
+        loop = partitioning == null
+                ? new Partition(builder, shared, builder.network, builder.checkpointEvery)
+                : new Partitions(builder, partitioning, shared);
+        control = loop.all().get(0);
+        control.control(this, loop);
     }
 
     /** Starts to describe a simulation. */
@@ -90,9 +84,8 @@ public final class Simulation implements Host {
     /** Adds a node; it boots now. Returns its id: nodes are numbered from 0. */
     public int addNode(NodeFactory factory, CostModel costs, DiskModel disk) {
         int node = nodes.add(factory, costs, disk);
-        timers.ensureNodes(node + 1);
-        callback.ensureNodes(node + 1);
-        agenda.add(nowNanos, Agenda.START, node);
+        loop.enter(node).adopt(node);
+        control.agenda.add(position.nowNanos, Agenda.START, node);
         return node;
     }
 
@@ -104,10 +97,10 @@ public final class Simulation implements Host {
      */
     public StopReason run() {
         dispatchUntil(timeLimitNanos);
-        StopReason reason = endedAt(agenda.nextNanos());
+        StopReason reason = endedAt(loop.nextNanos());
         // where nothing is left to happen, all stays as it is until the time limit
         boolean isAsAtLimit = reason == StopReason.IDLE && timeLimitNanos < SimulationBuilder.NO_TIME_LIMIT;
-        observers.finish(isAsAtLimit ? timeLimitNanos : nowNanos);
+        control.observers.finish(isAsAtLimit ? timeLimitNanos : position.nowNanos);
         return reason;
     }
 
@@ -122,11 +115,11 @@ public final class Simulation implements Host {
         requireNotPast(timeNanos);
         long until = Math.min(timeNanos, timeLimitNanos);
         dispatchUntil(until);
-        long next = agenda.nextNanos();
+        long next = loop.nextNanos();
         if (next <= until) {
             endedAt(next);
         } else if (stopReason == null) {
-            nowNanos = until;
+            position.nowNanos = until;
         }
     }
 
@@ -138,15 +131,15 @@ public final class Simulation implements Host {
      * @throws IllegalStateException if the run is under way, or was ended by an exception
      */
     public boolean step() {
-        long before = fingerprint.events();
+        long before = position.events;
         beginDispatching();
         boolean more = true;
-        while (more && fingerprint.events() == before) {
+        while (more && position.events == before) {
             more = advance(timeLimitNanos);
         }
         dispatching = false;
         if (!more) {
-            endedAt(agenda.nextNanos());
+            endedAt(loop.nextNanos());
         }
         return more;
     }
@@ -171,7 +164,7 @@ public final class Simulation implements Host {
     @Internal
     public void perform(HostAction action) {
         beginDispatching();
-        dispatch(action);
+        control.perform(action);
         dispatching = false;
     }
 
@@ -181,14 +174,17 @@ public final class Simulation implements Host {
      */
     @Internal
     public void intercept(Predicate<Arrival> interceptor) {
-        processor.intercept(entry -> interceptor.test(new Arrival(entry, slab, processor, this::nowNanos)));
+        for (Partition partition : loop.all()) {
+            partition.processor.intercept(
+                    entry -> interceptor.test(new Arrival(entry, partition.slab, partition.processor, this::nowNanos)));
+        }
     }
 
     /** The storage of a node, whether it is up or down. */
     @Internal
     public Storage storage(int node) {
         nodes.require(node);
-        return callback.storageOf(node);
+        return loop.of(node).callback.storageOf(node);
     }
 
     /** Ends the run after the current event. */
@@ -203,24 +199,63 @@ public final class Simulation implements Host {
 
     /** The chained hash of all events dispatched so far, message content included. */
     public long fingerprint() {
-        return fingerprint.value();
+        return loop.fingerprint();
     }
 
     /** What the invariants have observed so far. */
     @Internal
     public CheckActivity checkActivity() {
-        return observers;
+        return new CheckActivity() {
+            @Override
+            public long deliveredTo(Invariant invariant) {
+                return loop.all().stream()
+                        .mapToLong(partition -> partition.observers.deliveredTo(invariant))
+                        .sum();
+            }
+
+            @Override
+            public boolean hasThrown(Invariant invariant) {
+                return loop.all().stream().anyMatch(partition -> partition.observers.hasThrown(invariant));
+            }
+        };
     }
 
     /** Number of events dispatched so far: boots, messages handled, timers expired, actions. */
     public long events() {
-        return fingerprint.events();
+        return position.events;
     }
 
     /** The node whose callback runs now, or -1; for a watch on another thread. */
     @Internal
     public int runningNode() {
+        Callback callback = loop.current().callback;
         return callback.isRunning() ? callback.id() : -1;
+    }
+
+    /** A callback in progress: its node, and the number of its event. */
+    @Internal
+    public record Running(int node, long event) {}
+
+    /** The callback that a dispatching thread is in, or null; for a watch on another thread. */
+    @Internal
+    public @Nullable Running runningOn(Thread thread) {
+        for (Partition partition : loop.all()) {
+            Thread ahead = partition.thread();
+            int node = partition.callback.id();
+            if (node >= 0 && (ahead == null || ahead.equals(thread))) {
+                return new Running(node, partition.callback.eventNumber());
+            }
+        }
+        return null;
+    }
+
+    /** Prepares to advance on several threads. All nodes must have been added. */
+    @Internal
+    public RunAhead runAhead(RunAhead.Workers workers) {
+        if (loop instanceof Partitions) {
+            nodes.allocateAll();
+        }
+        return new RunAhead(this, loop, shared, eventLimit, workers);
     }
 
     /**
@@ -229,23 +264,25 @@ public final class Simulation implements Host {
      */
     @Internal
     public void giveUp(InvariantViolation violation) {
-        observers.breach().keep(observers.at(violation, nowNanos, runningNode()));
+        shared.breach.keep(control.observers.at(violation, position.nowNanos, runningNode()));
     }
 
     /** The fingerprint at regular points of the run so far. */
     public List<Checkpoint> checkpoints() {
-        return fingerprint.checkpoints();
+        return loop.checkpoints();
     }
 
     /** What was sent so far. */
     public Traffic traffic() {
-        return sender.traffic().snapshot();
+        TrafficCounter total = new TrafficCounter();
+        loop.all().forEach(partition -> total.add(partition.sender.traffic()));
+        return total.snapshot();
     }
 
     /** Lets nodes wait for cores from now on; without this each has its own. */
     @Internal
     public void shareCores(Scheduler scheduler) {
-        processor.shareCores(scheduler);
+        loop.all().forEach(partition -> partition.processor.shareCores(scheduler));
     }
 
     /** CPU time that a node has spent, in nanoseconds. */
@@ -261,7 +298,7 @@ public final class Simulation implements Host {
      */
     public long inboxNanos(int node) {
         nodes.require(node);
-        return nodes.inboxes.waitedNanos(node, nowNanos);
+        return nodes.inboxes.waitedNanos(node, position.nowNanos);
     }
 
     /** How many messages and timers have waited in a node's inbox and left it. Wraps around: only differences are meaningful. */
@@ -308,12 +345,12 @@ public final class Simulation implements Host {
     /** The timers of a node that are set, each with the time in nanoseconds at which it expires; for debuggers. */
     public Map<Timer, Long> timers(int node) {
         nodes.require(node);
-        return timers.deadlines(node);
+        return loop.of(node).timers.deadlines(node);
     }
 
     /** Tells this listener of each event from now on, or nobody if null. Recording costs time and memory. */
     public void listen(@Nullable DispatchListener listener) {
-        processor.listen(listener);
+        loop.all().forEach(partition -> partition.processor.listen(listener));
     }
 
     @Override
@@ -323,7 +360,7 @@ public final class Simulation implements Host {
 
     @Override
     public long nowNanos() {
-        return nowNanos;
+        return position.nowNanos;
     }
 
     @Override
@@ -334,29 +371,28 @@ public final class Simulation implements Host {
     @Override
     public void schedule(long atNanos, HostAction action) {
         requireNotPast(atNanos);
-        agenda.add(atNanos, Agenda.ACTION, actions.add(action));
+        loop.scheduleGlobal(atNanos, action);
+    }
+
+    /**
+     * The host for actions that touch only this node's partition. Actions that are scheduled on the simulation itself may touch
+     * any node, so all partitions wait for each of them.
+     */
+    @Internal
+    public Host partitionOf(int node) {
+        nodes.require(node);
+        return loop.enter(node);
     }
 
     @Override
     public void input(int node, Message message) {
         nodes.require(node);
-        int entry = slab.add(
-                NodeContext.ENVIRONMENT,
-                node,
-                message,
-                message.contentHash(),
-                message.sizeBytes(),
-                fingerprint.events());
-        if (callback.isRunning()) {
-            agenda.add(nowNanos, Agenda.ARRIVAL, entry);
-        } else {
-            processor.arrive(entry, nowNanos);
-        }
+        loop.enter(node).input(node, message, runningNode() >= 0);
     }
 
     @Override
     public void publish(int node, ProtocolEvent event) {
-        observers.publish(nowNanos, node, event);
+        loop.publish(node, event);
     }
 
     @Override
@@ -367,65 +403,60 @@ public final class Simulation implements Host {
 
     @Override
     public void crash(int node, DiskFate fate) {
-        requireOutside(node);
-        processor.boot(node, nowNanos);
-        if (nodes.isUp(node)) {
-            processor.crash(node, nowNanos, fate);
-        }
+        outside(node).crash(node, fate);
     }
 
     @Override
     public void restart(int node) {
-        requireOutside(node);
-        if (!nodes.isUp(node)) {
-            processor.start(node, nowNanos);
-        }
+        outside(node).restart(node);
     }
 
     @Override
     public void pause(int node) {
-        requireOutside(node);
-        processor.boot(node, nowNanos);
-        if (nodes.isUp(node)) {
-            processor.pause(node, nowNanos);
-        }
+        outside(node).pause(node);
     }
 
     @Override
     public void resume(int node) {
-        requireOutside(node);
-        processor.resume(node, nowNanos);
+        outside(node).resume(node);
     }
 
     @Override
     public void setCpuFactor(int node, double factor) {
-        requireOutside(node);
-        nodes.setCpuFactor(node, MachineLimits.requireFactor(factor));
+        outside(node).setCpuFactor(node, factor);
     }
 
     @Override
     public void setDiskFactor(int node, double factor) {
-        requireOutside(node);
-        callback.storageOf(node).setDiskFactor(MachineLimits.requireFactor(factor));
+        outside(node).setDiskFactor(node, factor);
     }
 
     @Override
     public void setDiskFailing(int node, boolean failing) {
-        requireOutside(node);
-        callback.storageOf(node).setFailing(failing);
+        outside(node).setDiskFailing(node, failing);
     }
 
     @Override
     public void stepClock(int node, long nanos) {
-        requireOutside(node);
-        nodes.adjustableClock(node).step(nanos);
+        outside(node).stepClock(node, nanos);
     }
 
     @Override
     public void setClockDrift(int node, double partsPerMillion) {
-        requireOutside(node);
-        double stretch = nodes.adjustableClock(node).setDrift(nowNanos, partsPerMillion);
-        timers.rescale(node, nowNanos, stretch);
+        outside(node).setClockDrift(node, partsPerMillion);
+    }
+
+    /** Dispatches about this many events, or those up to a time if they are fewer. */
+    void runSome(long untilNanos, int count) {
+        beginDispatching();
+        int left = count;
+        while (left > 0 && advance(untilNanos)) {
+            left--;
+        }
+        dispatching = false;
+        if (left > 0) {
+            runUntil(untilNanos);
+        }
     }
 
     private void dispatchUntil(long untilNanos) {
@@ -446,57 +477,29 @@ public final class Simulation implements Host {
 
     /** Takes one event from the agenda and acts on it; false if there is none up to this time or the run has ended. */
     private boolean advance(long untilNanos) {
-        long next = agenda.nextNanos();
-        if (next > untilNanos || stopReason != null || fingerprint.events() >= eventLimit || isStuck(next)) {
+        long next = loop.nextNanos();
+        if (next > untilNanos || stopReason != null || position.events >= eventLimit || isStuck(next)) {
             return false;
         }
-        lookahead.beforeEvent();
-        long event = agenda.pop();
-        nowNanos = next;
-        int about = (int) Agenda.about(event);
-        switch (Agenda.kind(event)) {
-            case Agenda.TIMER -> {
-                int slot = timers.pop(Agenda.about(event), next);
-                if (slot >= 0) {
-                    processor.expire(slot, next);
-                }
-            }
-            case Agenda.ARRIVAL -> processor.arrive(about, next);
-            case Agenda.COMPLETION -> processor.complete(about, next);
-            case Agenda.ACTION -> dispatch(actions.take(about));
-            case Agenda.START -> processor.boot(about, next);
-            case Agenda.NETWORK -> sender.act(about, this);
-            case Agenda.RESTART -> {
-                if (!nodes.isUp(about)) {
-                    processor.start(about, next);
-                }
-            }
-            default -> throw new IllegalStateException("unknown kind of event: " + Agenda.kind(event));
-        }
+        loop.dispatchNext(next);
         return true;
     }
 
-    private void dispatch(HostAction action) {
-        processor.countAction(nowNanos, action);
-        action.run(this);
-        observers.breach().surface();
-    }
-
     private boolean isStuck(long nextNanos) {
-        return nextNanos - observers.lastProgressNanos() > watchdogNanos;
+        return nextNanos - control.observers.lastProgressNanos() > watchdogNanos;
     }
 
     /** Says why the run has ended, when its next event would be at the given time. */
     private StopReason endedAt(long nextNanos) {
         StopReason reason = stopReason;
         if (reason == null) {
-            if (agenda.isEmpty()) {
+            if (nextNanos == Long.MAX_VALUE && loop.all().stream().allMatch(partition -> partition.agenda.isEmpty())) {
                 reason = StopReason.IDLE;
-            } else if (fingerprint.events() >= eventLimit) {
+            } else if (position.events >= eventLimit) {
                 reason = StopReason.EVENT_LIMIT;
             } else if (nextNanos > timeLimitNanos) {
                 reason = StopReason.TIME_LIMIT;
-                nowNanos = timeLimitNanos;
+                position.nowNanos = timeLimitNanos;
             } else {
                 reason = StopReason.NO_PROGRESS;
             }
@@ -506,17 +509,19 @@ public final class Simulation implements Host {
     }
 
     private void requireNotPast(long timeNanos) {
-        if (timeNanos < nowNanos) {
+        if (timeNanos < position.nowNanos) {
             throw new IllegalArgumentException(
-                    "timeNanos=" + timeNanos + " must not be before the current time, " + nowNanos);
+                    "timeNanos=" + timeNanos + " must not be before the current time, " + position.nowNanos);
         }
     }
 
-    private void requireOutside(int node) {
+    /** The partition of a node on which the caller wants to act. */
+    private Partition outside(int node) {
         nodes.require(node);
-        if (callback.isRunning()) {
+        if (runningNode() >= 0) {
             throw new IllegalStateException(
                     "an observer must not act on node " + node + " during a callback: schedule an action instead");
         }
+        return loop.enter(node);
     }
 }

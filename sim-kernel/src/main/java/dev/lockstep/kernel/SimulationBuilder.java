@@ -9,6 +9,7 @@ import dev.lockstep.trace.DispatchListener;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Describes a simulation; {@link Simulation#builder()} begins. */
@@ -35,6 +36,11 @@ public final class SimulationBuilder {
 
     @Nullable
     DispatchListener listener;
+
+    @Nullable
+    Partitioning partitioning;
+
+    Predicate<Observer> isDeferrable = observer -> false;
 
     SimulationBuilder() {}
 
@@ -125,6 +131,23 @@ public final class SimulationBuilder {
     /** Tells a listener of each event from the beginning. */
     public SimulationBuilder listener(DispatchListener listener) {
         this.listener = listener;
+        return this;
+    }
+
+    /** Gives each partition of the nodes its own event queue. A partitioned simulation has no {@link #watchdog}. */
+    @Internal
+    public SimulationBuilder partitioning(Partitioning partitions) {
+        this.partitioning = partitions;
+        return this;
+    }
+
+    /**
+     * Selects the observers that {@link RunAhead} calls later and on another thread. They must read nothing but events and each
+     * other. In a partitioned simulation, all other observers must accept concurrent events of different partitions.
+     */
+    @Internal
+    public SimulationBuilder deferrable(Predicate<Observer> selection) {
+        this.isDeferrable = selection;
         return this;
     }
 

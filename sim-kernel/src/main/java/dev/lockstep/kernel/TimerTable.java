@@ -32,11 +32,12 @@ final class TimerTable {
     private static final int GENERATION_BITS = 29;
     private static final long GENERATION_MASK = (1L << GENERATION_BITS) - 1;
 
-    private final EnumSlots slots = new EnumSlots("timer");
+    private final EnumSlots slots;
     private final Agenda agenda;
     private long[] table = new long[0];
 
-    TimerTable(Agenda agenda) {
+    TimerTable(Agenda agenda, EnumSlots slots) {
+        this.slots = slots;
         this.agenda = agenda;
     }
 
@@ -49,7 +50,7 @@ final class TimerTable {
         return (int) (about >>> GENERATION_BITS);
     }
 
-    /** Reads what setting a timer of a node will read; see {@link Lookahead}. */
+    /** Reads what setting a timer of a node will read; see {@link Prefetcher}. */
     long touch(int node) {
         return slots.touch(node);
     }

@@ -21,6 +21,8 @@ final class VirtualTimeSender extends Sender {
     private long contentHash;
     private long cause;
     private @Nullable DispatchListener listener;
+    private @Nullable Exchange exchange;
+    private int partition;
 
     VirtualTimeSender(long seed, Network network, Agenda agenda, MessageSlab slab) {
         super(seed, network);
@@ -31,6 +33,12 @@ final class VirtualTimeSender extends Sender {
     /** Tells this listener what becomes of messages from now on, or nobody if null. */
     void listen(@Nullable DispatchListener listener) {
         this.listener = listener;
+    }
+
+    /** Makes this the sender of a partition. */
+    void join(Exchange between, int index) {
+        exchange = between;
+        partition = index;
     }
 
     /** Lets a message leave its sender now. */
@@ -44,7 +52,7 @@ final class VirtualTimeSender extends Sender {
     @Override
     protected void arrive(long atNanos, Message carried) {
         long hash = carried == message ? contentHash : carried.contentHash();
-        agenda.add(atNanos, Agenda.ARRIVAL, slab.add(from(), to(), carried, hash, sizeBytes(), cause));
+        route(atNanos, from(), to(), carried, hash, sizeBytes(), cause);
         if (listener != null) {
             listener.sent(sentNanos(), atNanos, from(), to(), carried, cause);
         }
@@ -60,6 +68,17 @@ final class VirtualTimeSender extends Sender {
     @Override
     public Postponed postpone() {
         return new Waiting(cause);
+    }
+
+    private void route(long atNanos, int from, int to, Message carried, long hash, int sizeBytes, long causeEvent) {
+        if (exchange == null || !exchange.takes(partition, atNanos, from, to, carried, hash, sizeBytes, causeEvent)) {
+            enqueue(atNanos, from, to, carried, hash, sizeBytes, causeEvent);
+        }
+    }
+
+    /** Queues the arrival of a message at a node of this partition. */
+    void enqueue(long atNanos, int from, int to, Message carried, long hash, int sizeBytes, long causeEvent) {
+        agenda.add(atNanos, Agenda.ARRIVAL, slab.add(from, to, carried, hash, sizeBytes, causeEvent));
     }
 
     /** Lets the network do what it wanted to do now. */
@@ -80,7 +99,7 @@ final class VirtualTimeSender extends Sender {
         @Override
         protected void arrive(long atNanos, Message carried) {
             long hash = carried.contentHash();
-            agenda.add(atNanos, Agenda.ARRIVAL, slab.add(from(), to(), carried, hash, sizeBytes(), cause));
+            route(atNanos, from(), to(), carried, hash, sizeBytes(), cause);
             if (listener != null) {
                 listener.sent(sentNanos(), atNanos, from(), to(), carried, cause);
             }

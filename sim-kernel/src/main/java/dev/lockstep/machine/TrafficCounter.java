@@ -1,6 +1,7 @@
 package dev.lockstep.machine;
 
 import dev.lockstep.host.DropReason;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -36,6 +37,19 @@ public final class TrafficCounter {
     /** Counts a copy that arrives damaged. */
     public void damaged() {
         damaged++;
+    }
+
+    /** Adds the counts of another counter. */
+    @Internal
+    public void add(TrafficCounter other) {
+        for (int i = 0; i < other.kinds.length; i++) {
+            int known = Arrays.asList(kinds).indexOf(other.kinds[i]);
+            int kind = known >= 0 ? known : add(other.kinds[i], other.names[i]);
+            messages[kind] += other.messages[i];
+            bytes[kind] += other.bytes[i];
+        }
+        Arrays.setAll(drops, reason -> drops[reason] + other.drops[reason]);
+        damaged += other.damaged;
     }
 
     /** What was counted so far. */

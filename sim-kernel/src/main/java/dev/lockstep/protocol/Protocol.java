@@ -246,6 +246,15 @@ public interface Protocol<O extends Record> {
         return Roles.NONE;
     }
 
+    /**
+     * Whether its invariants, measures, milestones and execution order read nothing but immutable events. A long run then calls
+     * them on a second thread, a few milliseconds late, with the same result. If they read anything that nodes change, this
+     * must be false, or they could miss a violation.
+     */
+    default boolean allowsDeferredObservers() {
+        return false;
+    }
+
     /** Puts its events into words, for the story of a run. */
     default Narrator narrator() {
         return Narrator.PLAIN;

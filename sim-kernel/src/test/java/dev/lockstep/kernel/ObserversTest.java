@@ -39,7 +39,9 @@ class ObserversTest {
     }
 
     private void publish(Observer... observers) {
-        Observers audience = new Observers(1, new Fingerprint(1, 1), List.of(observers), List.of(), List.of());
+        SimulationBuilder builder = Simulation.builder();
+        List.of(observers).forEach(builder::observer);
+        Observers audience = new Observers(builder, new Fingerprint(1, 1, new Position()), new Breach());
         audience.publish(0, 0, new NodeLifecycle.Started(false));
         audience.publish(0, 0, new Noted("one"));
         audience.publish(0, 0, new Progressed());

@@ -99,6 +99,21 @@ public final class OrderedExecutor<T> implements AutoCloseable {
         }
     }
 
+    /** As {@link #take}, but an interrupt does not end the wait. */
+    public T takeUninterruptibly() {
+        try {
+            Uninterruptibles.getUninterruptibly(pending.getFirst());
+        } catch (ExecutionException thrownByTake) {
+            // the task has ended
+        }
+        return take();
+    }
+
+    /** Whether the calling thread is a worker of an executor, and so shares the cores with other workers. */
+    public static boolean isWorker() {
+        return Thread.currentThread() instanceof Worker;
+    }
+
     /** Drops up to {@code count} of the oldest pending tasks. Those not yet started never run; the others' outcomes are ignored. */
     public synchronized void discard(int count) {
         for (int i = 0; i < count && !pending.isEmpty(); i++) {

@@ -37,6 +37,11 @@ public record GroupIds(int groups, Cluster all, Cluster one) {
         return all.isReplica(node) ? node / one.replicas() : (node - all.replicas()) % groups;
     }
 
+    /** The group of an operation. Each group numbers its own, in steps of the number of groups. */
+    int groupOfOperation(long operationId) {
+        return Math.floorMod(operationId, groups);
+    }
+
     /** The number of a node within its group; what is no node stays as it is. */
     public int within(int node) {
         if (node < 0) {

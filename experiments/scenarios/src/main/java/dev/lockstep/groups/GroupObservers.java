@@ -7,7 +7,6 @@ import dev.lockstep.check.Undecided;
 import dev.lockstep.host.Observer;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ExecutionOrder;
-import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.Roles;
 import java.util.ArrayList;
@@ -35,7 +34,7 @@ class GroupObservers<T extends Observer> implements Observer {
     }
 
     @Override
-    public final List<Class<? extends ProtocolEvent>> interests() {
+    public List<Class<? extends ProtocolEvent>> interests() {
         return parts.get(0).interests();
     }
 
@@ -119,38 +118,6 @@ class GroupObservers<T extends Observer> implements Observer {
             return violation
                     .withDetail(detail)
                     .inGroup(group, node -> node < ids.one().size() ? ids.inRun(group, node) : NO_NODE);
-        }
-    }
-
-    /** Follows the operations of all groups. */
-    static final class OfMilestones extends GroupObservers<Milestones> implements Milestones {
-
-        /** Milestones are asked right after the event of a client's success. */
-        private int latestGroup;
-
-        OfMilestones(GroupIds ids, List<Milestones> parts) {
-            super(ids, parts);
-        }
-
-        @Override
-        public void observe(long timeNanos, int node, ProtocolEvent event) {
-            super.observe(timeNanos, node, event);
-            latestGroup = node == NO_NODE ? latestGroup : ids.groupOf(node);
-        }
-
-        @Override
-        public List<String> phases() {
-            return parts.get(0).phases();
-        }
-
-        @Override
-        public boolean ends(long operationId, long[] endsNanos) {
-            return parts.get(latestGroup).ends(operationId, endsNanos);
-        }
-
-        @Override
-        public @Nullable String wayOfRead(long operationId) {
-            return parts.get(latestGroup).wayOfRead(operationId);
         }
     }
 

@@ -59,6 +59,12 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
         return node instanceof GroupNode member ? member.inner() : node;
     }
 
+    /** Whether an observer keeps separate state for each group, so that groups can call it concurrently. */
+    @Internal
+    public static boolean isPerGroup(Observer observer) {
+        return observer instanceof GroupObservers;
+    }
+
     private GroupIds ids(Cluster cluster) {
         return GroupIds.of(groups, cluster);
     }
@@ -137,8 +143,7 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     @Override
     public @Nullable Milestones milestones(O options, Cluster cluster) {
         GroupIds ids = ids(cluster);
-        return first(
-                together(ids, () -> listOf(protocol.milestones(options, ids.one())), GroupObservers.OfMilestones::new));
+        return first(together(ids, () -> listOf(protocol.milestones(options, ids.one())), GroupedMilestones::new));
     }
 
     @Override
@@ -235,6 +240,11 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     public Roles roles(O options, Cluster cluster) {
         GroupIds ids = ids(cluster);
         return new GroupObservers.OfRoles(ids, protocol.roles(options, ids.one()));
+    }
+
+    @Override
+    public boolean allowsDeferredObservers() {
+        return protocol.allowsDeferredObservers();
     }
 
     @Override

@@ -42,6 +42,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -247,6 +248,16 @@ final class Assembly {
         measures.forEach(underTest);
     }
 
+    /** Whether an observer schedules actions, which must happen at the event that causes them. */
+    boolean isActing(Observer observer) {
+        return observer.equals(workload) || observer.equals(manualOperations) || observer.equals(hindrances);
+    }
+
+    /** Whether faults read this observer when they begin. */
+    boolean followsRoles(Observer observer) {
+        return observer.equals(roles) || observer.equals(succession) || observer.equals(roleTimeline);
+    }
+
     /** Why {@link #healed} is empty. */
     String whyNotHealed() {
         if (isStepped) {
@@ -312,9 +323,14 @@ final class Assembly {
 
     /** Schedules faults, workload and administration on a host that has all nodes. Called once, before the run begins. */
     void installOn(Host host) {
+        installOn(host, node -> host);
+    }
+
+    /** As {@link #installOn(Host)}, with the host on which to schedule the operations of each client. */
+    void installOn(Host host, IntFunction<Host> hostOfClient) {
         targets = new CommonRoles(succession, cluster.replicas() / scenario.groups(), host);
         injector = FaultInjector.install(plannedFaults, cluster, targets, adversary, hindrances, network, host);
-        workload.start(host);
+        workload.start(host, hostOfClient);
         administrator = new Administrator(cluster, host);
         administration.forEach(action -> administrator().schedule(action.at(), action.action()));
     }

@@ -52,7 +52,7 @@ final class CallbackWatch implements AutoCloseable {
     private volatile boolean isOver;
     private volatile @Nullable Future<?> next;
 
-    private long events = -1;
+    private Simulation.@Nullable Running running;
     private long cpuNanos;
     private long waitedNanos;
     private int attempts;
@@ -129,8 +129,9 @@ final class CallbackWatch implements AutoCloseable {
             return;
         }
         long cpuNow = THREADS.getThreadCpuTime(thread.getId());
-        if (simulation.events() != events || simulation.runningNode() < 0) {
-            events = simulation.events();
+        Simulation.Running now = simulation.runningOn(thread);
+        if (now == null || !now.equals(running)) {
+            running = now;
             cpuNanos = cpuNow;
             waitedNanos = 0;
             lasting = null;
@@ -141,16 +142,16 @@ final class CallbackWatch implements AutoCloseable {
             boolean isWaiting = thread.getState() != Thread.State.RUNNABLE;
             waitedNanos += isWaiting ? lookNanos : 0;
             if (cpuNow - cpuNanos + waitedNanos >= budgetNanos) {
-                end(lasting);
+                end(now.node(), lasting);
             }
         }
         lookLater();
     }
 
-    private void end(List<StackTraceElement> frames) {
+    private void end(int node, List<StackTraceElement> frames) {
         InvariantViolation told = violation;
         if (told == null) {
-            told = describe(frames);
+            told = describe(node, frames);
             violation = told;
             simulation.giveUp(told);
         }
@@ -168,7 +169,7 @@ final class CallbackWatch implements AutoCloseable {
      * @param byForce with an error, whatever the thread does. Nothing but this run is left half done by it, and the run is over
      */
     private synchronized void stop(boolean byForce) {
-        if (isOver || simulation.runningNode() < 0) {
+        if (isOver || simulation.runningOn(thread) == null) {
             return;
         }
         if (!byForce) {
@@ -182,7 +183,7 @@ final class CallbackWatch implements AutoCloseable {
         }
     }
 
-    private InvariantViolation describe(List<StackTraceElement> frames) {
+    private static InvariantViolation describe(int node, List<StackTraceElement> frames) {
         int caller = 0;
         while (caller < frames.size() - 1 && !isCallback(frames.get(caller + 1))) {
             caller++;
@@ -197,7 +198,7 @@ final class CallbackWatch implements AutoCloseable {
         };
         List<StackTraceElement> ofNode = new ArrayList<>(frames.subList(caller + 1, frames.size()));
         Collections.reverse(ofNode);
-        return FailedCode.ofBusyNode(simulation.runningNode(), does, ofNode);
+        return FailedCode.ofBusyNode(node, does, ofNode);
     }
 
     private static boolean isCallback(StackTraceElement frame) {

@@ -4,86 +4,92 @@ import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.host.Observer;
+import dev.lockstep.kernel.RunAhead;
 import dev.lockstep.kernel.Simulation;
-import dev.lockstep.kernel.SimulationBuilder;
 import dev.lockstep.kernel.StopReason;
 import dev.lockstep.node.Internal;
-import dev.lockstep.node.Node;
-import dev.lockstep.node.NodeFactory;
 import dev.lockstep.protocol.Roles;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
 import java.util.function.Supplier;
-import java.util.function.UnaryOperator;
 
 /** One run: a simulation with everything that the scenario says wired into it. It can be executed once. */
 public final class Run {
 
-    /** Checkpoints of a long run stay in the thousands, and a divergence is narrowed down to a fraction of a second. */
-    private static final long CHECKPOINT_EVERY = 1 << 16;
-
-    /** So often is told how far a run has come. */
-    private static final int SLICES = 200;
-
-    private final Assembly assembly;
-    private final RunChecks checks;
-    private final Simulation simulation;
+    private final RunDriver driver;
     private final Duration callbackBudget = CallbackWatch.budget();
 
     /**
      * A run.
      *
-     * @param observers who is told of all events, beside the run's own
+     * @param observers receive all events, in addition to the run's own observers
      * @param measureFrom operations that were invoked before this time are not measured
      */
     Run(Scenario scenario, long seed, List<Observer> observers, Duration measureFrom) {
-        this(scenario, seed, observers, measureFrom, node -> node);
-    }
-
-    /**
-     * A run with something around its nodes.
-     *
-     * @param around is given each node when it is built, and returns what takes its place
-     */
-    Run(Scenario scenario, long seed, List<Observer> observers, Duration measureFrom, UnaryOperator<Node> around) {
-        this(new Assembly(scenario, seed, measureFrom), observers, around, (node, factory) -> factory);
-    }
-
-    /**
-     * A run of these parts.
-     *
-     * @param innermost as in {@link Assembly#addNodes(boolean, BiFunction, Assembly.ReplicaAdder, java.util.function.Consumer)}
-     */
-    Run(
-            Assembly assembly,
-            List<Observer> observers,
-            UnaryOperator<Node> around,
-            BiFunction<Integer, NodeFactory, NodeFactory> innermost) {
-        this.assembly = assembly;
-        this.checks = new RunChecks(assembly, false);
-        this.simulation = simulation(observers);
-        assembly.addNodes(
-                !assembly.isStepped(),
-                innermost,
-                (factory, costs, disk) -> simulation.addNode(with(factory, around), costs, disk),
-                factory -> simulation.addNode(with(factory, around)));
-        checks.monitor().ifPresent(monitor -> monitor.watch(simulation));
-        assembly.installOn(simulation);
-        if (assembly.cores() != null) {
-            simulation.shareCores(assembly.cores());
+        this(() -> Wiring.of(
+                new Assembly(scenario, seed, measureFrom), observers, node -> node, (node, factory) -> factory));
+        if (!observers.isEmpty()) {
+            driver.stayInOrder("its events are recorded or observed");
         }
     }
 
-    private static NodeFactory with(NodeFactory factory, UnaryOperator<Node> around) {
-        return context -> around.apply(factory.create(context));
+    /** A run that can be repeated, each time with new parts from this supplier. */
+    Run(Supplier<Wiring> wirings) {
+        driver = new RunDriver(wirings);
     }
 
-    /** The simulation, at the beginning of the run. */
+    /** A run of parts that the caller has connected. */
+    Run(Wiring wiring) {
+        this(() -> wiring);
+        driver.stayInOrder("its nodes are wrapped");
+    }
+
+    /**
+     * Limits the threads that {@link #execute} uses. The result does not depend on their number. The default is the number of
+     * cores, or 1 in a sweep or search, which already runs one simulation per core.
+     *
+     * @return this run
+     */
+    public Run threads(int count) {
+        if (count < 1) {
+            throw new IllegalArgumentException("threads=" + count + " must be at least 1");
+        }
+        driver.threads(count);
+        return this;
+    }
+
+    /** Why a run with groups or logical processes executes on one thread; empty if it need not, or has neither. */
+    public Optional<String> whyOneThread() {
+        return driver.whyInOrder().filter(reason -> driver.wiring().division().isRequested());
+    }
+
+    RunDriver driver() {
+        return driver;
+    }
+
+    /** The simulation. Once this was called, the rest of the run executes in order on one thread. */
     public Simulation simulation() {
-        return simulation;
+        return exposed().simulation();
+    }
+
+    /** The parts of the run, for a caller who may keep or change them. */
+    private Wiring exposed() {
+        driver.stayInOrder("the caller has access to its simulation");
+        return driver.wiring();
+    }
+
+    private Assembly assembly() {
+        return driver.wiring().assembly();
+    }
+
+    private RunChecks checks() {
+        return driver.wiring().checks();
+    }
+
+    private Simulation kernel() {
+        return driver.wiring().simulation();
     }
 
     /**
@@ -91,12 +97,12 @@ public final class Run {
      * for those that have begun.
      */
     public FaultPlan resolvedFaults() {
-        return assembly.resolvedFaults();
+        return assembly().resolvedFaults();
     }
 
     /** The administrative actions of this run: those of the scenario and those drawn from the seed. */
     public List<ScheduledAction> administration() {
-        return assembly.administration();
+        return assembly().administration();
     }
 
     /**
@@ -104,33 +110,33 @@ public final class Run {
      * have repeated what was lost. Empty if a fault never ends; Byzantine nodes go on, as far as the protocol survives them.
      */
     public Optional<Duration> healedAt() {
-        return assembly.healed();
+        return assembly().healed();
     }
 
     /** The scenario. */
     public Scenario scenario() {
-        return assembly.scenario();
+        return assembly().scenario();
     }
 
     /** Who plays which role at the moment. */
     public Roles roles() {
-        return assembly.roles();
+        return exposed().assembly().roles();
     }
 
     /** Who took which role so far, and when. */
     @Internal
     public RoleTimeline roleTimeline() {
-        return assembly.roleTimeline();
+        return exposed().assembly().roleTimeline();
     }
 
     /** The seed. */
     public long seed() {
-        return assembly.seed();
+        return assembly().seed();
     }
 
     /** The fingerprint at regular points of the run so far. */
     public List<CheckpointText> checkpoints() {
-        return simulation.checkpoints().stream().map(CheckpointText::of).toList();
+        return kernel().checkpoints().stream().map(CheckpointText::of).toList();
     }
 
     /**
@@ -141,19 +147,24 @@ public final class Run {
      * @throws LinkageError if the protocol was compiled for other versions of its libraries than those that are there
      */
     public RunResult execute(ProgressListener progress) {
-        return executeBy(() -> advance(progress));
+        return resultOf(() -> advance(progress));
     }
 
     /** Runs {@code rest}, which ends the simulation, and collects the result. */
     RunResult executeBy(Supplier<StopReason> rest) {
+        return resultOf(() -> watched(rest));
+    }
+
+    private RunResult resultOf(Supplier<StopReason> rest) {
         StopWatch watch = StopWatch.start();
         Ending ending = end(rest);
-        return new ResultCollector(assembly, simulation.traffic(), simulation.nowNanos())
+        watch.addCpuSeconds(driver.otherCpuSeconds());
+        return new ResultCollector(assembly(), kernel().traffic(), kernel().nowNanos())
                 .virtual(
-                        simulation,
+                        kernel(),
                         ending.stopped,
                         ending.ledger,
-                        checks.checkedSafety(ending.ledger),
+                        checks().checkedSafety(ending.ledger),
                         ending.measured.figures(),
                         watch);
     }
@@ -184,7 +195,7 @@ public final class Run {
     /** The fingerprint of the run so far, 16 hexadecimal digits. */
     @Internal
     public String fingerprint() {
-        return Fingerprints.text(simulation.fingerprint());
+        return Fingerprints.text(kernel().fingerprint());
     }
 
     /** How the run ended, and what the protocol's measures say. */
@@ -194,19 +205,19 @@ public final class Run {
         String stopped = "VIOLATION";
         CheckLedger ledger;
         try {
-            String reason = watched(rest).name();
-            ledger = checks.completed(simulation.checkActivity(), this::atEnd);
+            String reason = rest.get().name();
+            ledger = checks().completed(kernel().checkActivity(), this::atEnd);
             stopped = ledger.violation() == null ? reason : stopped;
         } catch (InvariantViolation e) {
             if (e.getCause() instanceof LinkageError misfit && FailedCode.isMisfit(misfit)) {
                 // classes that do not fit together say nothing about the protocol
                 throw misfit;
             }
-            ledger = checks.cutShort(simulation.checkActivity(), e);
+            ledger = checks().cutShort(kernel().checkActivity(), e);
         } catch (RuntimeException e) {
-            throw new RunFailedException(scenario().name(), seed(), simulation.nowNanos(), simulation.events(), e);
+            throw new RunFailedException(scenario().name(), seed(), kernel().nowNanos(), kernel().events(), e);
         }
-        MeasuredFigures measured = MeasuredFigures.of(assembly.measures(), simulation.nowNanos());
+        MeasuredFigures measured = MeasuredFigures.of(assembly().measures(), kernel().nowNanos());
         if (measured.failure() != null && ledger.violation() == null) {
             ledger = ledger.failing(atEnd(measured.failure()));
             stopped = "VIOLATION";
@@ -215,16 +226,16 @@ public final class Run {
     }
 
     private InvariantViolation atEnd(InvariantViolation violation) {
-        return violation.at(seed(), simulation.nowNanos(), simulation.events(), -1);
+        return violation.at(seed(), kernel().nowNanos(), kernel().events(), -1);
     }
 
     /** Dispatches events, and notices what becomes of threads: of this one, and of those that nodes start. */
     <T> T watched(Supplier<T> dispatching) {
-        CallbackWatch watch = CallbackWatch.begin(simulation, callbackBudget, this::lose);
+        CallbackWatch watch = CallbackWatch.begin(kernel(), callbackBudget, this::lose);
         StartedThreads threads = StartedThreads.notice();
         try {
             T result = dispatching.get();
-            threads.undecided().ifPresent(checks::undecided);
+            threads.undecided().ifPresent(checks()::undecided);
             return result;
         } catch (Error e) {
             InvariantViolation violation = watch.violation();
@@ -240,15 +251,15 @@ public final class Run {
 
     /** A callback never ends, and Java cannot end it: tells whoever looks after the threads of this process. */
     private void lose(InvariantViolation violation) {
-        CheckLedger ledger = checks.cutShort(
-                simulation.checkActivity(),
-                violation.at(seed(), simulation.nowNanos(), simulation.events(), simulation.runningNode()));
-        RunResult result = new ResultCollector(assembly, simulation.traffic(), simulation.nowNanos())
+        CheckLedger ledger = checks().cutShort(
+                        kernel().checkActivity(),
+                        violation.at(seed(), kernel().nowNanos(), kernel().events(), kernel().runningNode()));
+        RunResult result = new ResultCollector(assembly(), kernel().traffic(), kernel().nowNanos())
                 .virtual(
-                        simulation,
+                        kernel(),
                         "VIOLATION",
                         ledger,
-                        checks.checkedSafety(ledger),
+                        checks().checkedSafety(ledger),
                         new TreeMap<>(),
                         StopWatch.start());
         Thread thread = Thread.currentThread();
@@ -262,46 +273,33 @@ public final class Run {
     }
 
     private StopReason advance(ProgressListener progress) {
-        long endNanos = scenario().duration().toNanos();
-        for (int slice = 1; slice <= SLICES; slice++) {
-            // the same slices whether or not anybody listens, so that listening changes nothing
-            simulation.runUntil(slice == SLICES ? endNanos : endNanos / SLICES * slice);
-            progress.reached(simulation.nowNanos(), endNanos, simulation.events());
+        while (true) {
+            try {
+                return watched(() -> {
+                    StopReason reason = driver.advance(progress, this::supervise);
+                    requireWithinEventLimit();
+                    return reason;
+                });
+            } catch (RunAhead.Aborted aborted) {
+                driver.rewind(aborted);
+            }
         }
-        StopReason reason = simulation.run();
-        requireWithinEventLimit();
-        return reason;
+    }
+
+    /** Runs a task of an additional thread. */
+    private void supervise(Runnable task) {
+        CallbackWatch watch = CallbackWatch.begin(kernel(), callbackBudget, this::lose);
+        try (watch) {
+            task.run();
+        }
     }
 
     void requireWithinEventLimit() {
-        if (simulation.stopReason() == StopReason.EVENT_LIMIT) {
+        if (kernel().stopReason() == StopReason.EVENT_LIMIT) {
             throw atEnd(new InvariantViolation(
                             "event-limit",
                             "the run was stopped after eventLimit=" + scenario().eventLimit() + " events")
                     .rule("limit-reached"));
         }
-    }
-
-    private Simulation simulation(List<Observer> observers) {
-        Scenario scenario = assembly.scenario();
-        SimulationBuilder builder = Simulation.builder()
-                .seed(assembly.seed())
-                .network(assembly.network())
-                .eventLimit(scenario.eventLimit())
-                .shuffleTies(scenario.shuffleTies())
-                .checkpointEvery(CHECKPOINT_EVERY)
-                .nodeFailures(scenario.checks().meaningOfNodeFailures());
-        if (!assembly.isStepped()) {
-            builder.timeLimit(scenario.duration());
-        }
-        Duration restart = scenario.checks().restartFailedAfter();
-        if (restart != null) {
-            builder.restartFailedAfter(restart);
-        }
-        assembly.observers(builder::observer, builder::observerUnderTest);
-        observers.forEach(builder::observer);
-        checks.monitor().ifPresent(builder::observer);
-        checks.active().forEach(builder::invariant);
-        return builder.build();
     }
 }

@@ -6,7 +6,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-/** Runs scenarios in virtual time, on the calling thread. */
+/** Runs scenarios in virtual time. A long run uses {@linkplain Run#threads several threads}, with the same result. */
 public final class Runner {
 
     private Runner() {}
@@ -37,6 +37,7 @@ public final class Runner {
      * @param around is given each node when it is built, and returns what takes its place
      */
     public static Run prepare(Scenario scenario, long seed, List<Observer> observers, UnaryOperator<Node> around) {
-        return new Run(scenario, seed, observers, Duration.ZERO, around);
+        return new Run(
+                Wiring.of(new Assembly(scenario, seed, Duration.ZERO), observers, around, (node, factory) -> factory));
     }
 }

@@ -50,6 +50,8 @@ import org.jspecify.annotations.Nullable;
  * @param checks what is checked on the way
  * @param process the one process whose cores all nodes share; null if each replica has a machine of its own
  * @param pauses of each replica, drawn from the seed on top of the faults; null for none
+ * @param logicalProcesses the number of parts of a single cluster that are simulated in parallel; null for one. It changes the
+ *     order of simultaneous events, and so the fingerprint
  */
 public record Scenario(
         String name,
@@ -72,15 +74,18 @@ public record Scenario(
         boolean shuffleTies,
         Checks checks,
         @Nullable SharedProcess process,
-        @Nullable Pauses pauses) {
+        @Nullable Pauses pauses,
+        @Nullable Integer logicalProcesses) {
 
     private static final int MOST_NODES = 1_000_000;
+    private static final int MAX_LOGICAL_PROCESSES = 256;
 
     /**
      * Checks each part by itself.
      *
      * @throws IllegalArgumentException naming field, value and what is allowed
      */
+    @Internal
     public Scenario {
         if (name.isBlank()) {
             throw new IllegalArgumentException("name=" + name + " must not be empty");
@@ -93,6 +98,62 @@ public record Scenario(
         if (eventLimit < 1) {
             throw new IllegalArgumentException("eventLimit=" + eventLimit + " must be at least 1");
         }
+        if (logicalProcesses != null && (logicalProcesses < 2 || logicalProcesses > MAX_LOGICAL_PROCESSES)) {
+            throw new IllegalArgumentException(
+                    "logicalProcesses=" + logicalProcesses + " must be between 2 and " + MAX_LOGICAL_PROCESSES);
+        }
+        if (logicalProcesses != null && groups > 1) {
+            throw new IllegalArgumentException("logicalProcesses=" + logicalProcesses + " must not be set with groups="
+                    + groups + ", which are simulated in parallel anyway");
+        }
+    }
+
+    /** A scenario without logical processes. */
+    public Scenario(
+            String name,
+            String description,
+            String protocol,
+            Record options,
+            int nodes,
+            int clients,
+            int groups,
+            NetworkConfig network,
+            CostModel costs,
+            Disk disk,
+            Workload workload,
+            List<ScheduledAction> administration,
+            @Nullable RandomAdministration randomAdministration,
+            FaultPlan faults,
+            @Nullable FaultIntensity randomFaults,
+            Duration duration,
+            long eventLimit,
+            boolean shuffleTies,
+            Checks checks,
+            @Nullable SharedProcess process,
+            @Nullable Pauses pauses) {
+        this(
+                name,
+                description,
+                protocol,
+                options,
+                nodes,
+                clients,
+                groups,
+                network,
+                costs,
+                disk,
+                workload,
+                administration,
+                randomAdministration,
+                faults,
+                randomFaults,
+                duration,
+                eventLimit,
+                shuffleTies,
+                checks,
+                process,
+                pauses,
+                null);
     }
 
     /** A scenario whose replicas have a machine each, and no pauses but those among the faults. */

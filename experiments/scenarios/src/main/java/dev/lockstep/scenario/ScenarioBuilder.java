@@ -43,6 +43,7 @@ public final class ScenarioBuilder {
     private long eventLimit = 1_000_000_000L;
 
     private boolean shuffleTies;
+    private @Nullable Integer logicalProcesses;
     private Checks checks = Checks.defaults();
     private @Nullable SharedProcess process;
     private @Nullable Pauses pauses;
@@ -71,6 +72,7 @@ public final class ScenarioBuilder {
         duration = from.duration();
         eventLimit = from.eventLimit();
         shuffleTies = from.shuffleTies();
+        logicalProcesses = from.logicalProcesses();
         checks = from.checks();
         process = from.process();
         pauses = from.pauses();
@@ -216,6 +218,12 @@ public final class ScenarioBuilder {
         return this;
     }
 
+    /** Simulates one large cluster as this many parts in parallel; null for one. */
+    public ScenarioBuilder logicalProcesses(@Nullable Integer count) {
+        this.logicalProcesses = count;
+        return this;
+    }
+
     /** What is checked. */
     public ScenarioBuilder checks(Checks checks) {
         this.checks = checks;
@@ -255,6 +263,7 @@ public final class ScenarioBuilder {
                 shuffleTies,
                 checks,
                 process,
-                pauses);
+                pauses,
+                logicalProcesses);
     }
 }

@@ -15,7 +15,7 @@ import java.util.TreeSet;
  */
 final class StartedThreads extends InheritableThreadLocal<StartedThreads> implements AutoCloseable {
 
-    private static final String CHECK = "repeatable";
+    static final String CHECK = "repeatable";
     private static final int MOST_NAMES = 5;
 
     private final Set<String> places = new LinkedHashSet<>();
@@ -32,7 +32,7 @@ final class StartedThreads extends InheritableThreadLocal<StartedThreads> implem
 
     /** Called when a thread is made, by the one that makes it. */
     @Override
-    protected StartedThreads childValue(StartedThreads ofParent) {
+    protected synchronized StartedThreads childValue(StartedThreads ofParent) {
         List<StackTraceElement> frames = Arrays.stream(new Throwable().getStackTrace())
                 .filter(frame -> !frame.getClassName().equals(StartedThreads.class.getName()))
                 .toList();
@@ -47,7 +47,7 @@ final class StartedThreads extends InheritableThreadLocal<StartedThreads> implem
     }
 
     /** What is open about a run if its nodes have made threads, or nothing. */
-    Optional<Undecided> undecided() {
+    synchronized Optional<Undecided> undecided() {
         if (places.isEmpty()) {
             return Optional.empty();
         }

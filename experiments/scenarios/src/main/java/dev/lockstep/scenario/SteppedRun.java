@@ -48,7 +48,7 @@ public final class SteppedRun {
         this.nodes = new Node[scenario.cluster().size()];
         List<Observer> all = new ArrayList<>(observers);
         all.add(this::forgetCrashed);
-        this.run = new Run(assembly, all, node -> node, this::remembering);
+        this.run = new Run(Wiring.of(assembly, all, node -> node, this::remembering));
         this.simulation = run.simulation();
     }
 
@@ -142,7 +142,7 @@ public final class SteppedRun {
      * @param id receives the id of the operation first, because the client may complete it at once
      */
     public void invoke(int client, Operation operation, LongConsumer id) {
-        id.accept(assembly.manualOperations().nextId());
+        id.accept(assembly.manualOperations().nextId(client));
         perform(
                 "invocation at client " + client,
                 host -> assembly.manualOperations().invoke(host, client, operation));

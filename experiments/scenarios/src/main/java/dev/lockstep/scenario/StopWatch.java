@@ -14,6 +14,8 @@ public final class StopWatch {
     private final long startNanos = System.nanoTime();
     private final long startCpuNanos = THREADS.getCurrentThreadCpuTime();
 
+    private double otherCpuSeconds;
+
     private StopWatch() {}
 
     /** A watch that begins now. */
@@ -26,8 +28,13 @@ public final class StopWatch {
         return (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
     }
 
-    /** CPU time of the thread that calls it, which must be the one that began it. */
+    /** Adds the CPU time that other threads spent on the work. */
+    void addCpuSeconds(double seconds) {
+        otherCpuSeconds += seconds;
+    }
+
+    /** CPU time of the thread that calls it, which must be the one that began it, and what was added. */
     public double cpuSeconds() {
-        return (THREADS.getCurrentThreadCpuTime() - startCpuNanos) / NANOS_PER_SECOND;
+        return (THREADS.getCurrentThreadCpuTime() - startCpuNanos) / NANOS_PER_SECOND + otherCpuSeconds;
     }
 }

@@ -62,6 +62,11 @@ final class SynchronyMonitor implements Observer {
         return new Guarded(check);
     }
 
+    /** Whether a check came from {@link #guard}, and so reads the state of the simulation. */
+    static boolean isGuarded(Observer check) {
+        return check instanceof Guarded;
+    }
+
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         sample(timeNanos);

@@ -39,6 +39,11 @@ public record Replay(RunResult result, List<String> differences) {
         if (!differences.isEmpty() && !capsule.lockstepVersion().equals(LockstepVersion.current())) {
             differences.add("the capsule was written by lockstep " + capsule.lockstepVersion() + "; this is "
                     + LockstepVersion.current());
+            if (capsule.scenario().path("groups").asInt(1) > 1) {
+                differences.add(
+                        "the run has groups, whose fingerprints and operation ids differ from those of releases that"
+                                + " simulated them on one event queue; the violation and its time can still be compared");
+            }
         }
         return new Replay(result, List.copyOf(differences));
     }

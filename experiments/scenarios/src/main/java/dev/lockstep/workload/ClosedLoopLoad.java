@@ -24,8 +24,6 @@ final class ClosedLoopLoad implements ClientLoad {
     private final OperationSource source;
     private final long seed;
     private final Loop[] loops;
-    /** The first operation of this load: earlier ones belong to a phase before it. */
-    private long firstId = Long.MAX_VALUE;
 
     ClosedLoopLoad(ClosedLoop workload, LoadWindow window, int clients, int groups, long seed, Invoker invoker) {
         this.outstanding = workload.outstanding();
@@ -51,7 +49,7 @@ final class ClosedLoopLoad implements ClientLoad {
     public void observe(Host host, long timeNanos, int client, ProtocolEvent event) {
         Loop loop = loops[client];
         if (event instanceof ClientEvent completion && !(event instanceof ClientEvent.Invoked)) {
-            if (completion.operationId() >= firstId) {
+            if (completion.operationId() >= loop.firstId) {
                 loop.underWay--;
                 loop.schedule(host, timeNanos + loop.think());
             }
@@ -69,6 +67,9 @@ final class ClosedLoopLoad implements ClientLoad {
         private int underWay;
         private int thinking;
         private long thoughts;
+
+        /** The first operation of this load: earlier ones belong to a phase before it. */
+        private long firstId = Long.MAX_VALUE;
 
         Loop(int client) {
             this.client = client;
@@ -96,7 +97,7 @@ final class ClosedLoopLoad implements ClientLoad {
         @Override
         public void run(Host host) {
             thinking--;
-            firstId = Math.min(firstId, invoker.nextId());
+            firstId = Math.min(firstId, invoker.nextId(client));
             if (invoker.invoke(host, client, source)) {
                 underWay++;
             }

@@ -5,18 +5,26 @@ import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.Operation;
+import java.util.Arrays;
 
-/** Numbers operations, tells observers of them and gives them to their clients. Clients are counted from 0 here. */
+/**
+ * Numbers operations, notifies observers and passes them to their clients, which are counted from 0 here. Groups share no state:
+ * with n groups, group g uses the ids g, g + n, g + 2n and so on.
+ */
 final class Invoker {
 
     private static final long IDS_PER_RUN = 100_000_000_000L;
 
     private final Cluster cluster;
     private final long[] nextIndex;
-    private long firstId;
-    private long nextId;
 
-    Invoker(Cluster cluster) {
+    /** By group. */
+    private final long[] invoked;
+
+    private long firstId;
+
+    Invoker(Cluster cluster, int groups) {
+        this.invoked = new long[groups];
         this.cluster = cluster;
         this.nextIndex = new long[cluster.clients()];
     }
@@ -38,23 +46,24 @@ final class Invoker {
 
     /** Invokes an operation on the client with this node id. */
     void invoke(Host host, int node, Operation operation) {
-        Invoke invoke = new Invoke(nextId++, operation);
+        Invoke invoke = new Invoke(nextId(node - cluster.replicas()), operation);
+        invoked[(node - cluster.replicas()) % invoked.length]++;
         host.publish(node, new ClientEvent.Invoked(invoke.operationId(), invoke.operation()));
         host.input(node, invoke);
     }
 
     long invoked() {
-        return nextId - firstId;
+        return Arrays.stream(invoked).sum();
     }
 
-    /** The id of the next operation. */
-    long nextId() {
-        return nextId;
+    /** The id of a client's next operation. */
+    long nextId(int client) {
+        int group = client % invoked.length;
+        return firstId + invoked[group] * invoked.length + group;
     }
 
     /** Skips the ids of earlier runs, which replicas may have stored to recognize retries. Called before the first operation. */
     void skipRuns(int earlierRuns) {
-        firstId = earlierRuns * IDS_PER_RUN;
-        nextId = firstId;
+        firstId = earlierRuns * IDS_PER_RUN * invoked.length;
     }
 }

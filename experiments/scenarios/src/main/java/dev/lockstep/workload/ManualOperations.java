@@ -25,14 +25,14 @@ public final class ManualOperations implements Observer {
         this.workload = workload;
     }
 
-    /** The id that the next operation gets. */
-    public long nextId() {
-        return workload.invoker().nextId();
+    /** The id that the next operation of the client with this node id gets. */
+    public long nextId(int node) {
+        return workload.nextId(node);
     }
 
     /** Invokes an operation on the client with this node id. */
     public void invoke(Host host, int node, Operation operation) {
-        ids.add(nextId());
+        ids.add(nextId(node));
         workload.invoker().invoke(host, node, operation);
     }
 

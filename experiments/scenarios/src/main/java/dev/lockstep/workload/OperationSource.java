@@ -61,8 +61,10 @@ final class OperationSource {
         this.mix = mix;
         this.picker = new KeyPicker(mix.keys());
         this.remembers = mix.writes().compareAndSet() > 0;
-        this.names = new String[mix.keys().count()];
-        this.lastWritten = new Value[remembers ? mix.keys().count() : 0];
+        // with room for the keys of all groups, the arrays never grow while groups use them concurrently
+        int keys = mix.keys().count() + groups - 1;
+        this.names = new String[keys];
+        this.lastWritten = new Value[remembers ? keys : 0];
         this.lastTraced = compares ? new TreeMap<>() : null;
     }
 

@@ -3,6 +3,7 @@ package dev.lockstep.workload;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
@@ -10,7 +11,8 @@ import dev.lockstep.random.Mix;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 
 /**
  * Hands the operations of a workload to the clients of a host, in virtual or real time. It plans one arrival ahead per
@@ -24,7 +26,9 @@ public final class WorkloadDriver implements Observer {
     private final Invoker invoker;
     private final int groups;
     private final List<ClientLoad> loads = new ArrayList<>();
-    private @Nullable Host host;
+
+    /** By client: where its operations are scheduled. Empty before the start. */
+    private List<Host> hosts = List.of();
 
     /**
      * A driver for one run.
@@ -44,7 +48,7 @@ public final class WorkloadDriver implements Observer {
     public WorkloadDriver(Workload workload, Cluster cluster, int groups, long seed, Duration runTime) {
         this.cluster = cluster;
         this.groups = groups;
-        this.invoker = new Invoker(cluster);
+        this.invoker = new Invoker(cluster, groups);
         List<Workload> phases = workload instanceof Phases several ? several.phases() : List.of(workload);
         for (int phase = 0; phase < phases.size(); phase++) {
             // the draws of a phase are its own; those of the first are those of a workload without phases
@@ -68,17 +72,30 @@ public final class WorkloadDriver implements Observer {
 
     /** Schedules the first arrivals. Called once, when all nodes were added and before the run begins. */
     public void start(Host host) {
-        this.host = host;
+        start(host, node -> host);
+    }
+
+    /** As {@link #start(Host)}, with the host on which to schedule the operations of each client, by its node id. */
+    @Internal
+    public void start(Host host, IntFunction<Host> hostOf) {
+        hosts = IntStream.range(cluster.replicas(), cluster.size())
+                .mapToObj(hostOf)
+                .toList();
         invoker.skipRuns(host.earlierRuns());
         for (ClientLoad load : loads) {
             for (int client = 0; client < cluster.clients(); client++) {
-                load.start(host, client);
+                load.start(hosts.get(client), client);
             }
         }
     }
 
     Invoker invoker() {
         return invoker;
+    }
+
+    /** The id of the next operation of the client with this node id. */
+    long nextId(int node) {
+        return invoker.nextId(node - cluster.replicas());
     }
 
     /** Number of operations invoked so far. */
@@ -93,9 +110,10 @@ public final class WorkloadDriver implements Observer {
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        if (host != null && cluster.isClient(node)) {
+        if (!hosts.isEmpty() && cluster.isClient(node)) {
+            int client = node - cluster.replicas();
             for (ClientLoad load : loads) {
-                load.observe(host, timeNanos, node - cluster.replicas(), event);
+                load.observe(hosts.get(client), timeNanos, client, event);
             }
         }
     }

@@ -69,6 +69,12 @@ public final class RunCommand extends Subcommand {
                     + " 'lockstep check') in DIR.")
     private @Nullable Path out;
 
+    @Option(
+            names = "--parallel",
+            paramLabel = "N",
+            description = "Threads for trials or for one long run. Default: the number of cores.")
+    private int parallel = Runtime.getRuntime().availableProcessors();
+
     @Option(names = "--shrink", description = ShrinkSession.OPTION_HELP)
     private boolean shrink;
 
@@ -93,6 +99,7 @@ public final class RunCommand extends Subcommand {
         Record parameters = ExperimentParameters.changed(entry, ofExperiment.getOrDefault(true, List.of()));
         int count = trials == null ? entry.trials() : trials;
         OptionValues.requirePositive("--trials", count);
+        OptionValues.requirePositive("--parallel", parallel);
         if (seed.value() > Long.MAX_VALUE - (count - 1)) {
             throw new InvalidInputException(
                     "--seed " + seed.value() + " must leave room for the seeds of " + count + " trials");
@@ -104,6 +111,7 @@ public final class RunCommand extends Subcommand {
                 new RunKeeper(out, session.startRecording(changed.name(), count), assignments, session.err());
         TerminalSession experiment =
                 new TerminalSession(session, changed, parameters, seed.value(), count, keeper, bounds);
+        experiment.parallel(parallel);
         if (session.isInteractive() && !verbose) {
             experiment.summarize(session.reportFiles().size() + picture.files().size());
         }

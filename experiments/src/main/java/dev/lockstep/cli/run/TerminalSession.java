@@ -64,6 +64,7 @@ final class TerminalSession implements ExperimentSession {
     private @Nullable RunResult shown;
     private @Nullable TrialsReport shownTrials;
     private boolean isSummary;
+    private int workers = 1;
 
     /** Screen lines taken by the heading and by what the command prints after the experiment. */
     private int reservedLines;
@@ -91,6 +92,11 @@ final class TerminalSession implements ExperimentSession {
     void summarize(int trailingLines) {
         isSummary = true;
         reservedLines = CONCLUSION_LINES + trailingLines;
+    }
+
+    /** Uses this many threads, for trials or for one long run. */
+    void parallel(int count) {
+        workers = count;
     }
 
     void printHeading() {
@@ -181,10 +187,14 @@ final class TerminalSession implements ExperimentSession {
 
     @Override
     public RunResult run(Scenario scenario, long seed) {
-        Run run = Runner.prepare(scenario, seed, keeper.observers());
+        Run run = Runner.prepare(scenario, seed, keeper.observers()).threads(workers);
         RunResult result;
         try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
             result = run.execute(progress);
+        }
+        if (workers > 1 && result.held()) {
+            run.whyOneThread()
+                    .ifPresent(reason -> session.err().println("note: the simulation ran on one thread: " + reason));
         }
         keeper.keepMain(run, result);
         checks = checks.plus(result.checks());
@@ -198,7 +208,6 @@ final class TerminalSession implements ExperimentSession {
         List<RunResult> results = new ArrayList<>();
         long events = 0;
         int begun = 0;
-        int workers = Runtime.getRuntime().availableProcessors();
         try (ProgressDisplay progress = ProgressDisplay.ofTrials(session);
                 OrderedExecutor<FinishedTrial> pool = new OrderedExecutor<>("trial-worker", workers)) {
             while (!keeper.isPropertyBroken() && (begun < count || pool.pending() > 0)) {
@@ -225,7 +234,9 @@ final class TerminalSession implements ExperimentSession {
 
     private static FinishedTrial runTrial(Trial trial, long seed) {
         Run run = Runner.prepare(trial.scenario(), seed, trial.observers());
-        run.simulation().listen(trial.listener());
+        if (trial.listener() != null) {
+            run.simulation().listen(trial.listener());
+        }
         RunResult result = run.execute((nowNanos, endNanos, events) -> {
             if (trial.isDecided().test(nowNanos)) {
                 run.simulation().stop();

@@ -1,5 +1,6 @@
 package dev.lockstep.cost;
 
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -58,7 +59,9 @@ final class CostMeter {
         for (int round = 0; round < least || spent < seconds; round++) {
             double before = calibrate();
             for (int i = 0; i < scenarios.size(); i++) {
-                RunResult result = Runner.run(scenarios.get(i), request.seed());
+                RunResult result = Runner.prepare(scenarios.get(i), request.seed())
+                        .threads(1)
+                        .execute(ProgressListener.NONE);
                 double behind = calibrate();
                 spent += result.cpuSeconds();
                 costs.get(i).add(cost(scenarios.get(i), result, (before + behind) / 2));

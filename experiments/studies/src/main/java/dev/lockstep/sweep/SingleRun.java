@@ -39,7 +39,7 @@ interface SingleRun {
     }
 
     private static SweepRun simulate(int index, Cell cell, long seed, int worker, ProgressListener progress) {
-        Run run = Runner.prepare(cell.scenario(), seed);
+        Run run = Runner.prepare(cell.scenario(), seed).threads(1);
         RunResult result = run.execute(progress);
         Capsule capsule = result.held() ? null : Capsule.of(run, result);
         return new SweepRun(index, cell, result, run.resolvedFaults(), capsule, worker);

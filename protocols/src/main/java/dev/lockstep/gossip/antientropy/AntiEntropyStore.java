@@ -81,6 +81,11 @@ abstract class AntiEntropyStore implements Protocol<AntiEntropyOptions> {
     }
 
     @Override
+    public boolean allowsDeferredObservers() {
+        return true;
+    }
+
+    @Override
     public List<Measure> measures(AntiEntropyOptions options, Cluster cluster) {
         return List.of(new ConvergenceMeasure(cluster), new ExchangeMeasure(), new DeletionMeasure(cluster));
     }

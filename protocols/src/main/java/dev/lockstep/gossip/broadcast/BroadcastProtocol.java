@@ -130,6 +130,11 @@ public final class BroadcastProtocol implements Protocol<BroadcastOptions> {
     }
 
     @Override
+    public boolean allowsDeferredObservers() {
+        return true;
+    }
+
+    @Override
     public List<Measure> measures(BroadcastOptions options, Cluster cluster) {
         return List.of(new BroadcastMeasure(cluster));
     }

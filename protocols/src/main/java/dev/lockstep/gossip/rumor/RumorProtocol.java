@@ -120,6 +120,11 @@ public final class RumorProtocol implements Protocol<RumorOptions> {
     }
 
     @Override
+    public boolean allowsDeferredObservers() {
+        return true;
+    }
+
+    @Override
     public List<Measure> measures(RumorOptions options, Cluster cluster) {
         return List.of(new RumorMeasure(options, cluster));
     }

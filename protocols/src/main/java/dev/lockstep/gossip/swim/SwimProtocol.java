@@ -111,6 +111,11 @@ public final class SwimProtocol implements Protocol<SwimOptions> {
     }
 
     @Override
+    public boolean allowsDeferredObservers() {
+        return true;
+    }
+
+    @Override
     public List<Measure> measures(SwimOptions options, Cluster cluster) {
         return List.of(new DetectionMeasure(cluster), new ViewMeasure(options, cluster));
     }

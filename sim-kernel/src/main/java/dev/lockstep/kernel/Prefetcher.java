@@ -5,7 +5,7 @@ package dev.lockstep.kernel;
  * lie all over the memory; handled one after the other each would stall the processor, read together their cache misses
  * overlap. It only reads, and changes nothing about the run.
  */
-final class Lookahead {
+final class Prefetcher {
 
     /** So many events at a time: more than the misses that a core can have under way. */
     private static final int EVENTS = 32;
@@ -21,6 +21,7 @@ final class Lookahead {
     private final TimerTable timers;
     private final Callback callback;
     private final MessageSlab slab;
+    private final int partitions;
     private final long[] events = new long[EVENTS];
     private final int[] receivers = new int[EVENTS];
     private final int[] waking = new int[EVENTS];
@@ -29,7 +30,8 @@ final class Lookahead {
     /** Keeps the reads from being optimised away. */
     long touched;
 
-    Lookahead(Agenda agenda, MessageSlab slab, NodeTable nodes, TimerTable timers, Callback callback) {
+    Prefetcher(Agenda agenda, MessageSlab slab, NodeTable nodes, TimerTable timers, Callback callback, int partitions) {
+        this.partitions = partitions;
         this.nodes = nodes;
         this.timers = timers;
         this.callback = callback;
@@ -46,7 +48,7 @@ final class Lookahead {
 
     private void look() {
         eventsLeft = EVENTS;
-        boolean hasManyNodes = nodes.count() >= MANY_NODES;
+        boolean hasManyNodes = nodes.count() / partitions >= MANY_NODES;
         if (!hasManyNodes && slab.highWater() < MANY_MESSAGES) {
             return;
         }

@@ -1,0 +1,180 @@
+package dev.lockstep.scenario;
+
+import dev.lockstep.check.Undecided;
+import dev.lockstep.execution.OrderedExecutor;
+import dev.lockstep.fault.NodeFault;
+import dev.lockstep.kernel.RunAhead;
+import dev.lockstep.kernel.Simulation;
+import dev.lockstep.kernel.StopReason;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Advances a run to its end, on several threads where that cannot change its result.
+ *
+ * <p>A long run {@linkplain RunAhead runs ahead}. If anything fails there, the run is built again and repeated, in order from
+ * shortly before the failure, so that it ends at the same event and in the same state as on one thread. A run that the caller
+ * observes or modifies cannot be repeated, and stays in order.
+ */
+final class RunDriver {
+    /** Progress is reported this many times. */
+    private static final int SLICES = 200;
+
+    /** Shorter runs gain nothing from threads, and would pay for the repetition of a failure. */
+    private static final long LONG_RUN_EVENTS = 1 << 18;
+
+    /** A round must have this fraction of a long run's events to be worth a second thread. */
+    private static final int ROUNDS_OF_LONG_RUN = 64;
+
+    private final Supplier<Wiring> wirings;
+    private final Scenario scenario;
+    private @Nullable Wiring wiring;
+
+    private int threads = OrderedExecutor.isWorker() ? 1 : Runtime.getRuntime().availableProcessors();
+    private long longRunEvents = LONG_RUN_EVENTS;
+    private double otherCpuSeconds;
+
+    private volatile @Nullable String whyInOrder;
+    private volatile @Nullable Thread executing;
+    private @Nullable RunAhead ahead;
+
+    private int slice = 1;
+    private long targetNanos;
+
+    /** In a repetition: the time up to which the first attempt is known to be free of failures; else 0. */
+    private long verifiedNanos;
+
+    /** Builds the run. The supplier is called again to repeat it. */
+    RunDriver(Supplier<Wiring> wirings) {
+        this.wirings = wirings;
+        this.wiring = wirings.get();
+        this.scenario = wiring.assembly().scenario();
+        this.whyInOrder = wiring.division().obstacle().orElse(null);
+    }
+
+    Wiring wiring() {
+        return Objects.requireNonNull(wiring);
+    }
+
+    void threads(int count) {
+        threads = count;
+    }
+
+    /** Runs ahead after this many events; for tests. */
+    void longRunEvents(long events) {
+        longRunEvents = events;
+    }
+
+    /** The CPU time of threads other than the executing one. */
+    double otherCpuSeconds() {
+        return otherCpuSeconds;
+    }
+
+    /** Why the run stays on one thread however long it is. */
+    Optional<String> whyInOrder() {
+        return Optional.ofNullable(whyInOrder);
+    }
+
+    /**
+     * Keeps the rest of the run in order.
+     *
+     * @throws RunAhead.Aborted in a progress listener, if an observer fails while it catches up
+     */
+    void stayInOrder(String reason) {
+        if (whyInOrder == null) {
+            whyInOrder = reason;
+        }
+        if (Thread.currentThread().equals(executing)) {
+            settle();
+        }
+    }
+
+    /**
+     * Runs to the end.
+     *
+     * @param supervisor runs a task on an additional thread, and watches its callbacks
+     * @throws RunAhead.Aborted after which the caller must {@link #rewind} and call this again
+     */
+    StopReason advance(ProgressListener progress, Consumer<Runnable> supervisor) {
+        Simulation simulation = wiring().simulation();
+        long endNanos = scenario.duration().toNanos();
+        RunThreads workers = new RunThreads(threads, longRunEvents / ROUNDS_OF_LONG_RUN, supervisor);
+        executing = Thread.currentThread();
+        try (workers) {
+            if (verifiedNanos > 0) {
+                ahead = simulation.runAhead(workers);
+                ahead.advanceTo(verifiedNanos, this::arePartitionsIndependent);
+            }
+            for (; slice <= SLICES; slice++) {
+                // the same slices whether or not anybody listens, so that listening changes nothing
+                advanceTo(slice == SLICES ? endNanos : endNanos / SLICES * slice, workers);
+                progress.reached(simulation.nowNanos(), endNanos, simulation.events());
+            }
+            settle();
+            return simulation.run();
+        } finally {
+            executing = null;
+            otherCpuSeconds += workers.cpuSeconds();
+        }
+    }
+
+    private void advanceTo(long sliceEndNanos, RunThreads workers) {
+        Simulation simulation = wiring().simulation();
+        targetNanos = Math.max(targetNanos, sliceEndNanos);
+        if (whyInOrder != null || simulation.events() < longRunEvents || !gainsByRunningAhead()) {
+            settle();
+            simulation.runUntil(targetNanos);
+            return;
+        }
+        if (ahead == null) {
+            ahead = simulation.runAhead(workers);
+        }
+        targetNanos = Math.min(ahead.aligned(targetNanos), scenario.duration().toNanos());
+        ahead.advanceTo(targetNanos, this::arePartitionsIndependent);
+    }
+
+    /** Partitions gain even on one thread, because each stays in the cache for a whole window. */
+    private boolean gainsByRunningAhead() {
+        return wiring().division().isPartitioned()
+                || (threads > 1 && scenario.deployment().protocol().allowsDeferredObservers());
+    }
+
+    /** A disk that rejects a write can end its process at any event, which the fault injector handles for all partitions. */
+    private boolean arePartitionsIndependent() {
+        return wiring().assembly().injector().activeFaults().stream()
+                .noneMatch(fault -> fault instanceof NodeFault.DiskErrors || fault instanceof NodeFault.DiskFull);
+    }
+
+    private void settle() {
+        if (ahead != null) {
+            ahead.settle();
+            ahead = null;
+        }
+    }
+
+    /** Builds the run again after it was aborted. */
+    void rewind(RunAhead.Aborted aborted) {
+        boolean isFirst = verifiedNanos == 0;
+        verifiedNanos = isFirst ? Objects.requireNonNull(ahead).verifiedNanos() : 0;
+        ahead = null;
+        wiring = null; // two large runs may not fit the heap
+        wiring = wirings.get();
+        Throwable cause = Objects.requireNonNull(aborted.getCause());
+        if (cause instanceof RunAhead.NeedsOrder) {
+            whyInOrder = cause.getMessage();
+        } else {
+            whyInOrder = "it was repeated to locate a failure";
+            // reported only if the repetition reaches its end
+            wiring.checks()
+                    .undecided(new Undecided(
+                            StartedThreads.CHECK,
+                            "the whole run",
+                            0,
+                            "a failure did not recur when the run was repeated on one thread, so the protocol is"
+                                    + " nondeterministic or shares state between groups or with observers: " + cause));
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package dev.lockstep.network;
+
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.random.Constant;
+import dev.lockstep.random.Distribution;
+import dev.lockstep.random.Empirical;
+import dev.lockstep.random.LogNormal;
+import dev.lockstep.random.Mixture;
+import dev.lockstep.random.Normal;
+import dev.lockstep.random.Pareto;
+import dev.lockstep.random.Quantiles;
+import dev.lockstep.random.Uniform;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
+
+/**
+ * A division of a cluster along slow links, for conservative parallel simulation (Chandy and Misra, 1979).
+ *
+ * @param count the number of parts
+ * @param partOf the part of a node, from 0
+ * @param lookaheadNanos the shortest delay between two parts; {@link Long#MAX_VALUE} if there is only one
+ */
+@Internal
+public record NetworkCut(int count, IntUnaryOperator partOf, long lookaheadNanos) {
+    /** A normal or log-normal delay has no minimum. It is this many standard deviations short in one of 10^12 messages. */
+    private static final double DEVIATIONS = 7;
+
+    /** Divides a mesh into ranges of replicas, with all clients in the first, and deals out regions whole. */
+    public static NetworkCut of(Topology topology, Cluster cluster, int maxParts) {
+        LinkDelays delays = ModeledNetwork.delays(topology, cluster);
+        if (topology instanceof Topology.Regions regions) {
+            return byRegion(regions, cluster, maxParts, delays);
+        }
+        int count = Math.min(maxParts, cluster.replicas());
+        int size = (cluster.replicas() + count - 1) / count;
+        return new NetworkCut(
+                count,
+                node -> cluster.isReplica(node) ? node / size : 0,
+                count == 1 ? Long.MAX_VALUE : shortestNanos(delays.between(0, 1)));
+    }
+
+    private static NetworkCut byRegion(Topology.Regions regions, Cluster cluster, int maxParts, LinkDelays delays) {
+        Map<String, Integer> indexes = new TreeMap<>();
+        List<Integer> firstNodes = new ArrayList<>();
+        byte[] parts = new byte[cluster.size()];
+        for (int node = 0; node < cluster.size(); node++) {
+            int region = indexes.computeIfAbsent(regions.regionOf(node, cluster), unseen -> indexes.size());
+            if (region == firstNodes.size()) {
+                firstNodes.add(node);
+            }
+            parts[node] = (byte) (region % maxParts);
+        }
+        long lookaheadNanos = Long.MAX_VALUE;
+        for (int from : firstNodes) {
+            for (int to : firstNodes) {
+                if (parts[from] != parts[to]) {
+                    lookaheadNanos = Math.min(lookaheadNanos, shortestNanos(delays.between(from, to)));
+                }
+            }
+        }
+        return new NetworkCut(
+                Math.min(maxParts, firstNodes.size()), node -> Byte.toUnsignedInt(parts[node]), lookaheadNanos);
+    }
+
+    private static long shortestNanos(Distribution delay) {
+        return (long) Math.max(0, minimum(delay));
+    }
+
+    private static double minimum(Distribution delay) {
+        if (delay instanceof Constant constant) {
+            return constant.value();
+        } else if (delay instanceof Uniform uniform) {
+            return uniform.minimum();
+        } else if (delay instanceof Normal normal) {
+            return normal.mean() - DEVIATIONS * normal.standardDeviation();
+        } else if (delay instanceof LogNormal logNormal) {
+            return StrictMath.exp(logNormal.logMean() - DEVIATIONS * logNormal.logDeviation());
+        } else if (delay instanceof Pareto pareto) {
+            return pareto.scale();
+        } else if (delay instanceof Empirical empirical) {
+            return Collections.min(empirical.samples());
+        } else if (delay instanceof Quantiles quantiles) {
+            return quantiles.points().get(0).value();
+        } else if (delay instanceof Mixture mixture) {
+            return mixture.parts().stream()
+                    .mapToDouble(part -> minimum(part.distribution()))
+                    .min()
+                    .orElse(0);
+        }
+        return 0;
+    }
+}

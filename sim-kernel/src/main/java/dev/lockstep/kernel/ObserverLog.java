@@ -1,0 +1,120 @@
+package dev.lockstep.kernel;
+
+import dev.lockstep.host.Audiences;
+import dev.lockstep.host.Observer;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ClientEvent;
+import java.util.Arrays;
+
+/** Events that wait for their deferrable observers. One thread fills the log, and afterwards any one thread delivers it. */
+final class ObserverLog {
+    /** This many events are prefetched together. */
+    private static final int BATCH = 256;
+
+    /** A sort key has the time within a window above the index of the entry. */
+    private static final int INDEX_BITS = 31;
+
+    private long[] times = new long[BATCH];
+    private int[] nodes = new int[BATCH];
+
+    /** Storing into an array of a subtype would read the event, which is a cache miss when logs are merged. */
+    private Object[] events = new Object[BATCH];
+
+    private int size;
+
+    private long[] sorted = new long[0];
+    private int merged;
+
+    /** Keeps the reads of {@link #prefetch} from being optimized away. */
+    int touched;
+
+    void add(long timeNanos, int node, Object event) {
+        if (size == times.length) {
+            grow();
+        }
+        times[size] = timeNanos;
+        nodes[size] = node;
+        events[size++] = event;
+    }
+
+    /** Delivers all events in the order in which they were added, and empties the log. */
+    void deliver(Audiences audiences) {
+        for (int from = 0; from < size; from += BATCH) {
+            deliver(from, Math.min(size, from + BATCH), audiences);
+        }
+        clear();
+    }
+
+    private void deliver(int from, int to, Audiences audiences) {
+        // locals, because this object may share a cache line with the log that another thread is filling
+        long[] timesNanos = times;
+        int[] emitters = nodes;
+        Object[] batch = events;
+        touched = prefetch(batch, from, to);
+        for (int entry = from; entry < to; entry++) {
+            ProtocolEvent event = (ProtocolEvent) batch[entry];
+            for (Observer observer : audiences.of(event)) {
+                observer.observe(timesNanos[entry], emitters[entry], event);
+            }
+        }
+    }
+
+    /** Prepares for {@link #deliverMerged}. All events are in the window that begins at this time. */
+    void sort(long windowNanos) {
+        if (sorted.length < size) {
+            sorted = new long[times.length];
+        }
+        for (int entry = 0; entry < size; entry++) {
+            sorted[entry] = (times[entry] - windowNanos) << INDEX_BITS | entry;
+        }
+        Arrays.sort(sorted, 0, size);
+    }
+
+    /** Delivers the events of sorted logs by time, then by log, then in the order in which they were added. */
+    static void deliverMerged(ObserverLog[] logs, Audiences audiences) {
+        Tournament earliest = new Tournament(logs.length);
+        earliest.reset(log -> logs[log].nextKey());
+        ObserverLog batch = new ObserverLog();
+        while (earliest.key() < Long.MAX_VALUE) {
+            ObserverLog log = logs[earliest.winner()];
+            int entry = (int) log.sorted[log.merged++] & Integer.MAX_VALUE;
+            batch.add(log.times[entry], log.nodes[entry], log.events[entry]);
+            earliest.update(earliest.winner(), log.nextKey());
+            if (batch.size == BATCH) {
+                batch.deliver(audiences);
+            }
+        }
+        batch.deliver(audiences);
+        for (ObserverLog log : logs) {
+            log.clear();
+        }
+    }
+
+    /** The events are not in this core's cache. Read together, their misses overlap; see {@link Prefetcher}. */
+    private static int prefetch(Object[] events, int from, int to) {
+        int records = 0;
+        for (int entry = from; entry < to; entry++) {
+            records += events[entry] instanceof ClientEvent.Invoked invoked && invoked.operation() instanceof Record
+                    ? 1
+                    : 0;
+        }
+        return records;
+    }
+
+    private long nextKey() {
+        return merged < size ? sorted[merged] >> INDEX_BITS : Long.MAX_VALUE;
+    }
+
+    private void clear() {
+        Arrays.fill(events, 0, size, null);
+        size = 0;
+        merged = 0;
+    }
+
+    private void grow() {
+        int capacity = Math.multiplyExact(2, size);
+        times = Arrays.copyOf(times, capacity);
+        nodes = Arrays.copyOf(nodes, capacity);
+        events = Arrays.copyOf(events, capacity);
+    }
+}

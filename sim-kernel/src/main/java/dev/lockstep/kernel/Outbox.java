@@ -1,0 +1,84 @@
+package dev.lockstep.kernel;
+
+import dev.lockstep.node.Message;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** The messages that one partition has sent to others within a window, by receiving partition and in the order of sending. */
+final class Outbox {
+    private final int partitions;
+    private @Nullable Messages[] byReceiver = new Messages[0];
+    private long earliestNanos = Long.MAX_VALUE;
+
+    Outbox(int partitions) {
+        this.partitions = partitions;
+    }
+
+    /** The earliest arrival among the messages added since {@link #close}, or {@link Long#MAX_VALUE}. */
+    long earliestNanos() {
+        return earliestNanos;
+    }
+
+    /** Ends the window. The receivers then {@linkplain #drainInto drain} their messages, possibly concurrently. */
+    void close() {
+        earliestNanos = Long.MAX_VALUE;
+    }
+
+    void add(int receiver, long atNanos, int from, int to, Message message, long hash, int sizeBytes, long cause) {
+        if (byReceiver.length == 0) {
+            byReceiver = new Messages[partitions];
+        }
+        Messages list = byReceiver[receiver];
+        if (list == null) {
+            list = new Messages();
+            byReceiver[receiver] = list;
+        }
+        int at = list.append(message);
+        list.fields[at] = atNanos;
+        list.fields[at + 1] = from;
+        list.fields[at + 2] = to;
+        list.fields[at + 3] = hash;
+        list.fields[at + 4] = sizeBytes;
+        list.fields[at + 5] = cause;
+        earliestNanos = Math.min(earliestNanos, atNanos);
+    }
+
+    /** Moves the messages for one partition into its event queue. */
+    void drainInto(int receiver, VirtualTimeSender queue) {
+        Messages list = receiver < byReceiver.length ? byReceiver[receiver] : null;
+        if (list == null) {
+            return;
+        }
+        long[] fields = list.fields;
+        for (int index = 0, at = 0; index < list.size; index++, at += Messages.FIELDS) {
+            queue.enqueue(
+                    fields[at],
+                    (int) fields[at + 1],
+                    (int) fields[at + 2],
+                    list.messages[index],
+                    fields[at + 3],
+                    (int) fields[at + 4],
+                    fields[at + 5]);
+        }
+        Arrays.fill(list.messages, 0, list.size, null);
+        list.size = 0;
+    }
+
+    private static final class Messages {
+        static final int FIELDS = 6;
+
+        Message[] messages = new Message[64];
+        long[] fields = new long[64 * FIELDS];
+        int size;
+
+        /** Adds a message, and returns where its fields belong. */
+        int append(Message message) {
+            if (size == messages.length) {
+                messages = Arrays.copyOf(messages, 2 * size);
+                fields = Arrays.copyOf(fields, Math.multiplyExact(2 * size, FIELDS));
+            }
+            messages[size] = message;
+            return FIELDS * size++;
+        }
+    }
+}

@@ -1,0 +1,267 @@
+package dev.lockstep.kernel;
+
+import dev.lockstep.host.DiskFate;
+import dev.lockstep.host.Host;
+import dev.lockstep.host.HostAction;
+import dev.lockstep.host.Network;
+import dev.lockstep.machine.MachineLimits;
+import dev.lockstep.node.Message;
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.ProtocolEvent;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A set of nodes with its own event queue, messages and timers. As a {@link Host} it acts on its own nodes, without checking
+ * its arguments; {@link Simulation} does that.
+ */
+final class Partition implements EventLoop, Host {
+    final Agenda agenda;
+    final MessageSlab slab = new MessageSlab();
+    final VirtualTimeSender sender;
+    final Fingerprint fingerprint;
+    final Observers observers;
+    final TimerTable timers;
+    final Callback callback;
+    final Processor processor;
+
+    private final long seed;
+    private final NodeTable nodes;
+    private final Prefetcher prefetcher;
+    private final ActionList actions = new ActionList();
+
+    /** What actions are given, and where nodes are found to boot them. */
+    private Host host = this;
+
+    private EventLoop loop = this;
+    private Position position;
+
+    private volatile @Nullable Thread thread;
+
+    Partition(SimulationBuilder builder, SharedState shared, Network network, long checkpointEvery) {
+        seed = builder.seed;
+        nodes = shared.nodes;
+        position = shared.position;
+        agenda = new Agenda(builder.shuffleTies, seed);
+        fingerprint = new Fingerprint(seed, checkpointEvery, position);
+        observers = new Observers(builder, fingerprint, shared.breach);
+        timers = new TimerTable(agenda, shared.timerSlots.sibling());
+        callback = new Callback(seed, nodes, timers, slab, agenda, observers, shared.drawSlots.sibling());
+        int partitions = builder.partitioning == null ? 1 : builder.partitioning.count();
+        prefetcher = new Prefetcher(agenda, slab, nodes, timers, callback, partitions);
+        sender = new VirtualTimeSender(seed, network, agenda, slab);
+        NodeWatch watch = new NodeWatch(builder.nodeFailures, builder.restartAfterNanos, agenda, observers);
+        processor = new Processor(nodes, timers, slab, agenda, sender, callback, observers, fingerprint, watch);
+        processor.listen(builder.listener);
+    }
+
+    /** Makes this the first partition of a simulation, whose actions may touch any node. */
+    void control(Host simulation, EventLoop all) {
+        host = simulation;
+        loop = all;
+    }
+
+    /** Takes on a node that was added to the table. */
+    void adopt(int node) {
+        timers.ensureNodes(node + 1);
+        callback.ensureNodes(node + 1);
+    }
+
+    @Override
+    public long nextNanos() {
+        return agenda.nextNanos();
+    }
+
+    @Override
+    public void dispatchNext(long timeNanos) {
+        prefetcher.beforeEvent();
+        long event = agenda.pop();
+        position.nowNanos = timeNanos;
+        int about = (int) Agenda.about(event);
+        switch (Agenda.kind(event)) {
+            case Agenda.TIMER -> {
+                int slot = timers.pop(Agenda.about(event), timeNanos);
+                if (slot >= 0) {
+                    processor.expire(slot, timeNanos);
+                }
+            }
+            case Agenda.ARRIVAL -> processor.arrive(about, timeNanos);
+            case Agenda.COMPLETION -> processor.complete(about, timeNanos);
+            case Agenda.ACTION -> perform(actions.take(about));
+            case Agenda.START -> loop.enter(about).processor.boot(about, timeNanos);
+            case Agenda.NETWORK -> sender.act(about, host);
+            case Agenda.RESTART -> restart(about);
+            default -> throw new IllegalStateException("unknown kind of event: " + Agenda.kind(event));
+        }
+    }
+
+    /** Dispatches an action now. */
+    void perform(HostAction action) {
+        processor.countAction(position.nowNanos, action);
+        action.run(host);
+        observers.breach().surface();
+    }
+
+    /**
+     * Dispatches the events up to and including a time, regardless of other partitions.
+     *
+     * @param own counts the events, and stops them at {@code eventLimit}
+     * @param log takes the events for the observers that all partitions share
+     */
+    void runAhead(long untilNanos, Position own, long eventLimit, ObserverLog log) {
+        Position shared = position;
+        countIn(own, log, Thread.currentThread());
+        for (long next = nextNanos(); next <= untilNanos && own.events < eventLimit; next = nextNanos()) {
+            dispatchNext(next);
+        }
+        countIn(shared, null, null);
+    }
+
+    private void countIn(Position counter, @Nullable ObserverLog log, @Nullable Thread runner) {
+        position = counter;
+        fingerprint.countIn(counter);
+        observers.deferTo(log);
+        thread = runner;
+    }
+
+    /** The thread on which it runs ahead at the moment, or null. */
+    @Nullable
+    Thread thread() {
+        return thread;
+    }
+
+    @Override
+    public List<Partition> all() {
+        return List.of(this);
+    }
+
+    @Override
+    public Partition of(int node) {
+        return this;
+    }
+
+    @Override
+    public Partition enter(int node) {
+        return this;
+    }
+
+    @Override
+    public Partition current() {
+        return this;
+    }
+
+    @Override
+    public void scheduleGlobal(long atNanos, HostAction action) {
+        schedule(atNanos, action);
+    }
+
+    @Override
+    public long fingerprint() {
+        return fingerprint.value();
+    }
+
+    @Override
+    public List<Checkpoint> checkpoints() {
+        return fingerprint.checkpoints();
+    }
+
+    @Override
+    public int nodeCount() {
+        return nodes.count();
+    }
+
+    @Override
+    public long nowNanos() {
+        return position.nowNanos;
+    }
+
+    @Override
+    public long seed() {
+        return seed;
+    }
+
+    @Override
+    public void schedule(long atNanos, HostAction action) {
+        agenda.add(atNanos, Agenda.ACTION, actions.add(action));
+    }
+
+    @Override
+    public void input(int node, Message message) {
+        input(node, message, callback.isRunning());
+    }
+
+    /** Callbacks do not nest, so during one the message waits until it has ended. */
+    void input(int node, Message message, boolean isDuringCallback) {
+        int entry = slab.add(
+                NodeContext.ENVIRONMENT, node, message, message.contentHash(), message.sizeBytes(), position.events);
+        if (isDuringCallback) {
+            agenda.add(nowNanos(), Agenda.ARRIVAL, entry);
+        } else {
+            processor.arrive(entry, nowNanos());
+        }
+    }
+
+    @Override
+    public void publish(int node, ProtocolEvent event) {
+        observers.publish(nowNanos(), node, event);
+    }
+
+    @Override
+    public boolean isUp(int node) {
+        return nodes.isUp(node);
+    }
+
+    @Override
+    public void crash(int node, DiskFate fate) {
+        processor.boot(node, nowNanos());
+        if (nodes.isUp(node)) {
+            processor.crash(node, nowNanos(), fate);
+        }
+    }
+
+    @Override
+    public void restart(int node) {
+        if (!nodes.isUp(node)) {
+            processor.start(node, nowNanos());
+        }
+    }
+
+    @Override
+    public void pause(int node) {
+        processor.boot(node, nowNanos());
+        if (nodes.isUp(node)) {
+            processor.pause(node, nowNanos());
+        }
+    }
+
+    @Override
+    public void resume(int node) {
+        processor.resume(node, nowNanos());
+    }
+
+    @Override
+    public void setCpuFactor(int node, double factor) {
+        nodes.setCpuFactor(node, MachineLimits.requireFactor(factor));
+    }
+
+    @Override
+    public void setDiskFactor(int node, double factor) {
+        callback.storageOf(node).setDiskFactor(MachineLimits.requireFactor(factor));
+    }
+
+    @Override
+    public void setDiskFailing(int node, boolean failing) {
+        callback.storageOf(node).setFailing(failing);
+    }
+
+    @Override
+    public void stepClock(int node, long nanos) {
+        nodes.adjustableClock(node).step(nanos);
+    }
+
+    @Override
+    public void setClockDrift(int node, double partsPerMillion) {
+        double stretch = nodes.adjustableClock(node).setDrift(nowNanos(), partsPerMillion);
+        timers.rescale(node, nowNanos(), stretch);
+    }
+}

@@ -1,0 +1,195 @@
+package dev.lockstep.kernel;
+
+import dev.lockstep.host.HostAction;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.random.Mix;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The events of several partitions in their total order: by time, then by partition, then by sequence. The first partition has
+ * no nodes. It has the boots and the global actions, such as faults, which therefore come first at their instant.
+ *
+ * <p>The fingerprint combines those of the partitions, and checkpoints are taken only between windows. Neither depends on how
+ * the events of a window were interleaved, so {@link RunAhead} arrives at the same values.
+ */
+final class Partitions implements EventLoop {
+    /** Long enough for a partition to repay loading its state into the cache. */
+    private static final long LONGEST_WINDOW_NANOS = 1_000_000_000;
+
+    private final List<Partition> all;
+    private final Partition control;
+    private final Partitioning partitioning;
+    private final long windowNanos;
+    private final Exchange exchange;
+    private final Position position;
+    private final Tournament earliest;
+
+    private final List<Checkpoint> checkpoints = new ArrayList<>();
+    private long checkpointEvery;
+    private long checkpointedEvents;
+    private long windowEndNanos = -1;
+
+    private Partition current;
+
+    /** Whether events may have been added to a partition without updating {@link #earliest}. */
+    private boolean isStale = true;
+
+    private boolean areRunningAhead;
+
+    Partitions(SimulationBuilder builder, Partitioning partitioning, SharedState shared) {
+        shared.timerSlots.ensureNodes(partitioning.nodes());
+        shared.drawSlots.ensureNodes(partitioning.nodes());
+        all = Stream.generate(() ->
+                        new Partition(builder, shared, partitioning.networks().get(), Long.MAX_VALUE))
+                .limit(1 + partitioning.count())
+                .toList();
+        control = all.get(0);
+        current = control;
+        this.partitioning = partitioning;
+        windowNanos = Math.min(partitioning.lookaheadNanos(), LONGEST_WINDOW_NANOS);
+        exchange = new Exchange(all.size(), this::indexOf);
+        position = shared.position;
+        earliest = new Tournament(all.size());
+        checkpointEvery = builder.checkpointEvery;
+        for (int index = 0; index < all.size(); index++) {
+            all.get(index).sender.join(exchange, index);
+        }
+    }
+
+    @Override
+    public long nextNanos() {
+        if (isStale) {
+            if (control.nextNanos() == position.nowNanos) {
+                // thousands of boots or faults at one instant need one rebuild, not one each
+                return position.nowNanos;
+            }
+            rebuild();
+        }
+        return Math.min(earliest.key(), exchange.earliestNanos());
+    }
+
+    private void rebuild() {
+        earliest.reset(index -> all.get(index).nextNanos());
+        isStale = false;
+    }
+
+    @Override
+    public void dispatchNext(long timeNanos) {
+        if (enterWindowOf(timeNanos)) {
+            IntStream.range(0, all.size()).forEach(this::receive);
+            rebuild();
+        }
+        int index = isStale ? 0 : earliest.winner();
+        Partition partition = all.get(index);
+        current = partition;
+        partition.dispatchNext(timeNanos);
+        earliest.update(index, partition.nextNanos());
+        isStale |= index == 0;
+    }
+
+    /**
+     * Moves on to the window of the next event, which is at this time. Returns whether partitions must {@link #receive} messages
+     * before they dispatch events.
+     */
+    boolean enterWindowOf(long timeNanos) {
+        if (timeNanos <= windowEndNanos) {
+            return false;
+        }
+        if (position.events - checkpointedEvents >= checkpointEvery) {
+            checkpoint();
+        }
+        windowEndNanos = windowEnd(timeNanos);
+        return exchange.nextWindow(windowEndNanos);
+    }
+
+    /** Queues the messages that other partitions sent to this one in the previous window. */
+    void receive(int index) {
+        exchange.receive(index, all.get(index).sender);
+    }
+
+    /** The first multiple of the window length that is not before this time. */
+    long windowEnd(long timeNanos) {
+        return timeNanos + Math.min(Long.MAX_VALUE - timeNanos, Math.floorMod(-timeNanos, windowNanos));
+    }
+
+    private void checkpoint() {
+        checkpointedEvents = position.events;
+        checkpoints.add(new Checkpoint(position.events, windowEndNanos, fingerprint()));
+        if (checkpoints.size() == Fingerprint.MAX_CHECKPOINTS) {
+            checkpointEvery = 2 * position.events / checkpoints.size();
+            for (int index = checkpoints.size() - 2; index >= 0; index -= 2) {
+                checkpoints.remove(index);
+            }
+        }
+    }
+
+    /** Marks the time in which the partitions run ahead of each other, and nothing may cross between them. */
+    void setRunningAhead(boolean isAhead) {
+        areRunningAhead = isAhead;
+        isStale = true;
+    }
+
+    private void cross(String what) {
+        if (areRunningAhead) {
+            throw control.observers.breach().end(new RunAhead.NeedsOrder(what));
+        }
+        isStale = true;
+    }
+
+    @Override
+    public List<Partition> all() {
+        return all;
+    }
+
+    @Override
+    public Partition of(int node) {
+        return all.get(indexOf(node));
+    }
+
+    private int indexOf(int node) {
+        return node < partitioning.nodes() ? 1 + partitioning.partitionOf().applyAsInt(node) : 1;
+    }
+
+    @Override
+    public Partition enter(int node) {
+        cross("an observer acted on a node");
+        if (!current.callback.isRunning()) {
+            current = of(node);
+        }
+        return of(node);
+    }
+
+    @Override
+    public Partition current() {
+        return current;
+    }
+
+    @Override
+    public void scheduleGlobal(long atNanos, HostAction action) {
+        cross("an observer scheduled an action");
+        control.schedule(atNanos, action);
+    }
+
+    @Override
+    public void publish(int node, ProtocolEvent event) {
+        cross("an observer published an event");
+        control.publish(node, event);
+    }
+
+    @Override
+    public long fingerprint() {
+        long combined = 0;
+        for (Partition partition : all) {
+            combined = Mix.mix(combined, partition.fingerprint());
+        }
+        return combined;
+    }
+
+    @Override
+    public List<Checkpoint> checkpoints() {
+        return List.copyOf(checkpoints);
+    }
+}

@@ -1,0 +1,7 @@
+package dev.lockstep.kernel;
+
+/** How far a run has come. Partitions share one position, except while they run ahead of each other. */
+final class Position {
+    long nowNanos;
+    long events;
+}

@@ -1,0 +1,20 @@
+package dev.lockstep.kernel;
+
+import dev.lockstep.host.Audiences;
+
+/** What all partitions of a simulation share. */
+final class SharedState {
+    final NodeTable nodes = new NodeTable();
+    final Position position = new Position();
+    final Breach breach = new Breach();
+    final EnumSlots timerSlots = new EnumSlots("timer");
+    final EnumSlots drawSlots = new EnumSlots("purpose");
+
+    /** The observers to which an {@link ObserverLog} is delivered. */
+    final Audiences deferrable;
+
+    SharedState(SimulationBuilder builder) {
+        deferrable = new Audiences(
+                builder.observers.stream().filter(builder.isDeferrable).toList());
+    }
+}
