@@ -115,7 +115,7 @@ public final class Run {
 
     /** The scenario. */
     public Scenario scenario() {
-        return assembly().scenario();
+        return driver.scenario();
     }
 
     /** Who plays which role at the moment. */

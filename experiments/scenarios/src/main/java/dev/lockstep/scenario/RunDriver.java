@@ -55,6 +55,10 @@ final class RunDriver {
         this.whyInOrder = wiring.division().obstacle().orElse(null);
     }
 
+    Scenario scenario() {
+        return scenario;
+    }
+
     Wiring wiring() {
         return Objects.requireNonNull(wiring);
     }
@@ -63,7 +67,7 @@ final class RunDriver {
         threads = count;
     }
 
-    /** Runs ahead after this many events; for tests. */
+    /** Runs ahead after this many events, and with 0 even if no core is free; for tests. */
     void longRunEvents(long events) {
         longRunEvents = events;
     }
@@ -124,7 +128,7 @@ final class RunDriver {
     private void advanceTo(long sliceEndNanos, RunThreads workers) {
         Simulation simulation = wiring().simulation();
         targetNanos = Math.max(targetNanos, sliceEndNanos);
-        if (whyInOrder != null || simulation.events() < longRunEvents || !gainsByRunningAhead()) {
+        if (whyInOrder != null || simulation.events() < longRunEvents || !gainsByRunningAhead(workers)) {
             settle();
             simulation.runUntil(targetNanos);
             return;
@@ -137,9 +141,11 @@ final class RunDriver {
     }
 
     /** Partitions gain even on one thread, because each stays in the cache for a whole window. */
-    private boolean gainsByRunningAhead() {
+    private boolean gainsByRunningAhead(RunThreads workers) {
         return wiring().division().isPartitioned()
-                || (threads > 1 && scenario.deployment().protocol().allowsDeferredObservers());
+                || (threads > 1
+                        && scenario.deployment().protocol().allowsDeferredObservers()
+                        && (longRunEvents == 0 || workers.hasSpareCore()));
     }
 
     /** A disk that rejects a write can end its process at any event, which the fault injector handles for all partitions. */

@@ -11,6 +11,7 @@ final class RunThreads implements RunAhead.Workers, AutoCloseable {
     private final long minRoundEvents;
     private final Consumer<Runnable> supervisor;
     private final OrderedExecutor<Double> helpers;
+    private final SpareCore spare = new SpareCore();
     private double cpuSeconds;
 
     /**
@@ -45,6 +46,11 @@ final class RunThreads implements RunAhead.Workers, AutoCloseable {
         while (helpers.pending() > 0) {
             cpuSeconds += helpers.takeUninterruptibly();
         }
+    }
+
+    /** Whether the rest of the process has lately left a core to these threads. */
+    boolean hasSpareCore() {
+        return spare.isFree(cpuSeconds);
     }
 
     /** The CPU time of the additional threads. */
