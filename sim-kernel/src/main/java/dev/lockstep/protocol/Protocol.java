@@ -255,6 +255,11 @@ public interface Protocol<O extends Record> {
         return false;
     }
 
+    /** Whether its replicas handle {@link Shutdown}. If not, a {@code stop} fault ends their process at once. */
+    default boolean stopsGracefully() {
+        return false;
+    }
+
     /** Puts its events into words, for the story of a run. */
     default Narrator narrator() {
         return Narrator.PLAIN;

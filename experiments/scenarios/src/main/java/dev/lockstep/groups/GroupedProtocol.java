@@ -248,6 +248,11 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     }
 
     @Override
+    public boolean stopsGracefully() {
+        return protocol.stopsGracefully();
+    }
+
+    @Override
     public Narrator narrator() {
         return protocol.narrator();
     }

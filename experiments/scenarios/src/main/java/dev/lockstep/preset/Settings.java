@@ -1,0 +1,100 @@
+package dev.lockstep.preset;
+
+import com.google.common.primitives.Ints;
+import java.util.ArrayList;
+import java.time.Duration;
+import dev.lockstep.data.DurationText;
+import com.fasterxml.jackson.databind.JsonNode;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.data.Suggestions;
+
+/**
+ * The settings of a real system as its user wrote them. Case, dashes and underscores in names do not matter, so the spellings of
+ * flags, files and source code are all found. It records which settings were read.
+ */
+final class Settings {
+    private final Map<String, JsonNode> unread = new LinkedHashMap<>();
+    private final Map<String, JsonNode> given = new LinkedHashMap<>();
+    private final List<String> known = new ArrayList<>();
+
+    Settings(JsonNode settings) {
+        settings.properties().forEach(setting -> {
+            if (spellingOf(setting.getKey()) != null) {
+                throw new IllegalArgumentException("settings." + setting.getKey() + " must not be given twice");
+            }
+            given.put(setting.getKey(), setting.getValue());
+        });
+        unread.putAll(given);
+    }
+
+    /** A duration with a unit, or a bare number of milliseconds if the system takes that. */
+    Duration duration(String name, Duration byDefault, boolean allowsBareMillis) {
+        JsonNode value = read(name);
+        if (value == null) {
+            return byDefault;
+        }
+        try {
+            String text = value.asText().strip();
+            Duration duration = DurationText.parse(allowsBareMillis && text.matches("\\d+") ? text + "ms" : text);
+            if (!duration.isNegative()) {
+                return duration;
+            }
+        } catch (IllegalArgumentException reportedBelow) {
+            // the parser's message does not name the setting
+        }
+        throw invalid(name, value, (allowsBareMillis ? "a number of milliseconds or " : "") + "a duration, such as 500ms");
+    }
+
+    /** An integer of at least {@code min}. */
+    int integer(String name, int byDefault, int min) {
+        JsonNode value = read(name);
+        if (value == null) {
+            return byDefault;
+        }
+        Integer number = Ints.tryParse(value.asText().strip());
+        if (number == null || number < min) {
+            throw invalid(name, value, "an integer of at least " + min);
+        }
+        return number;
+    }
+
+    boolean flag(String name, boolean byDefault) {
+        JsonNode value = read(name);
+        if (value != null && !value.asText().matches("(?i)true|false")) {
+            throw invalid(name, value, "true or false");
+        }
+        return value == null ? byDefault : Boolean.parseBoolean(value.asText());
+    }
+
+    /** The names that were read, whether or not the user gave them. */
+    List<String> known() {
+        return List.copyOf(known);
+    }
+
+    /** The user's settings that were not read, in the user's spelling. */
+    List<String> unread() {
+        return List.copyOf(unread.keySet());
+    }
+
+    private @Nullable JsonNode read(String name) {
+        known.add(name);
+        String spelling = spellingOf(name);
+        if (spelling == null) {
+            return null;
+        }
+        unread.remove(spelling);
+        JsonNode value = given.get(spelling);
+        return value == null || value.isNull() ? null : value;
+    }
+
+    private @Nullable String spellingOf(String name) {
+        return given.keySet().stream().filter(key -> Suggestions.isSameName(key, name)).findFirst().orElse(null);
+    }
+
+    private static IllegalArgumentException invalid(String name, JsonNode value, String allowed) {
+        return new IllegalArgumentException("settings." + name + "=" + value + " must be " + allowed);
+    }
+}
