@@ -116,6 +116,10 @@ record ThroughputRun(Scenario scenario, LeaderLoad.Setup setup) {
         if (!(scenario.network().topology() instanceof Topology.Mesh mesh)) {
             throw new InvalidInputException("network.topology must be a mesh");
         }
+        if (mesh.clientDelay() != null || scenario.overrides() != null) {
+            throw new InvalidInputException(
+                    "clientDelay and overrides must not be set: the model treats all nodes alike");
+        }
         Bandwidth card = scenario.network().bandwidth();
         if (card == null) {
             throw new InvalidInputException("network.bandwidth=null must be set: the NIC is part of the model");

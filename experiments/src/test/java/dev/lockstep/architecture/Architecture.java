@@ -31,6 +31,7 @@ final class Architecture {
     private static final List<String> EXPERIMENTS = List.of(
             "scenario",
             "groups",
+            "preset",
             "workload",
             "measure",
             "metric",

@@ -1,32 +1,46 @@
 package dev.lockstep.network;
 
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.random.Distribution;
 import java.util.List;
+import java.util.Objects;
 
-/** The same delay between all nodes. */
-record MeshDelays(Distribution delay, double meanNanos) implements LinkDelays {
+/** One delay between all replicas, and one to and from clients. */
+final class MeshDelays implements LinkDelays {
+    private final Distribution delay;
+    private final Distribution clientDelay;
+    private final double meanNanos;
+    private final double clientMeanNanos;
 
-    MeshDelays(Topology.Mesh mesh) {
-        this(mesh.delay().nanos(), mesh.delay().nanos().mean());
+    /** The first node to which the client delay applies. */
+    private final int firstClient;
+
+    MeshDelays(Topology.Mesh mesh, Cluster cluster) {
+        boolean hasOwn = mesh.clientDelay() != null && cluster.clients() > 0;
+        this.delay = mesh.delay().nanos();
+        this.clientDelay = hasOwn ? Objects.requireNonNull(mesh.clientDelay()).nanos() : delay;
+        this.meanNanos = delay.mean();
+        this.clientMeanNanos = clientDelay.mean();
+        this.firstClient = hasOwn ? cluster.replicas() : Integer.MAX_VALUE;
     }
 
     @Override
     public Distribution between(int from, int to) {
-        return delay;
+        return Math.max(from, to) < firstClient ? delay : clientDelay;
     }
 
     @Override
     public double meanNanos(int from, int to) {
-        return meanNanos;
+        return Math.max(from, to) < firstClient ? meanNanos : clientMeanNanos;
     }
 
     @Override
     public double longestMeanNanos() {
-        return meanNanos;
+        return Math.max(meanNanos, clientMeanNanos);
     }
 
     @Override
     public List<Distribution> all() {
-        return List.of(between(0, 1));
+        return firstClient == Integer.MAX_VALUE ? List.of(delay) : List.of(delay, clientDelay);
     }
 }

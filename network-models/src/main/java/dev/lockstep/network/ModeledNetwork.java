@@ -157,7 +157,7 @@ public final class ModeledNetwork implements Network {
         if (topology instanceof Topology.Regions regions) {
             return new RegionDelays(regions, cluster);
         } else if (topology instanceof Topology.Mesh mesh) {
-            return new MeshDelays(mesh);
+            return new MeshDelays(mesh, cluster);
         }
         throw new IllegalStateException("no delays for " + topology);
     }

@@ -41,7 +41,12 @@ public record NetworkCut(int count, IntUnaryOperator partOf, long lookaheadNanos
         return new NetworkCut(
                 count,
                 node -> cluster.isReplica(node) ? node / size : 0,
-                count == 1 ? Long.MAX_VALUE : shortestNanos(delays.between(0, 1)));
+                count == 1
+                        ? Long.MAX_VALUE
+                        : delays.all().stream()
+                                .mapToLong(NetworkCut::shortestNanos)
+                                .min()
+                                .orElseThrow());
     }
 
     private static NetworkCut byRegion(Topology.Regions regions, Cluster cluster, int maxParts, LinkDelays delays) {

@@ -5,6 +5,7 @@ import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.NamedText;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.data.TextFiles;
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Places;
 import java.time.Duration;
@@ -51,8 +52,22 @@ public sealed interface Topology permits Topology.Mesh, Topology.Regions {
      * Every node reaches every other with the same distribution of delay.
      *
      * @param delay one way
+     * @param clientDelay one way between a client and any other node; null if it is {@code delay}
      */
-    record Mesh(DurationDistribution delay) implements Topology {}
+    record Mesh(DurationDistribution delay, @Nullable DurationDistribution clientDelay) implements Topology {
+        @Internal
+        public Mesh {}
+
+        /** A mesh in which clients are as far away as replicas. */
+        public Mesh(DurationDistribution delay) {
+            this(delay, null);
+        }
+
+        /** A copy with another delay to and from clients. */
+        public Mesh withClientDelay(DurationDistribution oneWay) {
+            return new Mesh(delay, oneWay);
+        }
+    }
 
     /**
      * Nodes in regions, with measured delays between them. Replica i is in region {@code i mod names.size()}, and so is

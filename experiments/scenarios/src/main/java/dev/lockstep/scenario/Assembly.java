@@ -38,6 +38,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -305,10 +306,16 @@ final class Assembly {
         boolean areSharing = isOneThread && !scenario.checks().linearizability();
         NodeFactory replicaFactory = areSharing ? deployment.replicasOfOneRun() : deployment.replica();
         DiskModel disk = scenario.disk().model();
+        Map<Integer, ReplicaSettings> overridden = ReplicaSettings.ofOverridden(scenario);
         BitSet culprits = plannedFaults.nodesNeeding(FaultType.Wrapper.BYZANTINE, cluster);
         for (int replica = 0; replica < cluster.replicas(); replica++) {
-            NodeFactory factory = asPlanned(culprits.get(replica), innermost.apply(replica, replicaFactory));
-            replicas.add(hindrances.over(replica, factory), scenario.costs(), disk);
+            ReplicaSettings own = overridden.get(replica);
+            NodeFactory factory = asPlanned(
+                    culprits.get(replica), innermost.apply(replica, own == null ? replicaFactory : own.factory()));
+            replicas.add(
+                    hindrances.over(replica, factory),
+                    own == null ? scenario.costs() : own.costs(),
+                    own == null ? disk : own.disk().model());
         }
         for (int client = cluster.replicas(); client < cluster.size(); client++) {
             NodeFactory factory = asPlanned(culprits.get(client), innermost.apply(client, deployment.client()));

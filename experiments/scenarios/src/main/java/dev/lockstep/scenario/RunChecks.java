@@ -145,7 +145,7 @@ final class RunChecks {
         if (recovery != null || hop != null) {
             Optional<Duration> healed = assembly.healed();
             Duration since = healed.orElse(assembly.scenario().duration());
-            String obstacle = healed.isPresent() ? null : assembly.whyNotHealed();
+            String obstacle = healed.isPresent() ? whyBoundsDoNotApply() : assembly.whyNotHealed();
             Function<Duration, Invariant> within = bound -> groups.perGroup(group -> new Recovery(since, bound));
             Optional.ofNullable(recovery).map(within).ifPresent(bounds::add);
             if (hop != null) {
@@ -171,6 +171,15 @@ final class RunChecks {
         if (convergence.isEmpty()) {
             skip(CONVERGENCE, hop == null ? "checks.synchronousHop is not set" : "the protocol declares none");
         }
+    }
+
+    /** The protocol derives its bounds from one set of options. */
+    private @Nullable String whyBoundsDoNotApply() {
+        List<NodeOverride> overrides = assembly.scenario().overrides();
+        boolean differ = overrides != null && overrides.stream().anyMatch(override -> override.options() != null);
+        return differ && settings.synchronousHop() != null
+                ? "the protocol's bounds do not apply to replicas with different options"
+                : null;
     }
 
     /**

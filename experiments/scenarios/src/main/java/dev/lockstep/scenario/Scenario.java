@@ -52,6 +52,8 @@ import org.jspecify.annotations.Nullable;
  * @param pauses of each replica, drawn from the seed on top of the faults; null for none
  * @param logicalProcesses the number of parts of a single cluster that are simulated in parallel; null for one. It changes the
  *     order of simultaneous events, and so the fingerprint
+ * @param overrides settings in which some replicas differ; null for none
+ * @param ignoredSettings the settings of a preset that have no effect; null for none
  */
 public record Scenario(
         String name,
@@ -75,7 +77,9 @@ public record Scenario(
         Checks checks,
         @Nullable SharedProcess process,
         @Nullable Pauses pauses,
-        @Nullable Integer logicalProcesses) {
+        @Nullable Integer logicalProcesses,
+        @Nullable List<NodeOverride> overrides,
+        @Nullable List<String> ignoredSettings) {
 
     private static final int MOST_NODES = 1_000_000;
     private static final int MAX_LOGICAL_PROCESSES = 256;
@@ -94,6 +98,8 @@ public record Scenario(
         requireCount("clients", clients, 0);
         requireCount("groups", groups, 1);
         administration = List.copyOf(administration);
+        overrides = overrides == null || overrides.isEmpty() ? null : List.copyOf(overrides);
+        ignoredSettings = ignoredSettings == null || ignoredSettings.isEmpty() ? null : List.copyOf(ignoredSettings);
         Quantities.requirePositive("duration", duration);
         if (eventLimit < 1) {
             throw new IllegalArgumentException("eventLimit=" + eventLimit + " must be at least 1");
@@ -108,7 +114,7 @@ public record Scenario(
         }
     }
 
-    /** A scenario without logical processes. */
+    /** A scenario without logical processes and overrides. */
     public Scenario(
             String name,
             String description,
@@ -153,6 +159,8 @@ public record Scenario(
                 checks,
                 process,
                 pauses,
+                null,
+                null,
                 null);
     }
 
@@ -285,6 +293,9 @@ public record Scenario(
         notes.addAll(workload.notes(duration));
         if (clients > 0) {
             OperationKinds.warning(Protocols.named(protocol), workload).ifPresent(notes::add);
+        }
+        if (ignoredSettings != null) {
+            notes.add("ignored, because the preset does not model them: " + String.join(", ", ignoredSettings));
         }
         if (targetsMissingLeader()) {
             notes.add("protocol " + protocol + " declares no leader, so faults on \"leader\" hit an arbitrary replica");

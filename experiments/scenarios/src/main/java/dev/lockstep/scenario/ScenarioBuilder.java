@@ -19,12 +19,14 @@ import org.jspecify.annotations.Nullable;
 /** Builds scenarios. See {@link Scenario} for the meaning of each part. */
 public final class ScenarioBuilder {
 
+    static final int DEFAULT_NODES = 5;
+
     private final String protocol;
     private String name = "unnamed";
     private String description = "";
     private Record options;
     /** Five replicas survive two failures. */
-    private int nodes = 5;
+    private int nodes = DEFAULT_NODES;
     /** One client for each replica, so that each region has one. */
     private int clients = 5;
 
@@ -44,6 +46,8 @@ public final class ScenarioBuilder {
 
     private boolean shuffleTies;
     private @Nullable Integer logicalProcesses;
+    private @Nullable List<NodeOverride> overrides;
+    private @Nullable List<String> ignoredSettings;
     private Checks checks = Checks.defaults();
     private @Nullable SharedProcess process;
     private @Nullable Pauses pauses;
@@ -73,6 +77,8 @@ public final class ScenarioBuilder {
         eventLimit = from.eventLimit();
         shuffleTies = from.shuffleTies();
         logicalProcesses = from.logicalProcesses();
+        overrides = from.overrides();
+        ignoredSettings = from.ignoredSettings();
         checks = from.checks();
         process = from.process();
         pauses = from.pauses();
@@ -218,6 +224,12 @@ public final class ScenarioBuilder {
         return this;
     }
 
+    /** Settings in which some replicas differ; null for none. */
+    public ScenarioBuilder overrides(@Nullable List<NodeOverride> all) {
+        this.overrides = all;
+        return this;
+    }
+
     /** Simulates one large cluster as this many parts in parallel; null for one. */
     public ScenarioBuilder logicalProcesses(@Nullable Integer count) {
         this.logicalProcesses = count;
@@ -264,6 +276,8 @@ public final class ScenarioBuilder {
                 checks,
                 process,
                 pauses,
-                logicalProcesses);
+                logicalProcesses,
+                overrides,
+                ignoredSettings);
     }
 }

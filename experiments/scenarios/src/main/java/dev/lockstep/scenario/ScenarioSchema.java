@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.preset.Presets;
 import dev.lockstep.protocol.Protocol;
 import java.time.Duration;
 import java.util.List;
@@ -28,11 +29,20 @@ public final class ScenarioSchema {
         schema.put("title", "Lockstep scenario");
         List<Protocol<?>> protocols = Protocols.all();
         schema.setAll(types.ofRecord(Scenario.class, defaults(protocols.get(0))));
-        schema.putArray("required").add(PROTOCOL);
+        ArrayNode required = schema.putArray("anyOf");
+        required.addObject().putArray("required").add(PROTOCOL);
+        required.addObject().putArray("required").add(Presets.PRESET);
         ObjectNode properties = (ObjectNode) schema.get("properties");
         ArrayNode names = properties.putObject(PROTOCOL).put("type", "string").putArray("enum");
         properties.putObject(OPTIONS).put("type", "object");
         properties.putObject(ADMINISTRATION).put("type", "array");
+        Presets.names()
+                .forEach(properties
+                        .putObject(Presets.PRESET)
+                        .put("type", "string")
+                        .putArray("enum")::add);
+        properties.putObject(Presets.SETTINGS).put("type", "object");
+        properties.set(Presets.RTT, types.of(Duration.class));
         MeasuredParts.FIELDS.forEach(field -> properties.set(field, orName(properties.get(field))));
         ArrayNode choices = schema.putArray("allOf");
         for (Protocol<?> protocol : protocols) {
@@ -56,7 +66,9 @@ public final class ScenarioSchema {
     /** If the protocol is this one, options and actions are its. */
     private static ObjectNode optionsOf(Protocol<?> protocol, TypeSchemas types) {
         ObjectNode choice = JsonNodeFactory.instance.objectNode();
-        choice.putObject("if").putObject("properties").putObject(PROTOCOL).put("const", protocol.name());
+        ObjectNode condition = choice.putObject("if");
+        condition.putArray("required").add(PROTOCOL);
+        condition.putObject("properties").putObject(PROTOCOL).put("const", protocol.name());
         Record options = protocol.defaultOptions();
         ObjectNode properties = choice.putObject("then").putObject("properties");
         properties.set(

@@ -8,6 +8,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.node.Internal;
+import dev.lockstep.preset.Presets;
 import dev.lockstep.protocol.Protocol;
 import java.nio.file.Path;
 import java.util.List;
@@ -103,31 +104,35 @@ public final class ScenarioTree {
      * @throws InvalidInputException naming field, value and what is allowed
      */
     public Scenario bind() {
-        JsonNode name = root.path(PROTOCOL);
-        if (!name.isTextual()) {
-            throw new InvalidInputException((name.isMissingNode() ? "protocol is missing," : "protocol=" + name)
-                    + " must be one of: " + Protocols.names());
-        }
         try {
-            Protocol<?> protocol = Protocols.named(name.textValue());
-            Record options = bindOptions(protocol.defaultOptions());
-            // options need not fit the default number of nodes, but the one that the tree names
-            Scenario base = Scenario.builder(protocol.name()).options(options).unvalidated();
-            ObjectNode rest = root.deepCopy();
-            rest.remove(OPTIONS);
-            rest.remove(ADMINISTRATION);
-            MeasuredParts.FIELDS.forEach(field -> MeasuredParts.resolve(rest, field, file));
-            if (file != null) {
-                FilesBeside.resolve(rest, file);
-            }
-            return LockstepMapper.json().bindOver(base, rest).toBuilder()
-                    .administration(AdministrationText.read(root.path(ADMINISTRATION), protocol))
-                    .build();
+            return new ScenarioTree(Presets.expand(root, ScenarioBuilder.DEFAULT_NODES), file).bindExpanded();
         } catch (InvalidInputException e) {
             throw e;
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    private Scenario bindExpanded() {
+        JsonNode name = root.path(PROTOCOL);
+        if (!name.isTextual()) {
+            throw new InvalidInputException((name.isMissingNode() ? "protocol is missing," : "protocol=" + name)
+                    + " must be one of: " + Protocols.names());
+        }
+        Protocol<?> protocol = Protocols.named(name.textValue());
+        Record options = bindOptions(protocol.defaultOptions());
+        // options need not fit the default number of nodes, but the one that the tree names
+        Scenario base = Scenario.builder(protocol.name()).options(options).unvalidated();
+        ObjectNode rest = root.deepCopy();
+        rest.remove(OPTIONS);
+        rest.remove(ADMINISTRATION);
+        MeasuredParts.FIELDS.forEach(field -> MeasuredParts.resolve(rest, field, file));
+        if (file != null) {
+            FilesBeside.resolve(rest, file);
+        }
+        return LockstepMapper.json().bindOver(base, rest).toBuilder()
+                .administration(AdministrationText.read(root.path(ADMINISTRATION), protocol))
+                .build();
     }
 
     /**

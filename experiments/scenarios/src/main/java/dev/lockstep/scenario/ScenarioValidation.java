@@ -33,6 +33,7 @@ final class ScenarioValidation {
         if (scenario.pauses() != null) {
             scenario.pauses().requireFew(scenario.nodes(), scenario.duration());
         }
+        ReplicaSettings.ofOverridden(scenario);
         checkSynchrony(scenario, deployment);
         checkWorkloadTimes(scenario);
         checkGroups(scenario);

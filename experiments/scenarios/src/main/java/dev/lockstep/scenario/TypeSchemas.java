@@ -92,7 +92,7 @@ final class TypeSchemas {
             ObjectNode any = ScenarioTree.emptyObject();
             any.putArray("type").add("integer").add("string");
             return any;
-        } else if (type == Record.class || type == AdministrativeAction.class) {
+        } else if (type == Record.class || type == ObjectNode.class || type == AdministrativeAction.class) {
             // what is in it is the protocol's
             return typed("object");
         }

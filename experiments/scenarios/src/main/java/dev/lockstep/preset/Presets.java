@@ -1,0 +1,136 @@
+package dev.lockstep.preset;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.DurationDistribution;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.data.Suggestions;
+import dev.lockstep.network.NetworkConfig;
+import dev.lockstep.network.Topology;
+import java.time.Duration;
+import java.util.List;
+
+/** Replaces the fields {@code preset}, {@code settings} and {@code rtt} of a scenario with the general fields that they stand for. */
+public final class Presets {
+    public static final String PRESET = "preset";
+    public static final String SETTINGS = "settings";
+    public static final String RTT = "rtt";
+
+    private static final String PROTOCOL = "protocol";
+
+    private static final List<Preset> ALL = List.of();
+
+    /** Fields that hold one of several kinds, which cannot be merged with each other. */
+    private static final List<String> ALTERNATIVES = List.of("workload", "topology");
+
+    private Presets() {}
+
+    public static List<String> names() {
+        return ALL.stream().map(Preset::name).toList();
+    }
+
+    /**
+     * The scenario with its preset expanded, or the same object if it has none.
+     *
+     * @param defaultNodes the number of members if the scenario does not give one
+     * @throws IllegalArgumentException naming field, value and what is allowed
+     */
+    public static ObjectNode expand(ObjectNode scenario, int defaultNodes) {
+        if (!scenario.has(PRESET) && !scenario.has(SETTINGS) && !scenario.has(RTT)) {
+            return scenario;
+        }
+        Preset preset = named(scenario.path(PRESET));
+        Settings settings = settingsOf(scenario.path(SETTINGS));
+        ObjectNode fields =
+                preset.fields(settings, Math.max(1, scenario.path("nodes").asInt(defaultNodes)));
+        requireProtocol(preset, fields.path(PROTOCOL).asText(), scenario.path(PROTOCOL));
+        if (scenario.hasNonNull(RTT)) {
+            fields.withObjectProperty("network").set("topology", topologyOf(scenario));
+        }
+        for (String name : settings.unread()) {
+            fields.withArrayProperty("ignoredSettings").add(describeIgnored(name, preset, settings));
+        }
+        merge(fields, scenario.deepCopy().remove(List.of(PRESET, SETTINGS, RTT)));
+        return fields;
+    }
+
+    private static Preset named(JsonNode name) {
+        if (name.isMissingNode() || name.isNull()) {
+            throw new IllegalArgumentException(
+                    "preset is missing, must be one of " + String.join(", ", names()) + " with settings or rtt");
+        }
+        return ALL.stream()
+                .filter(preset -> Suggestions.isSameName(preset.name(), name.asText()))
+                .findFirst()
+                .orElseThrow(
+                        () -> new IllegalArgumentException("preset=" + Suggestions.unknown(name.asText(), names())));
+    }
+
+    private static Settings settingsOf(JsonNode settings) {
+        if (!settings.isObject() && !settings.isMissingNode() && !settings.isNull()) {
+            throw new IllegalArgumentException("settings=" + settings + " must be an object of names and values");
+        }
+        return new Settings(settings);
+    }
+
+    private static void requireProtocol(Preset preset, String expected, JsonNode given) {
+        if (!given.isMissingNode() && !Suggestions.isSameName(given.asText(), expected)) {
+            throw new IllegalArgumentException(
+                    "protocol=" + given.asText() + " must be " + expected + " or omitted with preset=" + preset.name());
+        }
+    }
+
+    /** Members are a round trip apart, and each client is in the data centre of the member that it talks to. */
+    private static JsonNode topologyOf(ObjectNode scenario) {
+        JsonNode rtt = scenario.path(RTT);
+        if (scenario.path("network").has("topology")) {
+            throw new IllegalArgumentException("rtt=" + rtt.asText() + " must not be set with network.topology");
+        }
+        Duration oneWay = roundTrip(rtt).dividedBy(2);
+        Topology.Mesh local = (Topology.Mesh) NetworkConfig.defaults().topology();
+        Topology.Mesh mesh = new Topology.Mesh(DurationDistribution.constant(oneWay));
+        boolean isWide = oneWay.toNanos() > local.delay().nanos().mean();
+        NetworkConfig network =
+                NetworkConfig.defaults().withTopology(isWide ? mesh.withClientDelay(local.delay()) : mesh);
+        return LockstepMapper.json().toTree(network).path("topology");
+    }
+
+    private static Duration roundTrip(JsonNode rtt) {
+        try {
+            Duration duration = DurationText.parse(rtt.asText());
+            if (!duration.isNegative()) {
+                return duration;
+            }
+        } catch (IllegalArgumentException reportedBelow) {
+            // the parser's message does not name the field
+        }
+        throw new IllegalArgumentException("rtt=" + rtt + " must be a duration with a unit, such as 80ms");
+    }
+
+    private static String describeIgnored(String name, Preset preset, Settings settings) {
+        if (preset.unmodeledSettings().stream().anyMatch(known -> Suggestions.isSameName(known, name))) {
+            return name;
+        }
+        return name
+                + Suggestions.closest(name, settings.known())
+                        .map(known -> " (did you mean " + known + "?)")
+                        .orElse("");
+    }
+
+    private static void merge(ObjectNode base, ObjectNode changes) {
+        changes.properties().forEach(field -> {
+            if (base.get(field.getKey()) instanceof ObjectNode before
+                    && field.getValue() instanceof ObjectNode after
+                    && (!ALTERNATIVES.contains(field.getKey()) || isSameKind(before, after))) {
+                merge(before, after);
+            } else {
+                base.set(field.getKey(), field.getValue());
+            }
+        });
+    }
+
+    private static boolean isSameKind(ObjectNode before, ObjectNode after) {
+        return after.properties().stream().allMatch(field -> before.has(field.getKey()));
+    }
+}

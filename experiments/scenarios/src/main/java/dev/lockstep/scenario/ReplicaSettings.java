@@ -1,0 +1,69 @@
+package dev.lockstep.scenario;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.ImmutableMap;
+import dev.lockstep.host.CostModel;
+import dev.lockstep.node.NodeFactory;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** The options, CPU and disk of one replica, after the scenario's overrides. */
+record ReplicaSettings(NavigableMap<Long, Deployment<?>> deployments, CostModel costs, Disk disk) {
+    /**
+     * The settings of the replicas that have an override, by id.
+     *
+     * @throws IllegalArgumentException naming the override, its field and what is allowed
+     */
+    static SortedMap<Integer, ReplicaSettings> ofOverridden(Scenario scenario) {
+        SortedMap<Integer, ReplicaSettings> byNode = new TreeMap<>();
+        List<NodeOverride> overrides = scenario.overrides();
+        if (overrides == null) {
+            return byNode;
+        }
+        ReplicaSettings plain = new ReplicaSettings(
+                new TreeMap<>(ImmutableMap.of(0L, scenario.deployment())), scenario.costs(), scenario.disk());
+        for (int i = 0; i < overrides.size(); i++) {
+            try {
+                for (int node : overrides.get(i).nodes()) {
+                    if (node < 0 || node >= scenario.nodes()) {
+                        throw new IllegalArgumentException(
+                                "nodes=" + node + " must be a replica between 0 and " + (scenario.nodes() - 1));
+                    }
+                    byNode.put(node, byNode.getOrDefault(node, plain).with(overrides.get(i)));
+                }
+            } catch (IllegalArgumentException e) {
+                throw new IllegalArgumentException("overrides[" + i + "]." + e.getMessage(), e);
+            }
+        }
+        return byNode;
+    }
+
+    private ReplicaSettings with(NodeOverride override) {
+        NavigableMap<Long, Deployment<?>> changed = new TreeMap<>(deployments);
+        ObjectNode options = override.options();
+        if (options != null) {
+            long fromNanos = override.from() == null ? 0 : override.from().toNanos();
+            changed.put(fromNanos, deploymentAt(fromNanos));
+            changed.tailMap(fromNanos, true)
+                    .replaceAll((nanos, before) -> before.with(
+                            ScenarioTree.bindUnder("options", before.options(), options), before.cluster()));
+        }
+        return new ReplicaSettings(
+                changed,
+                override.costs() == null ? costs : ScenarioTree.bindUnder("costs", costs, override.costs()),
+                override.disk() == null ? disk : ScenarioTree.bindUnder("disk", disk, override.disk()));
+    }
+
+    /** Builds the replica with the options that apply when it starts. */
+    NodeFactory factory() {
+        return context -> deploymentAt(context.monotonicNanos()).replica().create(context);
+    }
+
+    private Deployment<?> deploymentAt(long timeNanos) {
+        return Objects.requireNonNull(deployments.floorEntry(Math.max(0, timeNanos)))
+                .getValue();
+    }
+}
