@@ -26,6 +26,11 @@ public final class Presets {
 
     private Presets() {}
 
+    /** Whether an assignment changes the preset, and so applies only to a scenario that is not yet expanded. */
+    public static boolean isAssignment(String assignment) {
+        return assignment.matches("(?s)\\s*(" + PRESET + "|" + SETTINGS + "|" + RTT + ")\\s*[.=].*");
+    }
+
     public static List<String> names() {
         return ALL.stream().map(Preset::name).toList();
     }

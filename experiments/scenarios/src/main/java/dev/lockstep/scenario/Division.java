@@ -76,6 +76,9 @@ final class Division {
             return "shuffleTies orders the events of all nodes together";
         } else if (scenario.checks().synchronousHop() != null) {
             return "checks.synchronousHop samples the queues of all nodes together";
+        } else if (ReplicaSettings.differInOptions(scenario)
+                && !scenario.deployment().protocol().allowsDeferredObservers()) {
+            return "with options in overrides, the invariants of all groups are checked together";
         }
         return cut == null ? null : obstacleTo(cut);
     }

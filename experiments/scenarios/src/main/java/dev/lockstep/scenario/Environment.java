@@ -10,9 +10,12 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.random.Distribution;
 import dev.lockstep.random.Mix;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Comparator;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Estimates how fast the network, CPUs and disks of a scenario are when no fault is active. The estimates know nothing of the
@@ -41,10 +44,25 @@ public final class Environment {
     private final NetworkConfig network;
     private final double delayNanos;
 
+    /** Those of the slowest replicas. */
+    private final CostModel costs;
+
+    private final Disk disk;
+
     /** The environment of a scenario. */
     public Environment(Scenario scenario) {
         this.scenario = scenario;
         this.network = scenario.network();
+        Collection<ReplicaSettings> others =
+                ReplicaSettings.ofOverridden(scenario).values();
+        this.costs = Stream.concat(Stream.of(scenario.costs()), others.stream().map(ReplicaSettings::costs))
+                .max(Comparator.comparing(model ->
+                        model.receiveMessage().plus(model.sendMessage()).plus(model.apply())))
+                .orElseThrow();
+        this.disk = Stream.concat(Stream.of(scenario.disk()), others.stream().map(ReplicaSettings::disk))
+                .max(Comparator.comparingDouble(
+                        model -> model.fsync().nanos().mean() + MESSAGE_BYTES * model.writeByteNanos()))
+                .orElseThrow();
         double propagation = ModeledNetwork.propagationDelays(network.topology(), scenario.cluster()).stream()
                 .mapToDouble(Environment::tail)
                 .max()
@@ -65,8 +83,7 @@ public final class Environment {
 
     /** The time from sending a message to having handled it, including a sync that waits for another, if it is not lost. */
     public Duration hop() {
-        return roundedUp(delayNanos
-                + 2 * (broadcastNanos() + tail(scenario.disk().fsync().nanos()) + writeNanos()));
+        return roundedUp(delayNanos + 2 * (broadcastNanos() + tail(disk.fsync().nanos()) + writeNanos()));
     }
 
     /** {@link #hop} including retransmissions; empty if the network loses messages for good, so that it is never synchronous. */
@@ -93,18 +110,16 @@ public final class Environment {
     /** Operations per second that one group sustains without batching; infinite if nothing takes time. */
     public double capacity() {
         return NANOS_PER_SECOND
-                / (ROUNDS * (broadcastNanos() + syncNanos())
-                        + scenario.costs().apply().toNanos());
+                / (ROUNDS * (broadcastNanos() + syncNanos()) + costs.apply().toNanos());
     }
 
     /** The median time to write and sync a message. */
     public double syncNanos() {
-        return samples(scenario.disk().fsync().nanos()).sorted().toArray()[SAMPLES / 2] + writeNanos();
+        return samples(disk.fsync().nanos()).sorted().toArray()[SAMPLES / 2] + writeNanos();
     }
 
     /** The CPU and NIC time to receive one message and send one. */
     public double messageNanos() {
-        CostModel costs = scenario.costs();
         Duration cpu = costs.receiveMessage().plus(costs.sendMessage());
         if (costs.handle() != null) {
             cpu = cpu.plus(
@@ -120,7 +135,6 @@ public final class Environment {
     /** The CPU and NIC time to exchange one message with each peer. Only Byzantine fault tolerance pays for cryptography. */
     public double broadcastNanos() {
         int peers = Math.min(MAX_PEERS, scenario.nodes() / scenario.groups());
-        CostModel costs = scenario.costs();
         Duration perPeer =
                 costs.digest().plus(costs.makeMac()).plus(costs.checkMac()).plus(costs.checkSignature());
         long cryptography = scenario.deployment().survivedByzantine() == 0
@@ -130,7 +144,7 @@ public final class Environment {
     }
 
     private double writeNanos() {
-        return MESSAGE_BYTES * scenario.disk().writeByteNanos();
+        return MESSAGE_BYTES * disk.writeByteNanos();
     }
 
     private static double tail(Distribution nanos) {

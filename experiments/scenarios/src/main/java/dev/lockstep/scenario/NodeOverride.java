@@ -30,6 +30,9 @@ public record NodeOverride(
     @Internal
     public NodeOverride {
         nodes = List.copyOf(nodes);
+        options = options == null ? null : options.deepCopy();
+        costs = costs == null ? null : costs.deepCopy();
+        disk = disk == null ? null : disk.deepCopy();
         Quantities.requireNotEmpty("nodes", nodes);
         if (options == null && costs == null && disk == null) {
             throw new IllegalArgumentException("options is missing, must be given unless costs or disk is");

@@ -41,6 +41,11 @@ record ReplicaSettings(NavigableMap<Long, Deployment<?>> deployments, CostModel 
         return byNode;
     }
 
+    static boolean differInOptions(Scenario scenario) {
+        List<NodeOverride> overrides = scenario.overrides();
+        return overrides != null && overrides.stream().anyMatch(override -> override.options() != null);
+    }
+
     private ReplicaSettings with(NodeOverride override) {
         NavigableMap<Long, Deployment<?>> changed = new TreeMap<>(deployments);
         ObjectNode options = override.options();

@@ -108,7 +108,7 @@ final class RunChecks {
     }
 
     private void addSafety(@Nullable String obstacle) {
-        List<Invariant> invariants = settings.invariants() ? deployment.invariants() : List.of();
+        List<Invariant> invariants = settings.invariants() ? MixedInvariant.of(assembly.scenario()) : List.of();
         invariants.forEach(invariant -> add(invariant, obstacle));
         if (invariants.isEmpty()) {
             skip(INVARIANTS, settings.invariants() ? "the protocol declares none" : "checks.invariants is false");
@@ -175,9 +175,7 @@ final class RunChecks {
 
     /** The protocol derives its bounds from one set of options. */
     private @Nullable String whyBoundsDoNotApply() {
-        List<NodeOverride> overrides = assembly.scenario().overrides();
-        boolean differ = overrides != null && overrides.stream().anyMatch(override -> override.options() != null);
-        return differ && settings.synchronousHop() != null
+        return ReplicaSettings.differInOptions(assembly.scenario()) && settings.synchronousHop() != null
                 ? "the protocol's bounds do not apply to replicas with different options"
                 : null;
     }

@@ -105,12 +105,22 @@ public final class ScenarioTree {
      */
     public Scenario bind() {
         try {
-            return new ScenarioTree(Presets.expand(root, ScenarioBuilder.DEFAULT_NODES), file).bindExpanded();
+            return expanded().bindExpanded();
         } catch (InvalidInputException e) {
             throw e;
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /**
+     * The same scenario with general fields instead of a preset.
+     *
+     * @throws IllegalArgumentException if the preset or its settings are invalid
+     */
+    @Internal
+    public ScenarioTree expanded() {
+        return new ScenarioTree(Presets.expand(root, ScenarioBuilder.DEFAULT_NODES), file);
     }
 
     private Scenario bindExpanded() {

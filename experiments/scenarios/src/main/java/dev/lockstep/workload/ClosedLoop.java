@@ -3,6 +3,7 @@ package dev.lockstep.workload;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.Quantities;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -90,6 +91,11 @@ public record ClosedLoop(
     @Override
     public void requireGroups(int groups) {
         operations.requireGroups(groups);
+    }
+
+    @Override
+    public List<String> notes(Duration runTime) {
+        return Ycsb.notes(operations);
     }
 
     @Override

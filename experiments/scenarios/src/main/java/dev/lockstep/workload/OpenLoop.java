@@ -1,6 +1,7 @@
 package dev.lockstep.workload;
 
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,6 +59,11 @@ public record OpenLoop(
     @Override
     public void requireGroups(int groups) {
         operations.requireGroups(groups);
+    }
+
+    @Override
+    public List<String> notes(Duration runTime) {
+        return Ycsb.notes(operations);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.lockstep.workload;
 
 import dev.lockstep.data.ByteSize;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -33,6 +34,16 @@ final class Ycsb {
         mixes.put("YCSB_E", mix(KeyChoice.ZIPFIAN, 0.95, INSERTS));
         mixes.put("YCSB_F", mix(KeyChoice.ZIPFIAN, 0.5, MODIFICATIONS));
         return mixes;
+    }
+
+    /** A warning if a workload reads records that YCSB would have loaded first. */
+    static List<String> notes(OperationMix operations) {
+        return mixes().entrySet().stream()
+                .filter(preset -> preset.getValue().equals(operations))
+                .map(preset -> preset.getKey()
+                        + " has no load phase here: the store begins empty, so reads find no record until"
+                        + " its key is written")
+                .toList();
     }
 
     private static OperationMix mix(KeyChoice choice, double readShare, WriteMix writes) {

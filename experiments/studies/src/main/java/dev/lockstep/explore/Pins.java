@@ -3,6 +3,7 @@ package dev.lockstep.explore;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.preset.Presets;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.FaultModel;
 import dev.lockstep.scenario.Scenario;
@@ -45,12 +46,22 @@ public record Pins(List<String> assignments, List<String> statedChecks) {
      */
     public static Pins ofFile(ScenarioTree file, Scenario scenario, List<String> assignments) {
         List<String> said = new ArrayList<>();
-        JsonNode tree = file.toJson();
+        JsonNode tree = file.with(
+                        assignments.stream().filter(Presets::isAssignment).toList())
+                .expanded()
+                .toJson();
         JsonNode complete = ScenarioTree.of(scenario).toJson();
         for (String field : OF_CLUSTER) {
             collect(field, tree.path(field), complete.path(field), said);
         }
-        said.addAll(assignments);
+        if (scenario.overrides() != null) {
+            // an override names replicas, and is valid only over the options that it was written for
+            List.of("nodes", OPTIONS)
+                    .forEach(field -> collect(field, complete.path(field), complete.path(field), said));
+        }
+        assignments.stream()
+                .filter(assignment -> !Presets.isAssignment(assignment))
+                .forEach(said::add);
         List<String> checks = new ArrayList<>();
         tree.path("checks").fieldNames().forEachRemaining(checks::add);
         return new Pins(said, checks);

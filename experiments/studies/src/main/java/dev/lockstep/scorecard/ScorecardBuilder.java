@@ -207,6 +207,9 @@ public final class ScorecardBuilder {
                         .equals(Protocols.named(environment.protocol()).defaultOptions())) {
             unused.add(environment.protocol() + " options");
         }
+        if (environment.overrides() != null) {
+            unused.add("overrides");
+        }
         List<String> notes = new ArrayList<>();
         if (!unused.isEmpty()) {
             notes.add("the scorecard does not use the scenario's " + String.join(", ", unused));
