@@ -20,13 +20,15 @@ final class Application {
     private final Server server;
     private final ReplicatedMachine machine;
     private final Compaction compaction;
+    private final OpenRequests attached;
     private long lastApplied;
 
     /** The machine has applied what is known to be committed: nothing, or what a snapshot stands for. */
-    Application(Server server, ReplicatedMachine machine, Compaction compaction) {
+    Application(Server server, ReplicatedMachine machine, Compaction compaction, OpenRequests attached) {
         this.server = server;
         this.machine = machine;
         this.compaction = compaction;
+        this.attached = attached;
         this.lastApplied = server.commitIndex;
     }
 
@@ -72,6 +74,9 @@ final class Application {
         if (server.role() instanceof Leader leader) {
             answer(context, leader, entries, results);
         }
+        if (server.options.requests().forwarding()) {
+            answerAttached(context, entries, results);
+        }
         compaction.applied(context, entries, last);
     }
 
@@ -84,10 +89,21 @@ final class Application {
             }
             if (entry.command() instanceof Command.Execute execute) {
                 leader.ordered.remove(execute);
-                answer(context, execute, results[i]);
+                if (!server.options.requests().forwarding()) {
+                    answer(context, execute, results[i]);
+                }
             } else if (entry.command() instanceof Command.OpenSession open) {
                 leader.ordered.remove(open);
                 answer(context, open);
+            }
+        }
+    }
+
+    /** Responds to the clients that sent their request to this member, whichever leader appended it. */
+    private void answerAttached(NodeContext context, LogSlice entries, Result[] results) {
+        for (int i = 0; i < results.length; i++) {
+            if (entries.get(i).command() instanceof Command.Execute write && attached.close(Forwarding.idOf(write))) {
+                answer(context, write, results[i]);
             }
         }
     }

@@ -5,6 +5,7 @@ import dev.lockstep.protocol.Outcome;
 import dev.lockstep.raft.ClientMessage.Answer;
 import dev.lockstep.raft.ClientMessage.NotLeader;
 import dev.lockstep.raft.ClientMessage.OtherSessionOpen;
+import dev.lockstep.raft.ClientMessage.Overloaded;
 import dev.lockstep.raft.ClientMessage.SessionOpened;
 import dev.lockstep.raft.Role.Leader;
 import dev.lockstep.statemachine.Command;
@@ -65,9 +66,16 @@ final class ClientDesk {
         }
     }
 
-    private void serve(NodeContext context, int client, Command command) {
+    /** Takes a request while no transfer is in progress. */
+    void serve(NodeContext context, int client, Command command) {
         if (server.role() instanceof Leader leader) {
-            if (!answerFromSession(context, client, command) && leader.ordered.add(command)) {
+            if (answerFromSession(context, client, command)) {
+                return;
+            }
+            int limit = server.options.requests().maxUncommitted();
+            if (limit > 0 && command instanceof Command.Execute && leader.ordered.wouldExceed(limit, command)) {
+                context.send(client, new Overloaded());
+            } else if (leader.ordered.add(command)) {
                 replication.propose(context, leader, command);
             }
         } else {
@@ -81,7 +89,7 @@ final class ClientDesk {
     }
 
     /** What has been applied is committed, so a repeated request need not pass through the log again. */
-    private boolean answerFromSession(NodeContext context, int client, Command command) {
+    boolean answerFromSession(NodeContext context, int client, Command command) {
         if (command instanceof Command.Execute execute) {
             Outcome known = machine.knownOutcome(execute);
             if (known != null) {

@@ -143,6 +143,44 @@ public sealed interface ClientMessage extends RaftMessage {
         }
     }
 
+    /** A member has received a request of an attached client. It stands for the transport's acknowledgment. */
+    record RequestAccepted(boolean read) implements ClientReply {
+
+        private static final long KIND = ContentHash.hash("request-accepted");
+
+        @Override
+        public int sizeBytes() {
+            return HEADER_BYTES;
+        }
+
+        @Override
+        public long contentHash() {
+            return Mix.mix(KIND, read ? 1 : 2);
+        }
+    }
+
+    /**
+     * A member has stopped waiting for a request. A write may still take effect.
+     *
+     * @param scope the session of a write, or the nonce of a read
+     */
+    record RequestTimedOut(boolean read, long scope, long number) implements ClientReply {
+
+        @Override
+        public int sizeBytes() {
+            return HEADER_BYTES + 16;
+        }
+    }
+
+    /** The leader has too many uncommitted requests and did not append this one. */
+    record Overloaded() implements ClientReply {
+
+        @Override
+        public int sizeBytes() {
+            return HEADER_BYTES;
+        }
+    }
+
     /** The session is not known any more; whether its unanswered operations took place cannot be told. */
     record SessionExpired(long session) implements ClientReply {
 

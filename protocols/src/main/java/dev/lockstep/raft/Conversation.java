@@ -26,6 +26,8 @@ final class Conversation {
     private final RaftTimer timer;
     private final LeaderSearch search;
     private final int home;
+    private final RequestOptions routing;
+    private final Backoff backoff;
     private final long retryNanos;
     private final long searchNanos;
     private final long giveUpNanos;
@@ -43,6 +45,8 @@ final class Conversation {
         this.requests = requests;
         this.timer = timer;
         this.home = home;
+        routing = options.requests();
+        backoff = new Backoff(options);
         retryNanos = options.retryTimeout().toNanos();
         search = new LeaderSearch(servers, retryNanos);
         searchNanos = options.searchInterval().toNanos();
@@ -110,6 +114,18 @@ final class Conversation {
     void answered(NodeContext context, int from, Pending operation) {
         pending.remove(operation);
         found(context, from);
+        if (backoff.onCompleted(context.monotonicNanos() - operation.invokedNanos)) {
+            setTimer(context);
+        }
+    }
+
+    /** A member has stopped waiting for an operation. */
+    void timedOut(NodeContext context, long sequence) {
+        Pending operation = pending.of(sequence);
+        if (operation != null) {
+            pending.remove(operation);
+            abandon(context, operation, "request timed out");
+        }
     }
 
     /** A server that answers is the one to talk to, or was it a moment ago: ends the search, sends what was held back. */
@@ -117,7 +133,7 @@ final class Conversation {
         search.found();
         if (searching) {
             searching = false;
-            follow(context, server);
+            follow(context, routing.isEndpoint(server) ? server : target);
         } else if (server == home) {
             target = home;
         }
@@ -190,12 +206,17 @@ final class Conversation {
     private void retryOverdue(NodeContext context) {
         long now = context.monotonicNanos();
         Pending overdue = pending.longestSent();
-        if (overdue != null && now - overdue.sentNanos >= retryNanos && heardNanos < overdue.sentNanos) {
+        long timeoutNanos = backoff.timeoutNanos();
+        if (overdue == null || now - overdue.sentNanos < timeoutNanos) {
+            return;
+        }
+        backoff.onRetry(context);
+        if (heardNanos < overdue.sentNanos) {
             startSearch(context);
             askNext(context);
             return;
         }
-        while (overdue != null && now - overdue.sentNanos >= retryNanos) {
+        while (overdue != null && now - overdue.sentNanos >= timeoutNanos) {
             send(context, overdue);
             overdue = pending.longestSent();
         }
@@ -212,7 +233,9 @@ final class Conversation {
     }
 
     private void askNext(NodeContext context) {
-        target = search.next();
+        do {
+            target = search.next();
+        } while (!routing.isEndpoint(target));
         ask(context);
     }
 
@@ -263,7 +286,7 @@ final class Conversation {
         if (searching) {
             deadline = searchDeadlineNanos;
         } else if (longestSent != null) {
-            deadline = longestSent.sentNanos + retryNanos;
+            deadline = longestSent.sentNanos + backoff.timeoutNanos();
         }
         Pending oldest = pending.oldest();
         if (giveUpNanos > 0 && oldest != null) {

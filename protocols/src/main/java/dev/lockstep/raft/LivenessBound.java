@@ -7,12 +7,13 @@ import java.time.Duration;
  * How long an operation may take once the system is synchronous, but for a chance of one in a thousand million.
  *
  * <pre>
- *   T + E (max + 4 d) + 2 R
+ *   T + E (max + 4 d) + 2 R + Q
  *
  *   T     time before the system was synchronous: what clients asked for meanwhile goes first
  *   max   longest election timeout
  *   d     longest time from sending a message to having handled it
- *   R     time until a client asks again
+ *   R     time until a client asks again, including its backoff
+ *   Q     request timeout of a member that forwards
  *   E     elections that may fail in a row: 30, if each fails with a chance of a half at most
  * </pre>
  *
@@ -32,6 +33,8 @@ final class LivenessBound {
         return synchrony
                 .since()
                 .plus(election.multipliedBy(ELECTIONS))
-                .plus(options.retryTimeout().multipliedBy(2));
+                .plus(options.retryTimeout().multipliedBy(2))
+                .plus(options.requests().maxBackoff().multipliedBy(2))
+                .plus(options.requests().timeout());
     }
 }

@@ -20,6 +20,11 @@ final class OrderedRequests {
         return requests.add(Request.of(command));
     }
 
+    /** Whether this request would be one more than the limit. */
+    boolean wouldExceed(int limit, Command command) {
+        return requests.size() >= limit && !requests.contains(Request.of(command));
+    }
+
     /** It was applied: what is asked again is answered from the session. */
     void remove(Command command) {
         requests.remove(Request.of(command));

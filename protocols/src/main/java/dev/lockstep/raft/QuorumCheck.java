@@ -36,7 +36,7 @@ final class QuorumCheck {
         responded.clear();
         unansweredHeartbeats = 0;
         if (server.options.elections().checkQuorum()) {
-            context.setTimer(RaftTimer.QUORUM, intervalNanos);
+            server.ticks.setTimer(context, RaftTimer.QUORUM, intervalNanos);
         }
     }
 
@@ -66,7 +66,7 @@ final class QuorumCheck {
             server.become(context, new Follower(NOBODY), RoleChange.QUORUM_LOST);
         } else {
             leader.heard.clear();
-            context.setTimer(RaftTimer.QUORUM, intervalNanos);
+            server.ticks.setTimer(context, RaftTimer.QUORUM, intervalNanos);
         }
     }
 }

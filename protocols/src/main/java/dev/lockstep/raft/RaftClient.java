@@ -19,6 +19,8 @@ import dev.lockstep.raft.ClientMessage.OtherSessionOpen;
 import dev.lockstep.raft.ClientMessage.ReadAnswer;
 import dev.lockstep.raft.ClientMessage.ReadRefused;
 import dev.lockstep.raft.ClientMessage.ReadRequest;
+import dev.lockstep.raft.ClientMessage.RequestAccepted;
+import dev.lockstep.raft.ClientMessage.RequestTimedOut;
 import dev.lockstep.raft.ClientMessage.SessionExpired;
 import dev.lockstep.raft.ClientMessage.SessionOpened;
 import dev.lockstep.raft.UnansweredOperations.Pending;
@@ -47,6 +49,10 @@ final class RaftClient implements Node {
     private final Conversation reads;
     private final AdministrativeRequests administration;
     private final SessionOptions sessions;
+
+    /** The member that this client is attached to, or {@link RaftMessage#NOBODY}. */
+    private final int member;
+
     private long readNonce;
     private long nonce;
     private long session;
@@ -56,8 +62,9 @@ final class RaftClient implements Node {
         id = context.id();
         servers = cluster.replicas();
         readMode = options.reads().mode();
-        commands = new Conversation(options, servers, NOBODY, RaftTimer.RETRY, new Commands());
-        int home = readMode.isAtAnyServer() ? id % servers : NOBODY;
+        member = options.requests().forwarding() ? options.requests().memberOf(id - servers, servers) : NOBODY;
+        commands = new Conversation(options, servers, member, RaftTimer.RETRY, new Commands());
+        int home = member == NOBODY && readMode.isAtAnyServer() ? id % servers : member;
         reads = new Conversation(options, servers, home, RaftTimer.READ_RETRY, new ReadRequests());
         if (home != NOBODY) {
             reads.startWith(home);
@@ -70,7 +77,7 @@ final class RaftClient implements Node {
     public void start(NodeContext context) {
         nonce = context.draw(RaftPurpose.CLIENT_NONCE);
         readNonce = nonce;
-        int first = (int) context.drawBetween(RaftPurpose.FIRST_SERVER, 0, servers);
+        int first = member != NOBODY ? member : (int) context.drawBetween(RaftPurpose.FIRST_SERVER, 0, servers);
         commands.startWith(first);
         if (!readMode.isAtAnyServer()) {
             reads.startWith(first);
@@ -94,6 +101,12 @@ final class RaftClient implements Node {
         } else if (message instanceof ReadRefused refusal) {
             reads.heard(context, from);
             reads.refused(context, from, refusal.term(), refusal.leaderHint());
+        } else if (message instanceof RequestAccepted accepted) {
+            onAccepted(context, from, accepted);
+        } else if (message instanceof RequestTimedOut timedOut) {
+            if (timedOut.scope() == (timedOut.read() ? readNonce : session)) {
+                (timedOut.read() ? reads : commands).timedOut(context, timedOut.number());
+            }
         } else if (message instanceof ClientReply reply) {
             commands.heard(context, from);
             if (reply instanceof NotLeader refusal) {
@@ -150,11 +163,19 @@ final class RaftClient implements Node {
         }
     }
 
+    private void onAccepted(NodeContext context, int from, RequestAccepted accepted) {
+        if (accepted.read() || session != 0) {
+            Conversation conversation = accepted.read() ? reads : commands;
+            conversation.found(context, from);
+            conversation.heard(context, from);
+        }
+    }
+
     private void onSessionOpened(NodeContext context, int from, SessionOpened opened) {
         if (session == 0 && opened.nonce() == nonce) {
             session = opened.session();
             context.emit(new RaftEvent.SessionStarted(session));
-            commands.found(context, from);
+            commands.found(context, member == NOBODY ? from : member);
             if (sessions.areTimed()) {
                 context.setTimer(RaftTimer.KEEP_ALIVE, sessions.tickNanos());
             }
@@ -175,7 +196,7 @@ final class RaftClient implements Node {
     private void onOtherSessionOpen(NodeContext context, int from, OtherSessionOpen other) {
         if (session == 0 && other.nonce() == nonce && other.open() != formerSession) {
             formerSession = other.open();
-            commands.startWith(from);
+            commands.startWith(member == NOBODY ? from : member);
             commands.open(context);
         }
     }

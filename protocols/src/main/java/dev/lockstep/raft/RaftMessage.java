@@ -3,11 +3,14 @@ package dev.lockstep.raft;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.node.Message;
 import dev.lockstep.random.Mix;
+import dev.lockstep.statemachine.Command;
 
 /** The messages of Raft: those between servers, those between clients and servers, and those of a server to itself. */
 public sealed interface RaftMessage extends Message
         permits ServerMessage,
                 ClientMessage,
+                RaftMessage.Proposal,
+                RaftMessage.NotMember,
                 RaftMessage.LogSyncDue,
                 RaftMessage.LogSynced,
                 RaftMessage.SnapshotSynced {
@@ -23,6 +26,35 @@ public sealed interface RaftMessage extends Message
 
     /** No read index: the asked server is not the leader. */
     long NO_INDEX = -1;
+
+    /**
+     * A member forwards a client's command.
+     *
+     * @param term the term in which the sender knows the receiver as the leader. It does not change the receiver's term
+     */
+    record Proposal(long term, Command command) implements RaftMessage {
+
+        private static final long KIND = ContentHash.hash("proposal");
+
+        @Override
+        public int sizeBytes() {
+            return HEADER_BYTES + 8 + command.sizeBytes();
+        }
+
+        @Override
+        public long contentHash() {
+            return Mix.mix(Mix.mix(KIND, term), command.contentHash());
+        }
+    }
+
+    /** The receiver is not in the sender's configuration, and should stop serving its attached clients. */
+    record NotMember() implements RaftMessage {
+
+        @Override
+        public int sizeBytes() {
+            return HEADER_BYTES;
+        }
+    }
 
     /** A server tells itself to wait for its disk, now that what it has sent before is on its way. */
     record LogSyncDue() implements RaftMessage {

@@ -6,6 +6,7 @@ import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Shutdown;
 import dev.lockstep.raft.ClientMessage.ActionRequest;
 import dev.lockstep.raft.ClientMessage.ClientRequest;
 import dev.lockstep.raft.ClientMessage.ReadRequest;
@@ -27,6 +28,7 @@ import dev.lockstep.raft.ServerMessage.SnapshotReceived;
 import dev.lockstep.raft.ServerMessage.TimeoutNow;
 import dev.lockstep.raft.ServerMessage.Vote;
 import dev.lockstep.statemachine.ReplicatedMachine;
+import org.jspecify.annotations.Nullable;
 
 /** One Raft server: hands messages and timeouts to the part of the protocol that they belong to. */
 final class RaftNode implements Node {
@@ -45,6 +47,9 @@ final class RaftNode implements Node {
     private final LeadershipTransfer transfer;
     private final Membership membership;
     private final Administration administration;
+    private final Application application;
+    private final AutomaticTransfers automaticTransfers;
+    private final @Nullable Forwarding forwarding;
     private final boolean isNew;
     private final SessionClock sessionClock;
     private final boolean leadsFromTheBeginning;
@@ -67,7 +72,8 @@ final class RaftNode implements Node {
             server.commitIndex = snapshot.lastIndex();
         }
         compaction = new Compaction(server, machine, snapshot);
-        Application application = new Application(server, machine, compaction);
+        OpenRequests attached = new OpenRequests(options.requests().timeout());
+        application = new Application(server, machine, compaction, attached);
         snapshotSender = new SnapshotSender(server, compaction);
         replication = new Replication(server, application, snapshotSender);
         quorumCheck = new QuorumCheck(server);
@@ -81,6 +87,9 @@ final class RaftNode implements Node {
         administration = new Administration(server, administrators, transfer, membership);
         reads = new Reads(server, machine, application, replication);
         sessionClock = new SessionClock(server, replication, transfer);
+        automaticTransfers = new AutomaticTransfers(server, transfer);
+        forwarding =
+                options.requests().forwarding() ? new Forwarding(server, clients, transfer, reads, attached) : null;
     }
 
     /** The state of this server, for tests. */
@@ -90,6 +99,7 @@ final class RaftNode implements Node {
 
     @Override
     public void start(NodeContext context) {
+        server.ticks.start(context);
         RaftLog log = server.log;
         if (!isNew) {
             // what a crash of the process alone has left may be in memory of the machine only; a server that answers
@@ -118,6 +128,13 @@ final class RaftNode implements Node {
     @Override
     public void receive(NodeContext context, int from, Message message) {
         server.persistent.announce(context);
+        if (forwarding == null || !forwarding.receive(context, from, message)) {
+            dispatch(context, from, message);
+        }
+        settle(context);
+    }
+
+    private void dispatch(NodeContext context, int from, Message message) {
         // what comes all the time is asked for by its class: to ask for an interface takes a search
         if (message instanceof AppendEntries entries) {
             hear(context, from, entries, entries.term());
@@ -135,10 +152,11 @@ final class RaftNode implements Node {
             onSynced(context);
         } else if (message instanceof SnapshotSynced stored) {
             compaction.onStored(context, stored.lastIndex());
+        } else if (message instanceof Shutdown) {
+            automaticTransfers.onShutdown();
         } else if (message instanceof ServerMessage other && !election.turnsAway(context, from, other)) {
             hear(context, from, other, other.term());
         }
-        settle(context);
     }
 
     @Override
@@ -146,6 +164,8 @@ final class RaftNode implements Node {
         server.persistent.announce(context);
         if (timer == RaftTimer.ELECTION) {
             election.onTimeout(context);
+        } else if (forwarding != null && (timer == RaftTimer.REQUEST || timer == RaftTimer.READ_INDEX)) {
+            forwarding.onTimeout(context, (RaftTimer) timer);
         } else if (timer == RaftTimer.READ_INDEX) {
             reads.onTimeout();
         } else if (server.role() instanceof Leader leader) {
@@ -171,7 +191,11 @@ final class RaftNode implements Node {
         reads.settle(context);
         administrators.settle(context);
         transfer.settle();
+        automaticTransfers.settle(context);
         clients.serveHeld(context);
+        if (forwarding != null) {
+            forwarding.settle(context, application.lastApplied());
+        }
         sessionClock.settle(context);
     }
 
@@ -206,6 +230,7 @@ final class RaftNode implements Node {
                 replication.onAppended(context, leader, from, reply);
                 reads.onReply(leader, from, reply.term(), reply.round());
                 transfer.onAppended(context, leader, from, reply);
+                automaticTransfers.onAppended(context, leader, from);
             } else if (message instanceof Rejected reply) {
                 replication.onRejected(context, leader, from, reply);
                 reads.onReply(leader, from, reply.term(), reply.round());

@@ -1,6 +1,8 @@
 package dev.lockstep.raft;
 
+import dev.lockstep.node.Internal;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -21,6 +23,9 @@ import java.util.function.Consumer;
  * @param giveUpAfter how long a client tries before it abandons an operation; zero means for ever
  * @param membership who belongs to the cluster at first, and how that changes
  * @param initialState what the servers have behind them when the run begins
+ * @param tickTimers whether servers count time in whole heartbeat intervals, each at its own phase, as etcd does
+ * @param leaderPriorities one per server, or empty. A leader transfers leadership to an up-to-date voter with a higher priority
+ * @param requests how client requests reach the leader, and what happens to them under overload
  */
 public record RaftOptions(
         Duration electionTimeoutMin,
@@ -36,7 +41,13 @@ public record RaftOptions(
         Duration searchInterval,
         Duration giveUpAfter,
         MembershipOptions membership,
-        InitialState initialState) {
+        InitialState initialState,
+        boolean tickTimers,
+        List<Integer> leaderPriorities,
+        RequestOptions requests) {
+
+    /** With fewer, the shortest timeout can expire between two heartbeats. */
+    private static final int MIN_ELECTION_TICKS = 3;
 
     /** The options of a scenario that names none. */
     public static final RaftOptions DEFAULTS = new RaftOptions(
@@ -65,6 +76,7 @@ public record RaftOptions(
             InitialState.NONE);
 
     /** Checks each value. */
+    @Internal
     public RaftOptions {
         requireAbove("electionTimeoutMin", electionTimeoutMin, Duration.ZERO, "zero");
         requireAtLeast("electionTimeoutMax", electionTimeoutMax, electionTimeoutMin, "electionTimeoutMin");
@@ -78,18 +90,77 @@ public record RaftOptions(
         requireAbove("searchInterval", searchInterval, Duration.ZERO, "zero");
         requireAtLeast("giveUpAfter", giveUpAfter, Duration.ZERO, "zero");
         sessions.validate(retryTimeout);
-        if (reads.mode() == ReadMode.LEASE) {
-            requireLease(elections, heartbeatInterval, leaseNanos(electionTimeoutMin, reads));
+        requests.validate(retryTimeout);
+        if (tickTimers) {
+            requireTicks(electionTimeoutMin, heartbeatInterval);
         }
+        if (reads.mode() == ReadMode.LEASE) {
+            requireLease(
+                    elections, heartbeatInterval, leaseNanos(electionTimeoutMin, heartbeatInterval, tickTimers, reads));
+        }
+        leaderPriorities = List.copyOf(leaderPriorities);
+        if (!leaderPriorities.isEmpty() && !elections.leadershipTransfer()) {
+            throw new IllegalArgumentException(
+                    "leaderPriorities=" + leaderPriorities + " must be empty unless elections.leadershipTransfer=true");
+        }
+    }
+
+    /** Options with continuous timers, no leader priorities and the default handling of requests. */
+    public RaftOptions(
+            Duration electionTimeoutMin,
+            Duration electionTimeoutMax,
+            Duration heartbeatInterval,
+            ElectionOptions elections,
+            Persistence persistence,
+            ReplicationOptions replication,
+            SnapshotOptions snapshots,
+            SessionOptions sessions,
+            ReadOptions reads,
+            Duration retryTimeout,
+            Duration searchInterval,
+            Duration giveUpAfter,
+            MembershipOptions membership,
+            InitialState initialState) {
+        this(
+                electionTimeoutMin,
+                electionTimeoutMax,
+                heartbeatInterval,
+                elections,
+                persistence,
+                replication,
+                snapshots,
+                sessions,
+                reads,
+                retryTimeout,
+                searchInterval,
+                giveUpAfter,
+                membership,
+                initialState,
+                false,
+                List.of(),
+                RequestOptions.DEFAULTS);
+    }
+
+    int priorityOf(int server) {
+        return leaderPriorities.isEmpty() ? 0 : leaderPriorities.get(server);
     }
 
     /** How long a lease lasts on the leader's clock, in nanoseconds. */
     long leaseNanos() {
-        return leaseNanos(electionTimeoutMin, reads);
+        return leaseNanos(electionTimeoutMin, heartbeatInterval, tickTimers, reads);
     }
 
-    private static long leaseNanos(Duration electionTimeoutMin, ReadOptions reads) {
-        return (long) (electionTimeoutMin.toNanos() / (1 + reads.clockDriftBound()));
+    private static long leaseNanos(Duration electionTimeoutMin, Duration tick, boolean tickTimers, ReadOptions reads) {
+        // the first tick of a timeout can come at once
+        Duration shortest = tickTimers ? tick.multipliedBy(electionTimeoutMin.dividedBy(tick) - 1) : electionTimeoutMin;
+        return (long) (shortest.toNanos() / (1 + reads.clockDriftBound()));
+    }
+
+    private static void requireTicks(Duration electionTimeoutMin, Duration tick) {
+        if (electionTimeoutMin.dividedBy(tick) < MIN_ELECTION_TICKS) {
+            throw new IllegalArgumentException("electionTimeoutMin=" + electionTimeoutMin + " must be at least "
+                    + MIN_ELECTION_TICKS + " times heartbeatInterval=" + tick + " with tickTimers=true");
+        }
     }
 
     private static void requireLease(ElectionOptions elections, Duration heartbeatInterval, long leaseNanos) {
@@ -172,6 +243,21 @@ public record RaftOptions(
         return edited(draft -> draft.initialState = state);
     }
 
+    /** These options with or without tick timers. */
+    public RaftOptions withTickTimers(boolean enabled) {
+        return edited(draft -> draft.tickTimers = enabled);
+    }
+
+    /** These options with other leader priorities. */
+    public RaftOptions withLeaderPriorities(List<Integer> priorities) {
+        return edited(draft -> draft.leaderPriorities = priorities);
+    }
+
+    /** These options with other handling of requests. */
+    public RaftOptions withRequests(RequestOptions other) {
+        return edited(draft -> draft.requests = other);
+    }
+
     private RaftOptions edited(Consumer<Draft> change) {
         Draft draft = new Draft(this);
         change.accept(draft);
@@ -207,6 +293,9 @@ public record RaftOptions(
         private Duration giveUpAfter;
         private MembershipOptions membership;
         private InitialState initialState;
+        private boolean tickTimers;
+        private List<Integer> leaderPriorities;
+        private RequestOptions requests;
 
         Draft(RaftOptions original) {
             electionTimeoutMin = original.electionTimeoutMin;
@@ -223,6 +312,9 @@ public record RaftOptions(
             giveUpAfter = original.giveUpAfter;
             membership = original.membership;
             initialState = original.initialState;
+            tickTimers = original.tickTimers;
+            leaderPriorities = original.leaderPriorities;
+            requests = original.requests;
         }
 
         RaftOptions finished() {
@@ -240,7 +332,10 @@ public record RaftOptions(
                     searchInterval,
                     giveUpAfter,
                     membership,
-                    initialState);
+                    initialState,
+                    tickTimers,
+                    leaderPriorities,
+                    requests);
         }
     }
 }

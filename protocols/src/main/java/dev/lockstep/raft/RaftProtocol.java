@@ -68,6 +68,12 @@ public final class RaftProtocol implements Protocol<RaftOptions> {
     public void validate(RaftOptions options, Cluster cluster) {
         options.membership().validate(cluster);
         options.initialState().validate(cluster, options.membership().initial(cluster));
+        options.requests().validate(cluster.replicas());
+        List<Integer> priorities = options.leaderPriorities();
+        if (!priorities.isEmpty() && priorities.size() != cluster.replicas()) {
+            throw new IllegalArgumentException("leaderPriorities=" + priorities
+                    + " must have one value for each of the " + cluster.replicas() + " servers");
+        }
         int sessions = options.sessions().capacity();
         if (cluster.clients() > sessions) {
             throw new IllegalArgumentException(
@@ -121,6 +127,11 @@ public final class RaftProtocol implements Protocol<RaftOptions> {
 
     @Override
     public boolean allowsDeferredObservers() {
+        return true;
+    }
+
+    @Override
+    public boolean stopsGracefully() {
         return true;
     }
 

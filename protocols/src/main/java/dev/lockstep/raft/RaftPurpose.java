@@ -13,5 +13,9 @@ enum RaftPurpose implements Purpose {
     /** The number of a follower's first question for a read index. */
     FIRST_QUESTION,
     /** The order in which a client that looks for the leader asks the servers. */
-    SEARCH_ORDER
+    SEARCH_ORDER,
+    /** The offset of a server's ticks. */
+    TICK_PHASE,
+    /** The jitter of a client's retry timeout. */
+    BACKOFF
 }

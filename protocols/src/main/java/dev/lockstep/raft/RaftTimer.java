@@ -25,5 +25,7 @@ enum RaftTimer implements Timer {
     /** A leader counts time for the sessions of clients (dissertation 6.3). */
     SESSION_CLOCK,
     /** A client looks whether its session has to be kept alive (dissertation 6.3). */
-    KEEP_ALIVE
+    KEEP_ALIVE,
+    /** The oldest request of a member's attached clients times out. */
+    REQUEST
 }

@@ -29,7 +29,8 @@ final class RandomOptions {
         Duration shortest = Duration.ofMillis(draw.oneOf("election", List.of(200, 300, 600)));
         Duration longest = shortest.multipliedBy(2);
         // the first leaves little of a lease; with the last, some heartbeats pass while a disk writes
-        Duration heartbeat = shortest.dividedBy(draw.oneOf("heartbeat", List.of(2, 3, 10)));
+        Duration heartbeat =
+                shortest.dividedBy(draw.oneOf("heartbeat", base.tickTimers() ? List.of(3, 5, 10) : List.of(2, 3, 10)));
         ReadOptions reads = reads();
         RaftOptions drawn = base.withReads(new ReadOptions(ReadMode.LOG))
                 .withTimeouts(shortest, longest, heartbeat)
@@ -37,9 +38,14 @@ final class RandomOptions {
                 .withPersistence(draw.oneOf("persistence", List.of(Persistence.values())))
                 .withReplication(replication())
                 .withSnapshots(snapshots())
-                .withClients(shortest.multipliedBy(2), shortest.dividedBy(6), Duration.ZERO)
+                .withClients(retryTimeout(shortest), shortest.dividedBy(6), Duration.ZERO)
                 .withMembership(membership());
         return drawn.withReads(reads);
+    }
+
+    /** A limit of the backoff must remain above the retry timeout. */
+    private Duration retryTimeout(Duration electionTimeout) {
+        return base.requests().maxBackoff().isZero() ? electionTimeout.multipliedBy(2) : base.retryTimeout();
     }
 
     /** All but the way that may give old values. */

@@ -46,14 +46,11 @@ public final class Reads {
 
     /** Takes the read of a client. {@link #settle} answers it, now or later. */
     void onRequest(NodeContext context, int client, ReadRequest request) {
-        if (mode == ReadMode.LOCAL_STALE) {
-            answer(context, client, request);
-        } else if (server.role() instanceof Leader leader) {
-            if (mode == ReadMode.LEASE && holdsLease(context, leader)) {
-                answer(context, client, request);
-            } else {
-                await(leader, client, request, 0);
-            }
+        if (answerLocally(context, client, request)) {
+            return;
+        }
+        if (server.role() instanceof Leader leader) {
+            await(leader, client, request, 0);
         } else if (mode == ReadMode.FOLLOWER_READ_INDEX && server.role() instanceof Follower follower) {
             followerReads.onRequest(context, follower, client, request);
         } else {
@@ -61,10 +58,22 @@ public final class Reads {
         }
     }
 
+    /** Responds to a read that needs no read index. Returns whether it did. */
+    boolean answerLocally(NodeContext context, int client, ReadRequest request) {
+        boolean isLocal = mode == ReadMode.LOCAL_STALE
+                || (mode == ReadMode.LEASE && server.role() instanceof Leader leader && holdsLease(context, leader));
+        if (isLocal) {
+            answer(context, client, request);
+        }
+        return isLocal;
+    }
+
     /** A follower asks for the index up to which it has to apply the log before it may answer reads. */
     void onReadIndexRequest(NodeContext context, int follower, ReadIndexRequest request) {
         // a server that is sent no entries, as it was removed, would never have applied them
-        if (request.term() == server.term() && server.role() instanceof Leader leader && leader.sendsTo(follower)) {
+        if (request.term() == server.term()
+                && server.role() instanceof Leader leader
+                && (follower == server.id || leader.sendsTo(follower))) {
             await(leader, follower, null, request.question());
         } else {
             context.send(follower, new ReadIndex(server.term(), request.question(), NO_INDEX));
@@ -95,7 +104,9 @@ public final class Reads {
             leading = null;
         }
         if (leading != null) {
-            if (leading.awaitsConfirmation() && !leading.confirmations.isUnderWay()) {
+            // members that forward have batched their reads already, so each of their questions starts a round at once
+            boolean mayBegin = server.options.requests().forwarding() || !leading.confirmations.isUnderWay();
+            if (leading.awaitsConfirmation() && mayBegin) {
                 replication.sendToAll(context, leading);
                 leading.confirmations.begin(server.id, leading.round, context.monotonicNanos());
             }

@@ -35,8 +35,8 @@ final class Replication {
         this.options = server.options.replication();
         this.batchDelayNanos = options.batchDelay().toNanos();
         this.leases = server.options.reads().mode() == ReadMode.LEASE;
-        this.savesHeartbeats =
-                2 * heartbeatNanos < server.options.electionTimeoutMin().toNanos();
+        this.savesHeartbeats = !server.options.tickTimers()
+                && 2 * heartbeatNanos < server.options.electionTimeoutMin().toNanos();
     }
 
     /** A new leader makes itself known, with a no-op of its own term that will commit what came before it (§8). */
@@ -47,7 +47,7 @@ final class Replication {
         if (!options.parallelDiskWrite()) {
             sendToAll(context, leader);
         }
-        context.setTimer(RaftTimer.HEARTBEAT, heartbeatNanos);
+        server.ticks.setTimer(context, RaftTimer.HEARTBEAT, heartbeatNanos);
     }
 
     /** A leader of the time before the run goes on with a heartbeat to everyone. */
@@ -81,6 +81,7 @@ final class Replication {
      */
     void onHeartbeatTimeout(NodeContext context, Leader leader) {
         leader.nextRound();
+        leader.committedAtHeartbeat = server.commitIndex;
         for (int follower : leader.receivers) {
             Progress progress = leader.progress[follower];
             if (progress.isQuiet() || !leader.heard.get(follower)) {
@@ -92,7 +93,7 @@ final class Replication {
         if (leases) {
             leader.confirmations.begin(server.id, leader.round, context.monotonicNanos());
         }
-        context.setTimer(RaftTimer.HEARTBEAT, heartbeatNanos);
+        server.ticks.setTimer(context, RaftTimer.HEARTBEAT, heartbeatNanos);
     }
 
     /** The leader's own disk finished: it counts itself, sends if it waited for this, releases what has collected. */
@@ -118,6 +119,7 @@ final class Replication {
         // a follower cannot hold more than its leader does, unless a leader lost its disk and won its term again
         long matchIndex = Math.min(reply.matchIndex(), server.log.lastIndex());
         leader.matchIndexes.raise(follower, matchIndex);
+        leader.acknowledgedRounds[follower] = Math.max(leader.acknowledgedRounds[follower], reply.round());
         leader.progress[follower].accepted(matchIndex, reply.round());
         snapshots.onMatch(leader, follower, matchIndex);
         advanceCommitIndex(context, leader);
@@ -293,6 +295,19 @@ final class Replication {
         if (index > server.commitIndex && server.log.termAt(index) == server.term()) {
             leader.matchIndexes.committed(index);
             application.commitTo(context, index, true);
+            if (server.options.requests().forwarding()) {
+                announceCommit(context, leader);
+            }
+        }
+    }
+
+    /** Followers respond to their own clients, who would otherwise wait for the next heartbeat. */
+    private void announceCommit(NodeContext context, Leader leader) {
+        leader.nextRound();
+        for (int follower : leader.receivers) {
+            if (leader.progress[follower].state() == Progress.State.REPLICATE) {
+                send(context, leader, follower);
+            }
         }
     }
 }

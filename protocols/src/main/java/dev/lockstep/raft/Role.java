@@ -77,6 +77,12 @@ sealed interface Role {
         /** The servers that acknowledged this leader since it last looked whether a majority does, itself included. */
         final BitSet heard;
 
+        /** The latest round that each follower has acknowledged. */
+        final long[] acknowledgedRounds;
+
+        /** The commit index at the last heartbeat. A follower that has this entry counts as up to date. */
+        long committedAtHeartbeat;
+
         /** Number of this sending occasion. */
         long round;
 
@@ -124,6 +130,8 @@ sealed interface Role {
             this.self = self;
             receiving = new BitSet(servers);
             progress = new Progress[servers];
+            acknowledgedRounds = new long[servers];
+            committedAtHeartbeat = commitIndex;
             matchIndexes = new MatchIndexes(servers, configuration, commitIndex);
             heard = new BitSet(servers);
             // it was elected a moment ago; what it does not look at is never cleared

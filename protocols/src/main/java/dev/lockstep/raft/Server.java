@@ -16,6 +16,7 @@ final class Server {
     final RaftOptions options;
     final TermAndVote persistent;
     final RaftLog log;
+    final Ticks ticks;
 
     /** Index of the highest entry known to be committed. */
     long commitIndex;
@@ -34,6 +35,7 @@ final class Server {
         this.options = options;
         this.persistent = persistent;
         this.log = log;
+        this.ticks = new Ticks(options);
         this.configuration = log.configurations().latest();
         this.electionMinNanos = options.electionTimeoutMin().toNanos();
         this.electionMaxNanos = options.electionTimeoutMax().toNanos();
@@ -135,6 +137,9 @@ final class Server {
         if (term > term()) {
             enterTerm(context, term);
             become(context, new Follower(NOBODY), RoleChange.HIGHER_TERM);
+            if (options.tickTimers()) {
+                resetElectionTimer(context); // etcd-io/raft restarts its count of ticks in every new term
+            }
         }
     }
 
@@ -152,7 +157,8 @@ final class Server {
         return role instanceof Leader
                 || (role instanceof Follower follower
                         && follower.leader != NOBODY
-                        && context.monotonicNanos() - follower.heardNanos < electionMinNanos)
+                        && context.monotonicNanos() - follower.heardNanos
+                                < ticks.lengthNanos(follower.heardNanos, electionMinNanos))
                 || (leases && context.monotonicNanos() - leaseGivenNanos < electionMinNanos);
     }
 
@@ -171,7 +177,9 @@ final class Server {
 
     /** Waits for a newly drawn election timeout from now on (§5.2), if this server may ever begin an election. */
     void resetElectionTimer(NodeContext context) {
-        if (mayCampaign()) {
+        if (mayCampaign() && options.tickTimers()) {
+            context.setTimer(RaftTimer.ELECTION, ticks.electionDelayNanos(context, term()));
+        } else if (mayCampaign()) {
             context.setTimer(
                     RaftTimer.ELECTION,
                     context.drawBetween(RaftPurpose.ELECTION_TIMEOUT, electionMinNanos, electionMaxNanos));

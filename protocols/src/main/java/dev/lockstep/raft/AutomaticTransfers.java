@@ -1,0 +1,89 @@
+package dev.lockstep.raft;
+
+import static dev.lockstep.raft.RaftMessage.NOBODY;
+
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.protocol.Shutdown;
+import dev.lockstep.raft.RaftAction.TransferLeadership;
+import dev.lockstep.raft.Role.Leader;
+import java.util.Arrays;
+import java.util.Comparator;
+
+/** The leadership transfers that a leader starts by itself: before a graceful stop, and to a voter with a higher priority. */
+final class AutomaticTransfers {
+
+    /** A transfer blocks writes for up to an election timeout, so failed attempts take at most a tenth of the time. */
+    private static final int ELECTION_TIMEOUTS_BETWEEN_ATTEMPTS = 10;
+
+    private enum Stop {
+        NOT_REQUESTED,
+        REQUESTED,
+        TRANSFERRING,
+        READY
+    }
+
+    private final Server server;
+    private final LeadershipTransfer transfer;
+    private Stop stop = Stop.NOT_REQUESTED;
+    private long attemptTerm;
+    private long nextAttemptNanos;
+
+    AutomaticTransfers(Server server, LeadershipTransfer transfer) {
+        this.server = server;
+        this.transfer = transfer;
+    }
+
+    void onShutdown() {
+        if (stop == Stop.NOT_REQUESTED) {
+            stop = Stop.REQUESTED;
+        }
+    }
+
+    /** To be called after each callback. A stopping leader makes one attempt, and is ready when that succeeds or times out. */
+    void settle(NodeContext context) {
+        if (stop == Stop.NOT_REQUESTED || stop == Stop.READY || transfer.isUnderWay()) {
+            return;
+        }
+        if (stop == Stop.REQUESTED
+                && server.role() instanceof Leader leader
+                && server.options.elections().leadershipTransfer()) {
+            int successor = mostUpToDate(leader);
+            if (successor != NOBODY) {
+                stop = Stop.TRANSFERRING;
+                transfer.begin(context, leader, new TransferLeadership(successor));
+                return;
+            }
+        }
+        stop = Stop.READY;
+        context.emit(new Shutdown.Ready());
+    }
+
+    /** A follower has just acknowledged entries or a heartbeat, so it is reachable. */
+    void onAppended(NodeContext context, Leader leader, int follower) {
+        RaftOptions options = server.options;
+        if (options.priorityOf(follower) > options.priorityOf(server.id)
+                && server.isVoter(follower)
+                && server.commitIndex >= leader.firstIndex
+                && leader.matchIndexes.of(follower) >= leader.committedAtHeartbeat
+                && !transfer.isUnderWay()
+                && server.log.configurations().latestIndex() <= server.commitIndex
+                && leader.newcomers.isEmpty()
+                && (attemptTerm != server.term() || context.monotonicNanos() >= nextAttemptNanos)) {
+            attemptTerm = server.term();
+            nextAttemptNanos = context.monotonicNanos()
+                    + ELECTION_TIMEOUTS_BETWEEN_ATTEMPTS
+                            * options.electionTimeoutMin().toNanos();
+            transfer.begin(context, leader, new TransferLeadership(follower));
+        }
+    }
+
+    /** In an idle cluster a dead follower has the whole log too, so the latest response breaks ties. */
+    private int mostUpToDate(Leader leader) {
+        return Arrays.stream(leader.receivers)
+                .filter(server::isVoter)
+                .boxed()
+                .max(Comparator.<Integer>comparingLong(leader.matchIndexes::of)
+                        .thenComparingLong(follower -> leader.acknowledgedRounds[follower]))
+                .orElse(NOBODY);
+    }
+}

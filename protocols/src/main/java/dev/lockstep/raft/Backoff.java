@@ -1,0 +1,48 @@
+package dev.lockstep.raft;
+
+import dev.lockstep.node.NodeContext;
+
+/**
+ * A client's retry timeout. With backoff, it is shared by the client's operations as TCP's is by the segments of a connection
+ * (RFC 6298): it doubles at most once per timeout, and is reset when an operation completes within the initial timeout. Jitter
+ * takes up to half off each doubled value.
+ */
+final class Backoff {
+
+    private final long initialNanos;
+    private final long maxNanos;
+    private long ceilingNanos;
+    private long timeoutNanos;
+    private long nextIncreaseNanos;
+
+    Backoff(RaftOptions options) {
+        initialNanos = options.retryTimeout().toNanos();
+        maxNanos = options.requests().maxBackoff().toNanos();
+        ceilingNanos = initialNanos;
+        timeoutNanos = initialNanos;
+    }
+
+    long timeoutNanos() {
+        return timeoutNanos;
+    }
+
+    void onRetry(NodeContext context) {
+        if (maxNanos > 0 && context.monotonicNanos() >= nextIncreaseNanos) {
+            ceilingNanos = ceilingNanos > maxNanos / 2 ? maxNanos : 2 * ceilingNanos;
+            timeoutNanos =
+                    context.drawBetween(RaftPurpose.BACKOFF, Math.max(initialNanos, ceilingNanos / 2), ceilingNanos);
+            nextIncreaseNanos = context.monotonicNanos() + timeoutNanos;
+        }
+    }
+
+    /** Returns whether the timeout became shorter. */
+    boolean onCompleted(long latencyNanos) {
+        if (ceilingNanos == initialNanos || latencyNanos >= initialNanos) {
+            return false;
+        }
+        ceilingNanos = initialNanos;
+        timeoutNanos = initialNanos;
+        nextIncreaseNanos = 0;
+        return true;
+    }
+}

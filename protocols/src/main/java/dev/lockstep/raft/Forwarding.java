@@ -1,0 +1,148 @@
+package dev.lockstep.raft;
+
+import static dev.lockstep.raft.RaftMessage.NOBODY;
+
+import dev.lockstep.node.Message;
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.raft.ClientMessage.ClientRequest;
+import dev.lockstep.raft.ClientMessage.ReadRequest;
+import dev.lockstep.raft.RaftMessage.NotMember;
+import dev.lockstep.raft.RaftMessage.Proposal;
+import dev.lockstep.raft.ServerMessage.AppendEntries;
+import dev.lockstep.raft.ServerMessage.ReadIndex;
+import dev.lockstep.raft.ServerMessage.ReadIndexRequest;
+import dev.lockstep.raft.ServerMessage.RequestPreVote;
+import dev.lockstep.raft.ServerMessage.RequestVote;
+import dev.lockstep.statemachine.Command;
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/**
+ * A member's service to the clients that are attached to it ({@link RequestOptions#forwarding}), modeled on etcd's server.
+ *
+ * <p>A write waits until the member knows a leader, and is then forwarded once. If that leader is dead or is transferring its
+ * leadership, the write is lost and times out. Otherwise {@link Application} responds when this member applies it.
+ */
+final class Forwarding {
+
+    private final Server server;
+    private final ClientDesk desk;
+    private final LeadershipTransfer transfer;
+    private final Reads reads;
+    private final OpenRequests open;
+    private final ReadIndexLoop readLoop;
+    private final Deque<Queued> queued = new ArrayDeque<>();
+
+    /** A removed member is not sent the entry that removes it, so it learns of its removal from its peers. */
+    private boolean isRemoved;
+
+    Forwarding(Server server, ClientDesk desk, LeadershipTransfer transfer, Reads reads, OpenRequests open) {
+        this.server = server;
+        this.desk = desk;
+        this.transfer = transfer;
+        this.reads = reads;
+        this.open = open;
+        this.readLoop = new ReadIndexLoop(server, reads, open);
+    }
+
+    static OpenRequests.Id idOf(Command.Execute write) {
+        return new OpenRequests.Id(write.client(), false, write.session(), write.sequence());
+    }
+
+    /** Sees every message first. Returns whether it has consumed it. */
+    boolean receive(NodeContext context, int from, Message message) {
+        trackMembership(context, from, message);
+        // a server outside the cluster does not respond, so that its clients fail over
+        boolean serves = !isRemoved && server.configuration().isMember(server.id);
+        if (message instanceof ClientRequest request) {
+            if (serves) {
+                onCommand(context, from, request.command());
+            }
+        } else if (message instanceof ReadRequest request) {
+            if (serves && !reads.answerLocally(context, from, request)) {
+                readLoop.onRequest(context, from, request);
+            }
+        } else if (message instanceof Proposal proposal) {
+            onProposal(context, proposal);
+        } else if (message instanceof ReadIndex response) {
+            readLoop.onReadIndex(response);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    void onTimeout(NodeContext context, RaftTimer timer) {
+        if (timer == RaftTimer.REQUEST) {
+            open.onTimeout(context);
+        } else {
+            readLoop.onTimeout();
+        }
+    }
+
+    /** To be called after each callback. */
+    void settle(NodeContext context, long lastApplied) {
+        while (!queued.isEmpty()) {
+            boolean isExpired = context.monotonicNanos() - queued.getFirst().sinceNanos()
+                    >= server.options.requests().timeout().toNanos();
+            if (!isExpired && !forward(context, queued.getFirst().write())) {
+                break;
+            }
+            queued.removeFirst();
+        }
+        readLoop.settle(context, lastApplied);
+    }
+
+    private void onCommand(NodeContext context, int client, Command command) {
+        if (!(command instanceof Command.Execute write)) {
+            // a client repeats the request for a session until the leader responds to it
+            forward(context, command);
+        } else if (desk.answerFromSession(context, client, write)) {
+            open.close(idOf(write));
+        } else if (open.open(context, idOf(write))) {
+            queued.add(new Queued(write, context.monotonicNanos()));
+        }
+    }
+
+    private void onProposal(NodeContext context, Proposal proposal) {
+        if (server.role() instanceof Role.Leader) {
+            forward(context, proposal.command());
+        } else if (proposal.term() < server.term() && proposal.command() instanceof Command.Execute write) {
+            // each hop is in a higher term, so a proposal cannot circulate
+            queued.add(new Queued(write, context.monotonicNanos()));
+        }
+    }
+
+    /** Returns false if no leader can be given the command now. */
+    private boolean forward(NodeContext context, Command command) {
+        int leader = Role.leaderKnownTo(server.role(), server.id);
+        if (leader == NOBODY || (leader == server.id && transfer.isUnderWay())) {
+            return false;
+        }
+        if (leader != server.id) {
+            context.send(leader, new Proposal(server.term(), command));
+        } else if (command instanceof Command.Execute write) {
+            desk.serve(context, write.client(), write);
+        } else if (command instanceof Command.OpenSession session) {
+            desk.serve(context, session.client(), session);
+        }
+        return true;
+    }
+
+    private void trackMembership(NodeContext context, int from, Message message) {
+        if (message instanceof AppendEntries || server.role() instanceof Role.Leader) {
+            isRemoved = false;
+        } else if (message instanceof NotMember) {
+            isRemoved = true;
+        }
+        boolean needsMembership = message instanceof Proposal
+                || message instanceof ReadIndexRequest
+                || message instanceof RequestVote
+                || message instanceof RequestPreVote;
+        if (needsMembership && !server.configuration().isMember(from)) {
+            context.send(from, new NotMember());
+        }
+    }
+
+    private record Queued(Command.Execute write, long sinceNanos) {}
+}

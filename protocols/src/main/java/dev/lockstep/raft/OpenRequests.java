@@ -1,0 +1,62 @@
+package dev.lockstep.raft;
+
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.raft.ClientMessage.RequestAccepted;
+import dev.lockstep.raft.ClientMessage.RequestTimedOut;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/** The requests of attached clients that a member has yet to respond to, and their timeouts. */
+final class OpenRequests {
+
+    /**
+     * Identifies a request.
+     *
+     * @param scope the session of a write, or the nonce of a read
+     */
+    record Id(int client, boolean read, long scope, long number) {}
+
+    private final long timeoutNanos;
+
+    /** In the order of arrival, which is also the order of the deadlines. */
+    private final Map<Id, Long> deadlinesNanos = new LinkedHashMap<>();
+
+    OpenRequests(Duration timeout) {
+        timeoutNanos = timeout.toNanos();
+    }
+
+    /** Acknowledges a request. Returns false if it is a retransmission of one that is open. */
+    boolean open(NodeContext context, Id id) {
+        context.send(id.client(), new RequestAccepted(id.read()));
+        if (deadlinesNanos.isEmpty()) {
+            context.setTimer(RaftTimer.REQUEST, timeoutNanos);
+        }
+        return deadlinesNanos.putIfAbsent(id, context.monotonicNanos() + timeoutNanos) == null;
+    }
+
+    boolean isOpen(Id id) {
+        return deadlinesNanos.containsKey(id);
+    }
+
+    /** Returns whether the request was open, in which case the caller responds to it. */
+    boolean close(Id id) {
+        return deadlinesNanos.remove(id) != null;
+    }
+
+    void onTimeout(NodeContext context) {
+        Iterator<Map.Entry<Id, Long>> oldestFirst = deadlinesNanos.entrySet().iterator();
+        while (oldestFirst.hasNext()) {
+            Map.Entry<Id, Long> request = oldestFirst.next();
+            long remainingNanos = request.getValue() - context.monotonicNanos();
+            if (remainingNanos > 0) {
+                context.setTimer(RaftTimer.REQUEST, remainingNanos);
+                return;
+            }
+            Id id = request.getKey();
+            context.send(id.client(), new RequestTimedOut(id.read(), id.scope(), id.number()));
+            oldestFirst.remove();
+        }
+    }
+}
