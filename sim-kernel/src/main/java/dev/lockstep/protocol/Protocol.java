@@ -123,6 +123,11 @@ public interface Protocol<O extends Record> {
         return null;
     }
 
+    /** The operations that clients support with these options, if that depends on them; by default, {@link #operations()}. */
+    default @Nullable Set<OperationKind> operationsWith(O options) {
+        return operations();
+    }
+
     /** Whether clients can read. If false, {@link OperationKind#GET} is unsupported whatever {@link #operations} says. */
     default boolean servesReads() {
         Set<OperationKind> declared = operations();

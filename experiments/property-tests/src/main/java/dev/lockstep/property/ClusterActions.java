@@ -159,7 +159,8 @@ public final class ClusterActions {
 
     private boolean supports(OperationKind kind) {
         return scenario.clients() > 0
-                && OperationKinds.supported(Protocols.named(scenario.protocol()), scenario.workload())
+                && OperationKinds.supported(
+                                Protocols.named(scenario.protocol()), scenario.options(), scenario.workload())
                         .contains(kind);
     }
 

@@ -191,6 +191,11 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     }
 
     @Override
+    public @Nullable Set<OperationKind> operationsWith(O options) {
+        return protocol.operationsWith(options);
+    }
+
+    @Override
     public boolean isLinearizable(O options, Cluster cluster) {
         return protocol.isLinearizable(options, ids(cluster).one());
     }

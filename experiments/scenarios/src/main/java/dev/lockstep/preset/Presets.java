@@ -19,7 +19,7 @@ public final class Presets {
 
     private static final String PROTOCOL = "protocol";
 
-    private static final List<Preset> ALL = List.of(new EtcdPreset());
+    private static final List<Preset> ALL = List.of(new EtcdPreset(), MemberlistPreset.LAN, MemberlistPreset.WAN);
 
     /** Fields that hold one of several kinds, which cannot be merged with each other. */
     private static final List<String> ALTERNATIVES = List.of("workload", "topology");

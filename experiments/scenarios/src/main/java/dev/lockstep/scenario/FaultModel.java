@@ -93,7 +93,8 @@ public final class FaultModel {
 
     /** The operations that variants may use: those that are supported or already in use. */
     public Set<OperationKind> operations() {
-        Set<OperationKind> kinds = OperationKinds.supported(deployment.protocol(), scenario.workload());
+        Set<OperationKind> kinds =
+                OperationKinds.supported(deployment.protocol(), deployment.options(), scenario.workload());
         kinds.addAll(OperationKinds.usedBy(scenario.workload()));
         return kinds;
     }

@@ -292,7 +292,7 @@ public record Scenario(
         List<String> notes = new ArrayList<>(network.topology().notes(cluster()));
         notes.addAll(workload.notes(duration));
         if (clients > 0) {
-            OperationKinds.warning(Protocols.named(protocol), workload).ifPresent(notes::add);
+            OperationKinds.warning(Protocols.named(protocol), options, workload).ifPresent(notes::add);
         }
         if (ignoredSettings != null) {
             notes.add("ignored, because the preset does not model them: " + String.join(", ", ignoredSettings));

@@ -9,6 +9,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Finds and restricts the kinds of operations in workloads. */
 @Internal
@@ -22,7 +23,12 @@ public final class OperationKinds {
 
     /** The kinds that generators may send: the declared ones, or without a declaration those of the user's workload. */
     public static Set<OperationKind> supported(Protocol<?> protocol, Workload own) {
-        Set<OperationKind> declared = protocol.operations();
+        return supported(protocol, protocol.defaultOptions(), own);
+    }
+
+    /** The same with the given options of the protocol instead of its defaults. */
+    public static Set<OperationKind> supported(Protocol<?> protocol, Record options, Workload own) {
+        Set<OperationKind> declared = declared(protocol, options);
         Set<OperationKind> kinds = EnumSet.noneOf(OperationKind.class);
         kinds.addAll(declared == null ? usedBy(own) : declared);
         if (!protocol.servesReads()) {
@@ -31,9 +37,15 @@ public final class OperationKinds {
         return kinds;
     }
 
+    /** What a protocol declares for these options, which must be its own; null if it declares nothing. */
+    @SuppressWarnings("unchecked")
+    public static <O extends Record> @Nullable Set<OperationKind> declared(Protocol<O> protocol, Record options) {
+        return protocol.operationsWith((O) options);
+    }
+
     /** A warning if the workload uses operations that the protocol does not support. */
-    public static Optional<String> warning(Protocol<?> protocol, Workload workload) {
-        Set<OperationKind> supported = supported(protocol, workload);
+    public static Optional<String> warning(Protocol<?> protocol, Record options, Workload workload) {
+        Set<OperationKind> supported = supported(protocol, options, workload);
         Set<OperationKind> unsupported = usedBy(workload);
         unsupported.removeAll(supported);
         if (unsupported.isEmpty()) {

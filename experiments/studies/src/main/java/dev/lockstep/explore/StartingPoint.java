@@ -98,7 +98,8 @@ public final class StartingPoint {
     /** The workload without operations that the protocol does not support. */
     private static Workload supported(Scenario usual, Workload workload) {
         return OperationKinds.restrict(
-                workload, OperationKinds.supported(Protocols.named(usual.protocol()), usual.workload()));
+                workload,
+                OperationKinds.supported(Protocols.named(usual.protocol()), usual.options(), usual.workload()));
     }
 
     /** A starting point as versions without declared operations built it, which identifies their stored explorations. */

@@ -80,7 +80,7 @@ final class SwarmStrategy implements Strategy {
                 .workload(OperationKinds.IDLE)
                 .checks(Checks.none())
                 .build();
-        this.operations = OperationKinds.supported(Protocols.named(base.protocol()), base.workload());
+        this.operations = OperationKinds.supported(Protocols.named(base.protocol()), base.options(), base.workload());
         this.pins = pins;
         this.isScheduled = isScheduled;
     }

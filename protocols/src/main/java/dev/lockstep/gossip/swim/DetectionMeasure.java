@@ -4,6 +4,7 @@ import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Measure;
+import dev.lockstep.protocol.Shutdown;
 import java.util.Arrays;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,10 @@ final class DetectionMeasure implements Measure {
     private final int replicas;
     private final BitSet down = new BitSet();
     private final BitSet unhealthy = new BitSet();
+
+    /** Members that have stopped gracefully and not yet restarted. Their exit is not a crash. */
+    private final BitSet stopped = new BitSet();
+
     private final long[] crashed;
     private final long[] firstProbe;
     private final long[] firstDead;
@@ -69,13 +74,17 @@ final class DetectionMeasure implements Measure {
             joined[node] = timeNanos;
         } else if (event instanceof SwimEvent.Departed) {
             joined[node] = NEVER;
+        } else if (event instanceof Shutdown.Ready) {
+            stopped.set(node);
         } else if (event instanceof NodeLifecycle && node >= 0 && node < replicas) {
             lived(timeNanos, node, event);
         }
     }
 
     private void lived(long timeNanos, int node, ProtocolEvent event) {
-        if (event instanceof NodeLifecycle.Crashed) {
+        if (stopped.get(node)) {
+            stopped.set(node, !(event instanceof NodeLifecycle.Started));
+        } else if (event instanceof NodeLifecycle.Crashed) {
             crashes++;
             down.set(node);
             crashed[node] = timeNanos;
@@ -131,7 +140,7 @@ final class DetectionMeasure implements Measure {
     }
 
     private boolean isHealthy(int member) {
-        return !down.get(member) && !unhealthy.get(member);
+        return !down.get(member) && !stopped.get(member) && !unhealthy.get(member);
     }
 
     /** Sums up a crash that is over, or with which the run ends. */

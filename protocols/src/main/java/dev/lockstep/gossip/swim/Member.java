@@ -1,8 +1,10 @@
 package dev.lockstep.gossip.swim;
 
+import dev.lockstep.gossip.ClientMessage.Publish;
 import dev.lockstep.node.NodeContext;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** One member: its incarnation, what it believes of the others, and what it has to tell. */
 final class Member {
@@ -13,6 +15,9 @@ final class Member {
     private final Dissemination dissemination = new Dissemination();
     private final Suspicions suspicions = new Suspicions();
     private final LocalHealth health;
+
+    /** Null unless user events are enabled. */
+    private final @Nullable EventBroadcast events;
 
     /** When each was last declared dead; kept only where there are rounds of gossip. */
     private final Map<Integer, Long> diedNanos = new TreeMap<>();
@@ -27,6 +32,8 @@ final class Member {
         this.self = self;
         this.view = new View(self, membersAtFirst);
         this.health = new LocalHealth(options.lifeguard());
+        SwimExtensions.UserEvents userEvents = options.extensions().userEvents();
+        this.events = userEvents.enabled() ? new EventBroadcast(userEvents) : null;
     }
 
     SwimOptions options() {
@@ -47,6 +54,10 @@ final class Member {
 
     /** The news for one message. A suspect is told so first of all, if buddies do that. */
     News newsFor(int receiver) {
+        return withEvents(updatesFor(receiver));
+    }
+
+    private News updatesFor(int receiver) {
         boolean tellsSuspect = options.lifeguard().buddies() && view.status(receiver) == Status.SUSPECT;
         if (dissemination.isEmpty() && !tellsSuspect) {
             return News.NONE;
@@ -56,12 +67,33 @@ final class Member {
     }
 
     boolean hasNews() {
-        return !dissemination.isEmpty();
+        return !dissemination.isEmpty() || (events != null && events.hasQueued());
     }
 
     /** The news for one message of a round of gossip. */
     News news() {
-        return dissemination.take(options.piggybackLimit(), transmissions(), 0);
+        return withEvents(dissemination.take(options.piggybackLimit(), transmissions(), 0));
+    }
+
+    private News withEvents(News updates) {
+        if (events == null || !events.hasQueued()) {
+            return updates;
+        }
+        // Serf counts failed members, too
+        return events.addQueuedTo(updates, options.transmissions(view.present() + view.dead()));
+    }
+
+    /** What a state sync carries: the view and the recent user events. */
+    News state() {
+        return events == null ? view.toNews() : events.addRecentTo(view.toNews());
+    }
+
+    /** Starts to broadcast a client's write. Returns false if user events are disabled. */
+    boolean publish(NodeContext context, Publish publish) {
+        if (events != null) {
+            events.publish(context, publish);
+        }
+        return events != null;
     }
 
     /** The logarithm is taken when the number of members has changed, and not for each message. */
@@ -106,9 +138,25 @@ final class Member {
 
     /** Takes in news that came with a message. */
     void hear(NodeContext context, News news) {
+        hear(context, news, UserEvent.Source.GOSSIP);
+    }
+
+    /** Accepts another member's state without doubting it, as a member does that knows nothing yet. */
+    void adopt(NodeContext context, News state) {
+        hear(context, state, UserEvent.Source.SYNC);
+    }
+
+    private void hear(NodeContext context, News news, UserEvent.Source source) {
         for (int i = 0; i < news.size(); i++) {
             long update = news.get(i);
             hear(context, update, Update.status(update), Update.from(update));
+        }
+        receiveEvents(context, news, source);
+    }
+
+    private void receiveEvents(NodeContext context, News news, UserEvent.Source source) {
+        for (int i = 0; events != null && i < news.eventCount(); i++) {
+            events.receive(context, news.event(i), source);
         }
     }
 
@@ -126,6 +174,7 @@ final class Member {
                     doubted ? Status.SUSPECT : Update.status(update),
                     doubted ? Update.member(update) : Update.from(update));
         }
+        receiveEvents(context, news, UserEvent.Source.SYNC);
     }
 
     /** A probe of a member failed (§4.2). */

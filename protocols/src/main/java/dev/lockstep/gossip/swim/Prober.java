@@ -20,6 +20,7 @@ final class Prober {
     private final int self;
     private final int ids;
     private final ProbeOrder order;
+    private final TcpExchange fallback = new TcpExchange(SwimTimer.FALLBACK_RETRANSMIT);
     private long probe;
     private int target = NOBODY;
     private boolean answered;
@@ -39,6 +40,10 @@ final class Prober {
         this.order = new ProbeOrder(ids);
     }
 
+    TcpExchange fallback() {
+        return fallback;
+    }
+
     /** The timer of the probe has expired: help is needed, or the period is over. */
     void timeout(NodeContext context) {
         if (target != NOBODY && !answered && !askedForHelp) {
@@ -53,6 +58,7 @@ final class Prober {
     void answer(NodeContext context, long ofProbe) {
         if (ofProbe == probe && target != NOBODY && !answered) {
             answered = true;
+            fallback.close(context, target);
             member.health().improve();
             if (!askedForHelp) {
                 waitForEnd(context);
@@ -98,6 +104,9 @@ final class Prober {
             }
         }
         missingNacks = found;
+        if (member.options().extensions().tcpFallback()) {
+            fallback.open(context, target, new SwimMessage.TcpPing(probe), endNanos);
+        }
         waitForEnd(context);
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.gossip.swim;
 
+import dev.lockstep.gossip.PublishingClient;
 import dev.lockstep.gossip.swim.SwimMessage.Finished;
 import dev.lockstep.gossip.swim.SwimMessage.Request;
 import dev.lockstep.node.Message;
@@ -15,16 +16,20 @@ import dev.lockstep.protocol.Invoke;
 import java.util.BitSet;
 
 /**
- * Hands administrative actions to the replicas that they are about. Operations fail: a membership has no data to operate
- * on.
+ * Hands administrative actions to the replicas that they are about. Writes become user events if those are enabled; all
+ * other operations fail.
  */
 final class SwimClient implements Node {
 
     private final Cluster cluster;
+    private final SwimExtensions.UserEvents userEvents;
+    private final PublishingClient publisher;
     /** Requests that no replica has finished: its answer may come twice. */
     private final BitSet pending = new BitSet();
 
-    SwimClient(Cluster cluster) {
+    SwimClient(SwimOptions options, Cluster cluster) {
+        this.userEvents = options.extensions().userEvents();
+        this.publisher = new PublishingClient(options.period(), cluster);
         this.cluster = cluster;
     }
 
@@ -46,14 +51,19 @@ final class SwimClient implements Node {
         } else if (message instanceof Finished finished && pending.get(finished.requestId())) {
             pending.clear(finished.requestId());
             context.emit(new Done(finished.requestId()));
-        } else if (message instanceof Invoke invoke) {
+        } else if (message instanceof Invoke invoke && !userEvents.enabled()) {
             context.emit(new Failed(invoke.operationId(), "a membership has no data to operate on"));
+        } else if (message instanceof Invoke invoke && invoke.operation().sizeBytes() > userEvents.maxBytes()) {
+            context.emit(new Failed(
+                    invoke.operationId(), "a user event must not exceed " + userEvents.maxBytes() + " bytes"));
+        } else {
+            publisher.receive(context, from, message);
         }
     }
 
     @Override
     public void timeout(NodeContext context, Timer timer) {
-        // it sets none
+        publisher.timeout(context, timer);
     }
 
     private String problem(MembershipChange change) {

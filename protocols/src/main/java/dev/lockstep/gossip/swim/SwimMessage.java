@@ -3,7 +3,7 @@ package dev.lockstep.gossip.swim;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.node.Message;
 
-/** What members send. All but the answers to administration carry news. */
+/** What members send. */
 sealed interface SwimMessage extends Message {
 
     /** Kind, prober and number of the probe. */
@@ -104,6 +104,48 @@ sealed interface SwimMessage extends Message {
             ContentHash hash = ContentHash.of("sync").add(asks);
             news.addTo(hash);
             return hash.value();
+        }
+    }
+
+    /** Opens the connection of a {@link TcpExchange}. */
+    record Syn(SwimTimer exchange) implements SwimMessage {
+
+        @Override
+        public int sizeBytes() {
+            return 0;
+        }
+
+        @Override
+        public long contentHash() {
+            return ContentHash.of("syn").add(exchange.ordinal()).value();
+        }
+    }
+
+    /** Accepts a connection. */
+    record SynAck(SwimTimer exchange) implements SwimMessage {
+
+        @Override
+        public int sizeBytes() {
+            return 0;
+        }
+
+        @Override
+        public long contentHash() {
+            return ContentHash.of("syn-ack").add(exchange.ordinal()).value();
+        }
+    }
+
+    /** The fallback ping. Neither it nor its {@link Ack} carries updates. */
+    record TcpPing(long probe) implements SwimMessage {
+
+        @Override
+        public int sizeBytes() {
+            return HEADER_BYTES;
+        }
+
+        @Override
+        public long contentHash() {
+            return ContentHash.of("tcp-ping").add(probe).value();
         }
     }
 

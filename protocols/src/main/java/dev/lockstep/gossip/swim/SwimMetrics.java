@@ -65,7 +65,29 @@ final class SwimMetrics {
             Metric.seconds("lastWrongViewSeconds", "Last time at which a membership view was wrong.")
                     .lowerIsBetter()
                     .absentWhen("one is still wrong at the end")
-                    .acrossGroups(Metric.Aggregation.MAX_OF_ALL));
+                    .acrossGroups(Metric.Aggregation.MAX_OF_ALL),
+            Metric.count("userEvents", "User events that a member accepted from a client.")
+                    .neutral()
+                    .absentWhen("user events are disabled"),
+            Metric.seconds("userEventMedianSeconds", "Median time until a user event has reached all live members.")
+                    .lowerIsBetter()
+                    .absentWhen("there was no user event, or too many are incomplete"),
+            Metric.seconds(
+                            "userEventP99Seconds",
+                            "99th percentile of the time until a user event has reached all live members.")
+                    .lowerIsBetter()
+                    .absentWhen("there was no user event, or too many are incomplete")
+                    .acrossGroups(Metric.Aggregation.MAX),
+            Metric.fraction(
+                            "userEventsRepaired",
+                            "Fraction of the user events that some member received only by a state sync.")
+                    .lowerIsBetter()
+                    .absentWhen("there was no user event"),
+            Metric.fraction(
+                            "userEventsIncomplete",
+                            "Fraction of the user events that some live member lacks at the end, including those still in flight.")
+                    .lowerIsBetter()
+                    .absentWhen("there was no user event"));
 
     private SwimMetrics() {}
 }

@@ -1,5 +1,7 @@
 package dev.lockstep.gossip.swim;
 
+import dev.lockstep.gossip.ClientMessage.Publish;
+import dev.lockstep.gossip.ClientMessage.Published;
 import dev.lockstep.gossip.swim.MembershipChange.Join;
 import dev.lockstep.gossip.swim.SwimMessage.Ack;
 import dev.lockstep.gossip.swim.SwimMessage.Finished;
@@ -13,6 +15,7 @@ import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Shutdown;
 import dev.lockstep.random.Draws;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +38,7 @@ final class SwimNode implements Node {
     private Prober prober;
     private final Help help;
     private final Gossiper gossiper;
+    private final PushPull pushPull;
     private State state;
     /** Whom a joining replica turns to. */
     private int contact = NOBODY;
@@ -45,6 +49,9 @@ final class SwimNode implements Node {
     private boolean ignorant;
 
     private int client = NOBODY;
+
+    /** Whether the process exits once the member has left. */
+    private boolean isStopping;
 
     private enum State {
         OUTSIDE,
@@ -62,6 +69,7 @@ final class SwimNode implements Node {
         this.prober = new Prober(member, self, ids);
         this.help = new Help(options);
         this.gossiper = new Gossiper(member, ids);
+        this.pushPull = new PushPull(member, ids);
         this.state = self < membersAtFirst ? State.MEMBER : State.OUTSIDE;
     }
 
@@ -80,6 +88,7 @@ final class SwimNode implements Node {
                     context.drawBetween(
                             SwimPurpose.PHASE, 0, options.reconnectInterval().toNanos()));
         }
+        pushPull.start(context);
         if (context.monotonicNanos() >= options.period().toNanos()) {
             askAnother(context);
         }
@@ -89,14 +98,16 @@ final class SwimNode implements Node {
     public void receive(NodeContext context, int from, Message message) {
         if (message instanceof Request asked) {
             request(context, from, asked);
+        } else if (message instanceof Shutdown) {
+            stop(context);
         } else if (state == State.MEMBER || state == State.LEAVING) {
             receiveAsMember(context, from, message);
         } else if (state == State.JOINING && message instanceof Sync sync && !sync.asks()) {
             // only a member answers: two that ask each other would be a group of their own
-            member.hear(context, sync.news());
+            member.adopt(context, sync.news());
             enter(context);
         }
-        planGossip(context);
+        afterEvent(context);
     }
 
     @Override
@@ -110,6 +121,9 @@ final class SwimNode implements Node {
             }
             case SUSPICION -> member.endSuspicions(context);
             case GOSSIP -> gossiper.timeout(context);
+            case PUSH_PULL -> pushPull.timeout(context);
+            case PUSH_PULL_RETRANSMIT -> pushPull.exchange().timeout(context);
+            case FALLBACK_RETRANSMIT -> prober.fallback().timeout(context);
             case NACK -> help.timeout(context);
             case RECONNECT -> {
                 if (state == State.JOINING) {
@@ -119,10 +133,13 @@ final class SwimNode implements Node {
                 }
             }
         }
-        planGossip(context);
+        afterEvent(context);
     }
 
-    private void planGossip(NodeContext context) {
+    private void afterEvent(NodeContext context) {
+        if (isStopping && state == State.LEAVING && member.hasLeft()) {
+            depart(context);
+        }
         if ((state == State.MEMBER || state == State.LEAVING)
                 && !options.gossip().interval().isZero()) {
             gossiper.plan(context);
@@ -135,7 +152,7 @@ final class SwimNode implements Node {
             context.send(from, new Ack(ping.prober(), ping.probe(), member.newsFor(from)));
             if (!member.view().status(from).isPresent()) {
                 // it lives: it must hear what is said of it, and this member what it has to say, if only that it joined
-                context.send(from, new Sync(true, member.view().toNews()));
+                context.send(from, new Sync(true, member.state()));
             }
         } else if (message instanceof Ack ack) {
             member.hear(context, ack.news());
@@ -155,16 +172,45 @@ final class SwimNode implements Node {
             member.hear(context, tidings.news());
         } else if (message instanceof Nack nack) {
             prober.nack(nack.probe());
+        } else if (message instanceof Publish publish) {
+            if (state == State.MEMBER && member.publish(context, publish)) {
+                context.send(from, new Published(publish.item()));
+            }
+        } else {
+            receiveOverTcp(context, from, message);
+        }
+    }
+
+    private void receiveOverTcp(NodeContext context, int from, Message message) {
+        if (message instanceof SwimMessage.Syn syn) {
+            context.send(from, new SwimMessage.SynAck(syn.exchange()));
+        } else if (message instanceof SwimMessage.SynAck synAck) {
+            prober.fallback().receive(context, from, synAck);
+            pushPull.exchange().receive(context, from, synAck);
+        } else if (message instanceof SwimMessage.TcpPing ping) {
+            context.send(from, new Ack(from, ping.probe(), News.NONE));
         } else if (message instanceof Sync sync) {
             if (ignorant && !sync.asks()) {
                 ignorant = false;
-                member.hear(context, sync.news());
+                member.adopt(context, sync.news());
             } else {
                 member.merge(context, sync.news());
             }
             if (sync.asks()) {
-                context.send(from, new Sync(false, member.view().toNews()));
+                context.send(from, new Sync(false, member.state()));
+            } else {
+                pushPull.exchange().close(context, from);
             }
+        }
+    }
+
+    private void stop(NodeContext context) {
+        isStopping = true;
+        if (state == State.MEMBER) {
+            state = State.LEAVING;
+            member.leave();
+        } else if (state != State.LEAVING) {
+            context.emit(new Shutdown.Ready());
         }
     }
 
@@ -192,7 +238,7 @@ final class SwimNode implements Node {
     }
 
     private void askToJoin(NodeContext context) {
-        context.send(contact, new Sync(true, member.view().toNews()));
+        context.send(contact, new Sync(true, member.state()));
         context.setTimer(SwimTimer.RECONNECT, options.period());
     }
 
@@ -203,6 +249,7 @@ final class SwimNode implements Node {
         context.emit(new SwimEvent.Joined(member.incarnation()));
         context.setTimer(SwimTimer.PROBE, 0);
         member.goOnToSuspect(context);
+        pushPull.start(context);
         setReconnectTimer(context);
         finish(context);
     }
@@ -215,6 +262,9 @@ final class SwimNode implements Node {
         }
         gossiper.cancelled();
         finish(context);
+        if (isStopping) {
+            context.emit(new Shutdown.Ready());
+        }
     }
 
     private void finish(NodeContext context) {
@@ -233,7 +283,7 @@ final class SwimNode implements Node {
             int tries = whole + (Draws.happens(context.draw(SwimPurpose.RECONNECT), share - whole) ? 1 : 0);
             if (tries > 0) {
                 for (int dead : view.someDead(context.draw(SwimPurpose.RECONNECT), tries)) {
-                    context.send(dead, new Sync(true, view.toNews()));
+                    context.send(dead, new Sync(true, member.state()));
                 }
             }
         }
@@ -253,9 +303,7 @@ final class SwimNode implements Node {
         if (membersAtFirst > 1) {
             ignorant = true;
             int other = (int) Draws.below(context.draw(SwimPurpose.RECONNECT), membersAtFirst - 1L);
-            context.send(
-                    other >= self ? other + 1 : other,
-                    new Sync(true, member.view().toNews()));
+            context.send(other >= self ? other + 1 : other, new Sync(true, member.state()));
         }
     }
 }

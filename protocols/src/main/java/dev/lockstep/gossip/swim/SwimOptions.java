@@ -4,6 +4,7 @@ import static dev.lockstep.protocol.OptionChecks.requireAtLeast;
 import static dev.lockstep.protocol.OptionChecks.requireNotNegative;
 import static dev.lockstep.protocol.OptionChecks.requirePositive;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 
@@ -25,6 +26,7 @@ import java.time.Duration;
  * @param initialMembers so many replicas, from the first on, are members when the run begins and know each other; 0 means
  *     all. The others are outside until a {@code join} of the scenario's administration
  * @param gossip messages that carry nothing but news
+ * @param extensions mechanisms of memberlist and Serf
  */
 public record SwimOptions(
         Duration period,
@@ -37,7 +39,8 @@ public record SwimOptions(
         Lifeguard lifeguard,
         Duration reconnectInterval,
         int initialMembers,
-        Gossip gossip) {
+        Gossip gossip,
+        SwimExtensions extensions) {
 
     /** The options of a scenario that names none. */
     public static final SwimOptions DEFAULTS = new SwimOptions(
@@ -63,6 +66,7 @@ public record SwimOptions(
     private static final int NEITHER_SIDE = 2;
 
     /** Checks each value by itself. */
+    @Internal
     public SwimOptions {
         requirePositive("period", period);
         requirePositive("pingTimeout", pingTimeout);
@@ -109,6 +113,51 @@ public record SwimOptions(
                 Gossip.NONE);
     }
 
+    /** Options without {@link SwimExtensions}. */
+    public SwimOptions(
+            Duration period,
+            Duration pingTimeout,
+            int k,
+            double lambda,
+            int piggybackLimit,
+            boolean suspicion,
+            double suspicionMultiplier,
+            Lifeguard lifeguard,
+            Duration reconnectInterval,
+            int initialMembers,
+            Gossip gossip) {
+        this(
+                period,
+                pingTimeout,
+                k,
+                lambda,
+                piggybackLimit,
+                suspicion,
+                suspicionMultiplier,
+                lifeguard,
+                reconnectInterval,
+                initialMembers,
+                gossip,
+                SwimExtensions.NONE);
+    }
+
+    /** These options with other mechanisms of memberlist and Serf. */
+    public SwimOptions withExtensions(SwimExtensions newExtensions) {
+        return new SwimOptions(
+                period,
+                pingTimeout,
+                k,
+                lambda,
+                piggybackLimit,
+                suspicion,
+                suspicionMultiplier,
+                lifeguard,
+                reconnectInterval,
+                initialMembers,
+                gossip,
+                newExtensions);
+    }
+
     /** These options with other gossip. */
     public SwimOptions withGossip(Gossip newGossip) {
         return new SwimOptions(
@@ -122,7 +171,8 @@ public record SwimOptions(
                 lifeguard,
                 reconnectInterval,
                 initialMembers,
-                newGossip);
+                newGossip,
+                extensions);
     }
 
     /** These options with other extensions. */
@@ -138,7 +188,8 @@ public record SwimOptions(
                 newLifeguard,
                 reconnectInterval,
                 initialMembers,
-                gossip);
+                gossip,
+                extensions);
     }
 
     /** These options with other attempts to reach those that are taken for dead. */
@@ -154,7 +205,8 @@ public record SwimOptions(
                 lifeguard,
                 newInterval,
                 initialMembers,
-                gossip);
+                gossip,
+                extensions);
     }
 
     /** These options with another membership at the beginning. */
@@ -170,7 +222,8 @@ public record SwimOptions(
                 lifeguard,
                 reconnectInterval,
                 newInitialMembers,
-                gossip);
+                gossip,
+                extensions);
     }
 
     /** These options with suspicion of another length, or none at all and then without what is about suspects. */
@@ -189,7 +242,8 @@ public record SwimOptions(
                 fitting,
                 reconnectInterval,
                 initialMembers,
-                gossip);
+                gossip,
+                extensions);
     }
 
     /** Checks how these options fit the nodes. */
@@ -207,6 +261,9 @@ public record SwimOptions(
 
     /** How often a piece of news is passed on in a group of this size (§4.1). */
     int transmissions(int members) {
+        if (extensions.retransmitMultiplier() > 0) {
+            return extensions.transmissions(members);
+        }
         return Math.max(1, (int) Math.ceil(lambda * StrictMath.log(members + 1)));
     }
 

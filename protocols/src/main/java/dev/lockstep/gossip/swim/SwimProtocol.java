@@ -18,7 +18,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 
-/** SWIM as a plug-in: replicas are members, clients hand over joins and leaves. */
+/** SWIM as a plug-in: replicas are members, clients submit joins, leaves and user events. */
 public final class SwimProtocol implements Protocol<SwimOptions> {
 
     /** For {@link java.util.ServiceLoader}. */
@@ -42,6 +42,13 @@ public final class SwimProtocol implements Protocol<SwimOptions> {
     @Override
     public Set<OperationKind> operations() {
         return EnumSet.noneOf(OperationKind.class);
+    }
+
+    @Override
+    public Set<OperationKind> operationsWith(SwimOptions options) {
+        return options.extensions().userEvents().enabled()
+                ? EnumSet.complementOf(EnumSet.of(OperationKind.GET))
+                : operations();
     }
 
     @Override
@@ -86,7 +93,7 @@ public final class SwimProtocol implements Protocol<SwimOptions> {
 
     @Override
     public Node client(SwimOptions options, Cluster cluster, NodeContext context) {
-        return new SwimClient(cluster);
+        return new SwimClient(options, cluster);
     }
 
     @Override
@@ -117,7 +124,11 @@ public final class SwimProtocol implements Protocol<SwimOptions> {
 
     @Override
     public List<Measure> measures(SwimOptions options, Cluster cluster) {
-        return List.of(new DetectionMeasure(cluster), new ViewMeasure(options, cluster));
+        Measure detection = new DetectionMeasure(cluster);
+        Measure views = new ViewMeasure(options, cluster);
+        return options.extensions().userEvents().enabled()
+                ? List.of(detection, views, new UserEventMeasure())
+                : List.of(detection, views);
     }
 
     @Override
@@ -128,6 +139,11 @@ public final class SwimProtocol implements Protocol<SwimOptions> {
     @Override
     public Class<? extends AdministrativeAction> actions() {
         return MembershipChange.class;
+    }
+
+    @Override
+    public boolean stopsGracefully() {
+        return true;
     }
 
     @Override

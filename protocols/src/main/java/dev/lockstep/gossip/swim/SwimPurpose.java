@@ -13,5 +13,7 @@ enum SwimPurpose implements Purpose {
     /** Which member that is taken for dead is tried again, or whom a restarted member turns to. */
     RECONNECT,
     /** When a member's rounds of gossip are, and whom it tells in them. */
-    GOSSIP
+    GOSSIP,
+    /** The phase of a member's push-pull exchanges, and their peers. */
+    PUSH_PULL
 }

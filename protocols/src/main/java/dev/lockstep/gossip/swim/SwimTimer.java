@@ -13,5 +13,11 @@ enum SwimTimer implements Timer {
     /** A member that is taken for dead is tried again. */
     RECONNECT,
     /** A round of gossip is due. */
-    GOSSIP
+    GOSSIP,
+    /** A push-pull exchange is due. */
+    PUSH_PULL,
+    /** A segment of a push-pull exchange was not acknowledged. */
+    PUSH_PULL_RETRANSMIT,
+    /** A segment of a fallback ping was not acknowledged. */
+    FALLBACK_RETRANSMIT
 }

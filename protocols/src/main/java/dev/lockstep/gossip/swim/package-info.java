@@ -11,6 +11,8 @@
  *   <li>{@link dev.lockstep.gossip.swim.Suspicions} tracks suspected members until they refute or time out.
  *   <li>{@link dev.lockstep.gossip.swim.Dissemination} piggybacks membership updates (§4.1).
  *   <li>{@link dev.lockstep.gossip.swim.LocalHealth} is Lifeguard's local health multiplier.
+ *   <li>{@link dev.lockstep.gossip.swim.PushPull}, {@link dev.lockstep.gossip.swim.TcpExchange} and
+ *       {@link dev.lockstep.gossip.swim.EventBroadcast} implement the {@link dev.lockstep.gossip.swim.SwimExtensions}.
  * </ul>
  *
  * <p>A view stores only its differences from the initial membership, so ten thousand members fit in a laptop's memory.

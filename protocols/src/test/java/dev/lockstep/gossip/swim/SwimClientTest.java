@@ -14,7 +14,7 @@ class SwimClientTest {
     @Test
     void anAnswerThatComesTwiceCountsOnce() {
         RecordingContext context = new RecordingContext(3);
-        SwimClient client = new SwimClient(new Cluster(3, 1));
+        SwimClient client = new SwimClient(SwimOptions.DEFAULTS, new Cluster(3, 1));
         client.receive(context, NodeContext.ENVIRONMENT, new Administer(7, new MembershipChange.Leave(1)));
         client.receive(context, 1, new SwimMessage.Finished(7));
         client.receive(context, 1, new SwimMessage.Finished(7));

@@ -1,0 +1,146 @@
+package dev.lockstep.preset;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.DurationText;
+import java.time.Duration;
+import java.util.List;
+
+/**
+ * HashiCorp's memberlist with Serf's user events and reconnects. Names and defaults are those of memberlist's
+ * {@code DefaultLANConfig} and {@code DefaultWANConfig}, and of Serf's {@code DefaultConfig}.
+ */
+final class MemberlistPreset implements Preset {
+
+    static final MemberlistPreset LAN = new MemberlistPreset(false);
+    static final MemberlistPreset WAN = new MemberlistPreset(true);
+
+    private final boolean isWan;
+
+    private MemberlistPreset(boolean isWan) {
+        this.isWan = isWan;
+    }
+
+    @Override
+    public String name() {
+        return isWan ? "memberlist-wan" : "memberlist-lan";
+    }
+
+    @Override
+    public List<String> unmodeledSettings() {
+        return List.of(
+                "Name",
+                "Label",
+                "SkipInboundLabelCheck",
+                "BindAddr",
+                "BindPort",
+                "AdvertiseAddr",
+                "AdvertisePort",
+                "ProtocolVersion",
+                "GossipVerifyIncoming",
+                "GossipVerifyOutgoing",
+                "EnableCompression",
+                "SecretKey",
+                "Keyring",
+                "DNSConfigPath",
+                "HandoffQueueDepth",
+                "DeadNodeReclaimTime",
+                "RequireNodeNames",
+                "CIDRsAllowed",
+                "QueueCheckInterval",
+                "BroadcastTimeout",
+                "LeavePropagateDelay",
+                "ReapInterval",
+                "ReconnectTimeout",
+                "TombstoneTimeout",
+                "MaxQueueDepth",
+                "MinQueueDepth",
+                "QueryBuffer",
+                "CoalescePeriod",
+                "QuiescentPeriod",
+                "UserCoalescePeriod",
+                "UserQuiescentPeriod",
+                "SnapshotPath",
+                "RejoinAfterLeave",
+                "DisableCoordinates");
+    }
+
+    @Override
+    public ObjectNode fields(Settings settings, int nodes) {
+        ObjectNode fields = JsonNodeFactory.instance.objectNode().put("protocol", "swim");
+        fields.putObject("network").put("ordering", "DATAGRAM");
+        // members serve no reads, and gossip is not meant for high rates
+        fields.putObject("workload")
+                .putObject("openLoop")
+                .put("rate", 1)
+                .putObject("operations")
+                .put("readShare", 0);
+        ObjectNode options = fields.putObject("options");
+        ObjectNode extensions = options.putObject("extensions");
+        putProbing(settings, options, extensions);
+        putSuspicion(settings, options);
+        putDissemination(settings, options, extensions);
+        extensions
+                .putObject("userEvents")
+                .put("enabled", true)
+                .put("buffer", settings.integer("EventBuffer", 512, 1))
+                .put("maxBytes", settings.integer("UserEventSizeLimit", 512, 1))
+                .put("packetBytes", settings.integer("UDPBufferSize", 1400, 1));
+        return fields;
+    }
+
+    private void putProbing(Settings settings, ObjectNode options, ObjectNode extensions) {
+        Duration interval = positive(settings, "ProbeInterval", Duration.ofSeconds(isWan ? 5 : 1));
+        Duration timeout = positive(settings, "ProbeTimeout", Duration.ofMillis(isWan ? 3000 : 500));
+        if (timeout.compareTo(interval) >= 0) {
+            throw new IllegalArgumentException("settings.ProbeTimeout=" + DurationText.format(timeout)
+                    + " must be below ProbeInterval=" + DurationText.format(interval)
+                    + ", to leave time for indirect probes");
+        }
+        options.put("period", DurationText.format(interval))
+                .put("pingTimeout", DurationText.format(timeout))
+                .put("k", settings.integer("IndirectChecks", 3, 1));
+        extensions.put("tcpFallback", !settings.flag("DisableTcpPings", false));
+    }
+
+    private void putSuspicion(Settings settings, ObjectNode options) {
+        int multiplier = settings.integer("SuspicionMult", isWan ? 6 : 4, 1);
+        // memberlist derives both limits from other settings
+        int confirmations = multiplier - 2;
+        int maxHealth = settings.integer("AwarenessMaxMultiplier", 8, 1) - 1;
+        options.put("suspicionMultiplier", multiplier)
+                .putObject("lifeguard")
+                .put("localHealth", maxHealth > 0)
+                .put("maxHealth", Math.max(1, maxHealth))
+                .put("dynamicSuspicion", confirmations > 0)
+                .put("confirmations", Math.max(1, confirmations))
+                .put("maxFactor", settings.integer("SuspicionMaxTimeoutMult", 6, 1));
+    }
+
+    private void putDissemination(Settings settings, ObjectNode options, ObjectNode extensions) {
+        int fanout = settings.integer("GossipNodes", isWan ? 4 : 3, 0);
+        String interval = text(settings, "GossipInterval", Duration.ofMillis(isWan ? 500 : 200));
+        options.put("reconnectInterval", text(settings, "ReconnectInterval", Duration.ofSeconds(30)))
+                .putObject("gossip")
+                .put("interval", fanout == 0 ? "0s" : interval)
+                .put("fanout", Math.max(1, fanout))
+                .put("toTheDead", text(settings, "GossipToTheDeadTime", Duration.ofSeconds(isWan ? 60 : 30)));
+        Duration tcpTimeout = positive(settings, "TCPTimeout", Duration.ofSeconds(isWan ? 30 : 10));
+        extensions
+                .put("retransmitMultiplier", settings.integer("RetransmitMult", 4, 1))
+                .put("pushPullInterval", text(settings, "PushPullInterval", Duration.ofSeconds(isWan ? 60 : 30)))
+                .put("pushPullTimeout", DurationText.format(tcpTimeout));
+    }
+
+    private static String text(Settings settings, String name, Duration byDefault) {
+        return DurationText.format(settings.duration(name, byDefault, false));
+    }
+
+    private static Duration positive(Settings settings, String name, Duration byDefault) {
+        Duration value = settings.duration(name, byDefault, false);
+        if (value.isZero()) {
+            throw new IllegalArgumentException("settings." + name + "=0s must be above zero");
+        }
+        return value;
+    }
+}

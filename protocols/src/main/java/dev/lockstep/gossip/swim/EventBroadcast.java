@@ -1,0 +1,97 @@
+package dev.lockstep.gossip.swim;
+
+import dev.lockstep.gossip.ClientMessage.Publish;
+import dev.lockstep.gossip.swim.UserEvent.Source;
+import dev.lockstep.node.NodeContext;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * One member's user events, by Serf's rules. An event from a client or from gossip is retransmitted a limited number of times;
+ * one from a state sync is only delivered.
+ */
+final class EventBroadcast {
+
+    /** Serf's default {@code MaxQueueDepth}. */
+    private static final int MAX_QUEUED = 4096;
+
+    private record Queued(UserEvent event, int transmissions, long sequence) {}
+
+    private final SwimExtensions.UserEvents options;
+    private final PriorityQueue<UserEvent> recent = new PriorityQueue<>(Comparator.comparingLong(UserEvent::time));
+    private final Set<Long> recentItems = new TreeSet<>();
+
+    /** The least transmitted first, and of those the newest. */
+    private final NavigableSet<Queued> queue = new TreeSet<>(
+            Comparator.comparingInt(Queued::transmissions).thenComparingLong(queued -> -queued.sequence()));
+
+    /** The Lamport clock: above the time of every event seen. */
+    private long clock;
+
+    private long sequence;
+
+    EventBroadcast(SwimExtensions.UserEvents options) {
+        this.options = options;
+    }
+
+    void publish(NodeContext context, Publish publish) {
+        receive(context, new UserEvent(publish.item(), clock, publish.bytes()), Source.CLIENT);
+    }
+
+    void receive(NodeContext context, UserEvent event, Source source) {
+        if (isExpired(event) || !recentItems.add(event.item())) {
+            return;
+        }
+        clock = Math.max(clock, event.time() + 1);
+        recent.add(event);
+        while (isExpired(recent.element())) {
+            recentItems.remove(recent.remove().item());
+        }
+        context.emit(new UserEvent.Delivered(event.item(), source));
+        // an event that fits in no packet would block the queue
+        if (source != Source.SYNC && SwimMessage.HEADER_BYTES + event.wireBytes() <= options.packetBytes()) {
+            queue.add(new Queued(event, 0, sequence++));
+            if (queue.size() > MAX_QUEUED) {
+                queue.pollLast();
+            }
+        }
+    }
+
+    private boolean isExpired(UserEvent event) {
+        return event.time() < clock - options.buffer();
+    }
+
+    boolean hasQueued() {
+        return !queue.isEmpty();
+    }
+
+    /** Fills the rest of a packet that carries these membership updates. */
+    News addQueuedTo(News updates, int maxTransmissions) {
+        int freeBytes = options.packetBytes() - SwimMessage.HEADER_BYTES - updates.wireBytes();
+        List<Queued> taken = new ArrayList<>();
+        while (!queue.isEmpty() && queue.first().event().wireBytes() <= freeBytes) {
+            Queued next = queue.first();
+            queue.remove(next);
+            taken.add(next);
+            freeBytes -= next.event().wireBytes();
+        }
+        for (Queued sent : taken) {
+            if (sent.transmissions() + 1 < maxTransmissions) {
+                queue.add(new Queued(sent.event(), sent.transmissions() + 1, sent.sequence()));
+            }
+        }
+        return updates.with(taken.stream().map(Queued::event).toArray(UserEvent[]::new));
+    }
+
+    /** Adds all remembered events to a state sync. */
+    News addRecentTo(News view) {
+        return view.with(recent.stream()
+                .sorted(Comparator.comparingLong(UserEvent::time).thenComparingLong(UserEvent::item))
+                .toArray(UserEvent[]::new));
+    }
+}

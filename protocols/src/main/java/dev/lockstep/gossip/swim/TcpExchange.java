@@ -1,0 +1,79 @@
+package dev.lockstep.gossip.swim;
+
+import dev.lockstep.gossip.swim.SwimMessage.Syn;
+import dev.lockstep.gossip.swim.SwimMessage.SynAck;
+import dev.lockstep.node.NodeContext;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request over a new TCP connection, modeled on top of datagrams: a handshake, then the request. Each is retransmitted with
+ * exponential backoff until it is acknowledged or the deadline passes.
+ */
+final class TcpExchange {
+
+    /** RFC 6298, section 2.1. */
+    private static final long INITIAL_RTO_NANOS = Duration.ofSeconds(1).toNanos();
+
+    /** What Linux adds to the round-trip time at least. */
+    private static final long RTO_MARGIN_NANOS = Duration.ofMillis(200).toNanos();
+
+    /** Also identifies the exchange in the handshake. */
+    private final SwimTimer timer;
+
+    /** Null while no exchange is in progress. */
+    private @Nullable SwimMessage request;
+
+    private int peer;
+    private boolean isConnected;
+    private long sentNanos;
+    private long rtoNanos;
+    private long deadlineNanos;
+
+    TcpExchange(SwimTimer timer) {
+        this.timer = timer;
+    }
+
+    /** Starts an exchange, and abandons any earlier one. */
+    void open(NodeContext context, int to, SwimMessage newRequest, long newDeadlineNanos) {
+        request = newRequest;
+        peer = to;
+        isConnected = false;
+        rtoNanos = INITIAL_RTO_NANOS;
+        deadlineNanos = newDeadlineNanos;
+        transmit(context, newRequest);
+    }
+
+    void receive(NodeContext context, int from, SynAck synAck) {
+        if (request != null && !isConnected && from == peer && synAck.exchange() == timer) {
+            isConnected = true;
+            rtoNanos = context.monotonicNanos() - sentNanos + RTO_MARGIN_NANOS;
+            transmit(context, request);
+        }
+    }
+
+    void timeout(NodeContext context) {
+        if (request != null) {
+            rtoNanos *= 2;
+            transmit(context, request);
+        }
+    }
+
+    /** Ends the exchange with this member, if there is one. */
+    void close(NodeContext context, int with) {
+        if (request != null && with == peer) {
+            request = null;
+            context.cancelTimer(timer);
+        }
+    }
+
+    private void transmit(NodeContext context, SwimMessage pending) {
+        sentNanos = context.monotonicNanos();
+        if (sentNanos >= deadlineNanos) {
+            close(context, peer);
+        } else {
+            context.send(peer, isConnected ? pending : new Syn(timer));
+            context.setTimer(timer, rtoNanos);
+        }
+    }
+}
