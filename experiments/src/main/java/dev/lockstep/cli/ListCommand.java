@@ -32,10 +32,13 @@ import picocli.CommandLine.Option;
         commandListHeading = "%nTopics:%n")
 final class ListCommand extends Subcommand {
 
+    /** Every fault has these fields, so the heading names them once. */
+    private static final List<String> REPETITION = List.of("every", "times", "until");
+
     private enum Topic {
         EXPERIMENTS("Experiments, for 'lockstep run NAME'"),
         PROTOCOLS("Protocols, for the scenario field 'protocol'"),
-        FAULTS("Faults and their fields ([optional]), as in 'faults: [{crash: {node: 0, at: 5s}}]'"),
+        FAULTS("Faults ([optional] fields, plus every, times, until), as in 'faults: [{crash: {node: 0, at: 5s}}]'"),
         BEHAVIOURS("Byzantine behaviours, as in 'byzantine: {node: 0, at: 5s, behaviour: silent}'");
 
         private final String heading;
@@ -139,8 +142,11 @@ final class ListCommand extends Subcommand {
     private static String fields(JsonNode type) {
         List<String> required = new ArrayList<>();
         type.path("required").forEach(field -> required.add(field.asText()));
+        type.path("allOf")
+                .forEach(choice -> required.add(choice.at("/anyOf/0/required/0").asText()));
         return type.path("properties").properties().stream()
                 .map(Map.Entry::getKey)
+                .filter(field -> !REPETITION.contains(field))
                 .map(field -> required.contains(field) ? field : "[" + field + "]")
                 .collect(Collectors.joining(", "));
     }

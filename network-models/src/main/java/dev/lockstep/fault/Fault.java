@@ -72,7 +72,7 @@ public sealed interface Fault permits NodeFault, LinkFault, Fault.Heal, Fault.Ov
      * Other work takes CPU and disk of many machines at once: each node on them is {@link NodeFault.Slow}.
      *
      * @param at when
-     * @param lasts how long
+     * @param lasts how long, or null: until it is healed
      * @param count so many replicas, drawn from the seed; 0 if the nodes are named
      * @param nodes which; empty if they are drawn
      * @param cpuFactor of the CPU time that work takes; at least 1
@@ -80,7 +80,7 @@ public sealed interface Fault permits NodeFault, LinkFault, Fault.Heal, Fault.Ov
      */
     record Overload(
             Duration at,
-            Duration lasts,
+            @Nullable Duration lasts,
             @Default("0") int count,
             @Default("[]") List<NodeTarget> nodes,
             @Default("10.0") double cpuFactor,
@@ -90,7 +90,7 @@ public sealed interface Fault permits NodeFault, LinkFault, Fault.Heal, Fault.Ov
         /** Checks durations and factors, and that the nodes are either counted or named. */
         public Overload {
             Quantities.requireNotNegative("at", at);
-            Quantities.requireNotNegative("lasts", lasts);
+            Fault.requireWindow("lasts", lasts);
             nodes = nodes.stream().distinct().toList();
             if (nodes.isEmpty() ? count < 1 : count != 0) {
                 throw new IllegalArgumentException(
@@ -127,7 +127,7 @@ public sealed interface Fault permits NodeFault, LinkFault, Fault.Heal, Fault.Ov
         }
 
         @Override
-        public Duration window() {
+        public @Nullable Duration window() {
             return lasts;
         }
 

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A node is down while a crash window of it is open, and restarts when the last one closes. What a second crash
  *       would do to the disk of a node that is already down does not happen. A {@link NodeFault.Restart} closes all crash
  *       windows of its node, and what they would have done at their end does not happen any more. A
- *       {@link NodeFault.Reboot} is such a window, too.
+ *       {@link NodeFault.Reboot} is such a window, too, and so is a {@link NodeFault.Stop} once its node has exited.
  *   <li>Pauses of a node nest. A crash ends those that are open; a pause of a node that is down does nothing.
  *   <li>A node is stalled while some stall of it is open, also after a restart; what waited in it is lost in a crash.
  *   <li>A process that ended at a write starts again when its disk has no fault left, or when the plan restarts it.
@@ -93,7 +93,7 @@ public final class FaultInjector {
      * @param adversary the Byzantine behaviours, and the nodes that can have them
      * @param network the one that the host sends through
      * @throws IllegalArgumentException if the plan does not fit the cluster or its roles, or begins in the past; or if it has
-     *     stalls or full disks, which need nodes that are wrapped as those of a scenario are
+     *     stalls, stops or full disks, which need nodes that are wrapped as those of a scenario are
      */
     public static FaultInjector install(
             FaultPlan plan, Cluster cluster, Roles roles, Adversary adversary, ModeledNetwork network, Host host) {
@@ -123,6 +123,8 @@ public final class FaultInjector {
         plan.validate(cluster, roles.names(), adversary.behaviours());
         FaultInjector injector = new FaultInjector(plan, cluster, roles, adversary, hindrances, network, host);
         hindrances.onEnding(node -> host.schedule(host.nowNanos(), at -> injector.nodeEffects.endProcess(node)));
+        hindrances.onReadyToExit(
+                node -> host.schedule(host.nowNanos(), at -> injector.nodeEffects.exitIfStopping(node)));
         for (int i = 0; i < plan.size(); i++) {
             int index = i;
             host.schedule(plan.faults().get(i).at().toNanos(), at -> injector.begin(index));

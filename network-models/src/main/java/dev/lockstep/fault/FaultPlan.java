@@ -1,10 +1,14 @@
 package dev.lockstep.fault;
 
 import dev.lockstep.byzantine.Behaviours;
+import dev.lockstep.data.DurationText;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.data.Quantities;
+import dev.lockstep.data.RecordCopy;
 import dev.lockstep.data.Shorthand;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -22,6 +26,9 @@ public record FaultPlan(List<Fault> faults) {
 
     /** No faults. */
     public static final FaultPlan NONE = new FaultPlan(List.of());
+
+    /** Repetition stops with an error here, before a mistyped unit exhausts the heap. */
+    private static final int MAX_REPEATED = 100_000;
 
     /** Copies the list. */
     public FaultPlan {
@@ -43,6 +50,49 @@ public record FaultPlan(List<Fault> faults) {
         List<Fault> more = new ArrayList<>(faults);
         more.add(fault);
         return new FaultPlan(more);
+    }
+
+    /** This plan followed by the faults of another. */
+    public FaultPlan and(FaultPlan other) {
+        List<Fault> both = new ArrayList<>(faults);
+        both.addAll(other.faults);
+        return new FaultPlan(both);
+    }
+
+    /**
+     * This plan {@code times} times in all, each copy {@code every} later than the one before.
+     *
+     * @throws IllegalArgumentException if that makes more than 100,000 faults
+     */
+    public FaultPlan repeated(Duration every, int times) {
+        Quantities.requirePositive("every", every);
+        if (times < 1) {
+            throw new IllegalArgumentException("times=" + times + " must be at least 1");
+        }
+        if ((long) times * size() > MAX_REPEATED) {
+            throw new IllegalArgumentException("every=" + DurationText.format(every) + " must not yield more than "
+                    + MAX_REPEATED + " faults; repeat less often, or set a lower times or until");
+        }
+        List<Fault> all = new ArrayList<>();
+        for (int round = 0; round < times; round++) {
+            for (Fault fault : faults) {
+                all.add((Fault) RecordCopy.with((Record) fault, "at", fault.at().plus(every.multipliedBy(round))));
+            }
+        }
+        return new FaultPlan(all);
+    }
+
+    /**
+     * This plan as often as all of its faults start before {@code until}, each copy {@code every} later than the one before.
+     *
+     * @throws IllegalArgumentException if not even the first copy does, or if that makes more than 100,000 faults
+     */
+    public FaultPlan repeatedUntil(Duration every, Duration until) {
+        Quantities.requirePositive("every", every);
+        Duration last = faults.stream().map(Fault::at).max(Duration::compareTo).orElse(Duration.ZERO);
+        Quantities.requireAbove("until", until, "at", last);
+        long repetitions = until.minus(last).minusNanos(1).dividedBy(every);
+        return repeated(every, (int) Math.min(MAX_REPEATED, repetitions) + 1);
     }
 
     /**

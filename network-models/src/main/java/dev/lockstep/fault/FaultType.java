@@ -21,6 +21,7 @@ import java.util.List;
 @Internal
 public enum FaultType {
     CRASH(new NodeHandlers.Crash(), NODE, DOWN, End.RESTART, Wrapper.NONE, MUTATED),
+    STOP(new NodeHandlers.Stop(), NODE, DOWN, End.RESTART, Wrapper.HINDERED, NEVER),
     RESTART(new NodeHandlers.Restart(), NODE, UP, End.INSTANT, Wrapper.NONE, NEVER),
     REBOOT(new NodeHandlers.Reboot(), NODE, DOWN, End.RESTART, Wrapper.NONE, NEVER),
     PAUSE(new NodeHandlers.Pause(), NODE, UNRESPONSIVE, End.WINDOW, Wrapper.NONE, MUTATED),

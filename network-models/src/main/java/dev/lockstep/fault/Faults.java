@@ -3,9 +3,13 @@ package dev.lockstep.fault;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.host.DiskFate;
+import dev.lockstep.network.Topology;
+import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -15,6 +19,7 @@ import java.util.stream.Stream;
  * Faults.at(Duration.ofSeconds(10)).leader().crash().lasting(Duration.ofSeconds(5))
  * Faults.at(Duration.ofSeconds(20)).nodes(0, 1).partitionFrom(2, 3, 4)
  * Faults.at(Duration.ofSeconds(30)).loss(0.02).lasting(Duration.ofMinutes(1))
+ * Faults.at(Duration.ofSeconds(40)).nodes(1, 2).each(node -> node.crash().lasting(Duration.ofSeconds(5)))
  * }</pre>
  *
  * <p>Faults are immutable and have the same defaults as in YAML. One without a duration lasts until {@link #heal}.
@@ -72,6 +77,20 @@ public final class Faults {
     /** Targets several nodes by role or id. */
     public OnNodes nodes(String... roles) {
         return new OnNodes(targets(roles));
+    }
+
+    /**
+     * Targets the replicas of a region or zone. Its clients are included in partitions.
+     *
+     * @param name a region of the topology, or a prefix followed by {@code *}
+     * @throws IllegalArgumentException if no node is there
+     */
+    public OnNodes region(String name, Topology topology, Cluster cluster) {
+        List<NodeTarget> nodes = new RegionTargets(topology, cluster).nodesIn("region", name);
+        return new OnNodes(
+                nodes,
+                nodes.stream().filter(node -> cluster.isReplica(node.id())).toList(),
+                true);
     }
 
     /** All links drop messages with this probability. */
@@ -143,6 +162,11 @@ public final class Faults {
             return new NodeFault.Crash(node, at, null, DiskFate.KEEP);
         }
 
+        /** The node stops gracefully and keeps its disk. It is killed if that takes 30 s. */
+        public NodeFault.Stop stop() {
+            return new NodeFault.Stop(node, at, null, NodeFault.Stop.DEFAULT_TIMEOUT);
+        }
+
         /** The node restarts if it is down. */
         public NodeFault.Restart restart() {
             return new NodeFault.Restart(node, at);
@@ -156,6 +180,26 @@ public final class Faults {
         /** The process freezes while its inbox fills. */
         public NodeFault.Pause pause(Duration lasts) {
             return new NodeFault.Pause(node, at, lasts);
+        }
+
+        /** The process freezes until it is healed. */
+        public NodeFault.Pause pause() {
+            return new NodeFault.Pause(node, at, null);
+        }
+
+        /** Like {@link #stall(Duration)}, until it is healed. */
+        public NodeFault.Stall stall() {
+            return new NodeFault.Stall(node, at, null, false);
+        }
+
+        /** CPU work takes {@code factor} times as long, until it is healed. */
+        public NodeFault.Slow slowCpu(double factor) {
+            return new NodeFault.Slow(node, at, null, factor, 1);
+        }
+
+        /** Writes and syncs take {@code factor} times as long, until it is healed. */
+        public NodeFault.Slow slowDisk(double factor) {
+            return new NodeFault.Slow(node, at, null, 1, factor);
         }
 
         /** Messages to and from the node wait, while its timers and disk continue. */
@@ -224,8 +268,54 @@ public final class Faults {
 
         private final List<NodeTarget> nodes;
 
+        /** Those that faults of a process or machine apply to. */
+        private final List<NodeTarget> machines;
+
+        private final boolean isRegion;
+
         private OnNodes(List<NodeTarget> nodes) {
+            this(nodes, nodes, false);
+        }
+
+        private OnNodes(List<NodeTarget> nodes, List<NodeTarget> machines, boolean isRegion) {
             this.nodes = nodes;
+            this.machines = machines;
+            this.isRegion = isRegion;
+        }
+
+        /** The same fault on each node, at the same time. */
+        public FaultPlan each(Function<OnNode, Fault> fault) {
+            return inTurn(Duration.ZERO, fault);
+        }
+
+        /** The same fault on one node after the other, with this interval between their start times. */
+        public FaultPlan inTurn(Duration interval, Function<OnNode, Fault> fault) {
+            Quantities.requireNotNegative("interval", interval);
+            Quantities.requireNotEmpty("replicas", machines);
+            return new FaultPlan(IntStream.range(0, machines.size())
+                    .mapToObj(i -> fault.apply(at(at.plus(interval.multipliedBy(i))).new OnNode(machines.get(i))))
+                    .toList());
+        }
+
+        /** Each node stops gracefully and restarts {@code downtime} later. The next one stops {@code gap} after that. */
+        public FaultPlan rollingRestart(Duration downtime, Duration gap) {
+            Quantities.requireNotNegative("downtime", downtime);
+            Quantities.requirePositive("gap", gap);
+            return inTurn(downtime.plus(gap), node -> node.stop().lasting(downtime));
+        }
+
+        /**
+         * The nodes reach each other, but no other replica. A region is also partitioned from the clients of other regions.
+         *
+         * @throws IllegalArgumentException if no node is left on the other side
+         */
+        public LinkFault.Partition isolate(Cluster cluster) {
+            return Partitions.isolating(nodes, isRegion ? cluster.size() : cluster.replicas(), at);
+        }
+
+        /** The two groups cannot reach each other. A node in neither group reaches both. */
+        public LinkFault.Partition partitionFrom(OnNodes others) {
+            return new LinkFault.Partition(at, null, List.of(nodes, others.nodes));
         }
 
         /** The two groups cannot reach each other. A node in neither group reaches both. */
@@ -250,7 +340,7 @@ public final class Faults {
 
         /** CPU work takes ten times as long. */
         public Fault.Overload overload(Duration lasts) {
-            return new Fault.Overload(at, lasts, 0, nodes, OVERLOAD_CPU_FACTOR, 1);
+            return new Fault.Overload(at, lasts, 0, machines, OVERLOAD_CPU_FACTOR, 1);
         }
     }
 }

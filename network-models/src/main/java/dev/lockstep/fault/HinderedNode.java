@@ -6,8 +6,10 @@ import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
+import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Storage;
 import dev.lockstep.node.Timer;
+import dev.lockstep.protocol.Shutdown;
 import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -58,6 +60,8 @@ final class HinderedNode implements Node {
         boolean isOfNetwork = from != context.id() && from != NodeContext.ENVIRONMENT;
         if (message instanceof StallEnded) {
             goOn(context);
+        } else if (message instanceof LastMessagesSent) {
+            context.emit(new Shutdown.Ready());
         } else if (isOfNetwork && (hindrance.isStalled || !incoming.isEmpty())) {
             incoming.add(new Waiting(from, message));
             hindrance.countStalledMessage();
@@ -146,6 +150,16 @@ final class HinderedNode implements Node {
             }
         }
 
+        /** The messages of a callback leave after its CPU time, so an exit at the event itself would discard them. */
+        @Override
+        public void emit(ProtocolEvent event) {
+            if (event instanceof Shutdown.Ready) {
+                host().send(id(), new LastMessagesSent());
+            } else {
+                host().emit(event);
+            }
+        }
+
         @Override
         public void setTimer(Timer timer, long delayNanos) {
             blocked.replace(timer, false);
@@ -165,6 +179,14 @@ final class HinderedNode implements Node {
     }
 
     private record Waiting(int peer, Message message) {}
+
+    record LastMessagesSent() implements Message {
+
+        @Override
+        public int sizeBytes() {
+            return 0;
+        }
+    }
 
     record StallEnded() implements Message {
 

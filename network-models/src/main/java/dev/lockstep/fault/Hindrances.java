@@ -6,6 +6,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Shutdown;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +14,7 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 
 /**
- * The faults of a run that stand between a node and its host, whichever that is: stalls, and disks that refuse writes. Only nodes
+ * The faults of a run that stand between a node and its host, whichever that is: stalls, stops, and disks that refuse writes. Only nodes
  * that the plan may hit are wrapped, so that others pay nothing. It must observe the run, to learn of processes that end.
  */
 @Internal
@@ -21,6 +22,8 @@ public final class Hindrances implements Observer {
 
     private final Map<Integer, Hindrance> byNode = new TreeMap<>();
     private IntConsumer endings = node -> {};
+    private IntConsumer exits = node -> {};
+    private int gracefulReplicas;
 
     /** For the nodes that a plan names; for all if it names a role. */
     public Hindrances(FaultPlan plan, Cluster cluster) {
@@ -44,14 +47,30 @@ public final class Hindrances implements Observer {
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
-        return List.of(NodeLifecycle.Failed.class);
+        return List.of(NodeLifecycle.Failed.class, Shutdown.Ready.class);
     }
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof NodeLifecycle.Failed && byNode.containsKey(node) && of(node).ending != null) {
             endings.accept(node);
+        } else if (event instanceof Shutdown.Ready) {
+            exits.accept(node);
         }
+    }
+
+    /** Declares that the nodes with lower ids than this handle {@link Shutdown}. By default none does. */
+    public void setGracefulReplicas(int replicas) {
+        gracefulReplicas = replicas;
+    }
+
+    boolean stopsGracefully(int node) {
+        return node < gracefulReplicas;
+    }
+
+    /** Sets the listener for nodes that are ready to exit. */
+    void onReadyToExit(IntConsumer listener) {
+        exits = listener;
     }
 
     /** Says who is told of each node whose process has ended at a write. */

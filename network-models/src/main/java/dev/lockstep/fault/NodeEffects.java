@@ -3,6 +3,7 @@ package dev.lockstep.fault;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.protocol.Shutdown;
 import dev.lockstep.random.Mix;
 import java.time.Duration;
 import java.util.List;
@@ -35,10 +36,43 @@ final class NodeEffects {
         if (isFirst) {
             forgetPauses(node);
         }
-        return new Injection(
-                () -> downtime(node).ifPresentOrElse(this::expose, () -> restart(node)),
-                () -> isFirst || wasExposed(window),
-                "the node was already down");
+        return new Injection(() -> endDowntime(node), () -> isFirst || wasExposed(window), "the node was already down");
+    }
+
+    /** Asks a node to exit, and kills it at the timeout or at the end of the window, whichever is first. */
+    Injection stop(ActiveFault window, int node, Duration timeout) {
+        if (!host.isUp(node) || !hindrances.stopsGracefully(node)) {
+            return crash(window, node, DiskFate.KEEP);
+        }
+        host.input(node, new Shutdown());
+        if (timeout.toNanos() <= Long.MAX_VALUE - host.nowNanos()) {
+            host.schedule(host.nowNanos() + timeout.toNanos(), at -> {
+                if (open.contains(window)) {
+                    exit(node);
+                }
+            });
+        }
+        Runnable undo = () -> {
+            exit(node);
+            endDowntime(node);
+        };
+        return new Injection(undo, () -> true, "");
+    }
+
+    /** A node is ready to exit. On real threads its stop may be over by now. */
+    void exitIfStopping(int node) {
+        if (open.has(node, NodeFault.Stop.class)) {
+            exit(node);
+        }
+    }
+
+    private void exit(int node) {
+        host.crash(node, DiskFate.KEEP);
+        forgetPauses(node);
+    }
+
+    private void endDowntime(int node) {
+        downtime(node).ifPresentOrElse(this::expose, () -> restart(node));
     }
 
     /** Starts a node if it is down, which unmasks the faults that began in its downtime. */

@@ -23,7 +23,8 @@ public sealed interface NodeFault extends Fault
                 NodeFault.DiskErrors,
                 NodeFault.DiskFull,
                 NodeFault.MemoryPressure,
-                NodeFault.Stall {
+                NodeFault.Stall,
+                NodeFault.Stop {
 
     /** The node that has it. */
     NodeTarget node();
@@ -71,6 +72,51 @@ public sealed interface NodeFault extends Fault
         @Override
         public Crash aimed(UnaryOperator<NodeTarget> aim) {
             return new Crash(aim.apply(node), at, restartAfter, disk);
+        }
+    }
+
+    /**
+     * A node stops gracefully, as on SIGTERM, and keeps its disk. A replica of a protocol that supports it receives {@link
+     * dev.lockstep.protocol.Shutdown}, and exits when it is ready. Any other node exits at once.
+     *
+     * @param node the node to stop
+     * @param at the time of the signal
+     * @param restartAfter the time from the signal to the restart, or null: until it is healed or restarted
+     * @param timeout the time after which a node that is not ready is killed. It is also killed when its restart is due
+     */
+    record Stop(
+            NodeTarget node,
+            Duration at,
+            @Nullable Duration restartAfter,
+            @Default("30s") Duration timeout) implements NodeFault {
+
+        static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+
+        /** Checks the durations. */
+        public Stop {
+            Quantities.requireNotNegative("at", at);
+            Fault.requireWindow("restartAfter", restartAfter);
+            Quantities.requireNotNegative("timeout", timeout);
+        }
+
+        /** A copy in which the node restarts this long after the signal. */
+        public Stop lasting(Duration time) {
+            return new Stop(node, at, time, timeout);
+        }
+
+        /** A copy in which the node is killed if it is not ready after this time. */
+        public Stop withTimeout(Duration time) {
+            return new Stop(node, at, restartAfter, time);
+        }
+
+        @Override
+        public @Nullable Duration window() {
+            return restartAfter;
+        }
+
+        @Override
+        public Stop aimed(UnaryOperator<NodeTarget> aim) {
+            return new Stop(aim.apply(node), at, restartAfter, timeout);
         }
     }
 
@@ -140,16 +186,16 @@ public sealed interface NodeFault extends Fault
     }
 
     /** A node freezes and its inbox fills, as in a long garbage collection or the migration of its machine. */
-    record Pause(NodeTarget node, Duration at, Duration lasts) implements NodeFault {
+    record Pause(NodeTarget node, Duration at, @Nullable Duration lasts) implements NodeFault {
 
         /** Checks the durations. */
         public Pause {
             Quantities.requireNotNegative("at", at);
-            Quantities.requireNotNegative("lasts", lasts);
+            Fault.requireWindow("lasts", lasts);
         }
 
         @Override
-        public Duration window() {
+        public @Nullable Duration window() {
             return lasts;
         }
 
@@ -164,14 +210,14 @@ public sealed interface NodeFault extends Fault
      *
      * @param node which
      * @param at when
-     * @param lasts how long
+     * @param lasts how long, or null: until it is healed
      * @param cpuFactor of the CPU time that work takes; above 0, 1 for no change
      * @param diskFactor of the time that writes and syncs take; above 0, 1 for no change
      */
     record Slow(
             NodeTarget node,
             Duration at,
-            Duration lasts,
+            @Nullable Duration lasts,
             @Default("1.0") double cpuFactor,
             @Default("1.0") double diskFactor)
             implements NodeFault {
@@ -179,7 +225,7 @@ public sealed interface NodeFault extends Fault
         /** Checks durations and factors. */
         public Slow {
             Quantities.requireNotNegative("at", at);
-            Quantities.requireNotNegative("lasts", lasts);
+            Fault.requireWindow("lasts", lasts);
             Quantities.requirePositive("cpuFactor", cpuFactor);
             Quantities.requirePositive("diskFactor", diskFactor);
         }
@@ -190,7 +236,7 @@ public sealed interface NodeFault extends Fault
         }
 
         @Override
-        public Duration window() {
+        public @Nullable Duration window() {
             return lasts;
         }
 
@@ -272,14 +318,14 @@ public sealed interface NodeFault extends Fault
      *
      * @param node which
      * @param at when
-     * @param lasts how long
+     * @param lasts how long, or null: until it is healed
      * @param collection how long one takes; a millisecond at least
      * @param between how long the node runs from one to the next in the mean, exponentially distributed; above zero
      */
     record MemoryPressure(
             NodeTarget node,
             Duration at,
-            Duration lasts,
+            @Nullable Duration lasts,
             @Default("200ms") Duration collection,
             @Default("1s") Duration between)
             implements NodeFault {
@@ -287,7 +333,7 @@ public sealed interface NodeFault extends Fault
         /** Checks the durations. */
         public MemoryPressure {
             Quantities.requireNotNegative("at", at);
-            Quantities.requireNotNegative("lasts", lasts);
+            Fault.requireWindow("lasts", lasts);
             Quantities.requirePositive("between", between);
             if (collection.toMillis() < 1) {
                 throw new IllegalArgumentException(
@@ -306,7 +352,7 @@ public sealed interface NodeFault extends Fault
         }
 
         @Override
-        public Duration window() {
+        public @Nullable Duration window() {
             return lasts;
         }
 
@@ -322,20 +368,20 @@ public sealed interface NodeFault extends Fault
      *
      * @param node which
      * @param at when
-     * @param lasts how long
+     * @param lasts how long, or null: until it is healed
      * @param sendsBlock whether each timer stands for a thread that hangs in its first send, as the loops of memberlist would: a
      *     timer at which the node has sent something expires next when the stall is over
      */
     record Stall(
             NodeTarget node,
             Duration at,
-            Duration lasts,
+            @Nullable Duration lasts,
             @Default("false") boolean sendsBlock) implements NodeFault {
 
         /** Checks the durations. */
         public Stall {
             Quantities.requireNotNegative("at", at);
-            Quantities.requireNotNegative("lasts", lasts);
+            Fault.requireWindow("lasts", lasts);
         }
 
         /** A copy with another value of {@link #sendsBlock()}. */
@@ -344,7 +390,7 @@ public sealed interface NodeFault extends Fault
         }
 
         @Override
-        public Duration window() {
+        public @Nullable Duration window() {
             return lasts;
         }
 

@@ -67,6 +67,39 @@ final class NodeHandlers {
         }
     }
 
+    static final class Stop extends FaultHandler<NodeFault.Stop> {
+
+        Stop() {
+            super(NodeFault.Stop.class);
+        }
+
+        @Override
+        Injection inject(NodeFault.Stop fault, ActiveFault window, FaultInjector injector) {
+            return injector.nodes().stop(window, fault.node().id(), fault.timeout());
+        }
+
+        @Override
+        String text(NodeFault.Stop fault) {
+            return "stop " + name(fault.node()) + at(fault)
+                    + (fault.restartAfter() == null
+                            ? ""
+                            : ", restart after " + DurationText.format(fault.restartAfter()))
+                    + (fault.timeout().equals(NodeFault.Stop.DEFAULT_TIMEOUT)
+                            ? ""
+                            : ", timeout " + DurationText.format(fault.timeout()));
+        }
+
+        @Override
+        public String began(NodeFault.Stop fault) {
+            return subject(fault.node()) + " is asked to stop";
+        }
+
+        @Override
+        public String ended(NodeFault.Stop fault) {
+            return "the downtime of " + subject(fault.node()) + " ends";
+        }
+    }
+
     static final class Restart extends FaultHandler<NodeFault.Restart> {
 
         Restart() {

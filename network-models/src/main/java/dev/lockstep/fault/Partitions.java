@@ -1,9 +1,12 @@
 package dev.lockstep.fault;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.IntStream;
 
 /** The usual shapes of partitions, over the replicas 0 to n - 1 of a cluster. Clients keep contact to all. */
@@ -64,5 +67,19 @@ public final class Partitions {
 
     private static List<NodeTarget> range(int from, int to) {
         return IntStream.range(from, to).mapToObj(NodeTarget::node).toList();
+    }
+
+    /** Some nodes against all others whose ids are below a limit, until it is healed. */
+    @Internal
+    public static LinkFault.Partition isolating(List<NodeTarget> nodes, int limit, Duration at) {
+        Set<NodeTarget> inside = new LinkedHashSet<>(nodes);
+        List<NodeTarget> outside = IntStream.range(0, limit)
+                .mapToObj(NodeTarget::node)
+                .filter(node -> !inside.contains(node))
+                .toList();
+        if (outside.isEmpty()) {
+            throw new IllegalArgumentException("nodes=" + nodes + " must leave a node to be isolated from");
+        }
+        return new LinkFault.Partition(at, null, List.of(List.copyOf(inside), outside));
     }
 }

@@ -139,7 +139,7 @@ final class FaultPlanTest {
                 "[{crash: {node: 1, at: 1s, restartAfter: -2s}}] | [0].crash.restartAfter=-2s must not be negative",
                 "[{crash: {node: 1, at: 1s, disk: BURN}}] | [0].crash.disk=BURN must be one of KEEP, LOSE_UNSYNCED",
                 "[{crash: {node: 1, at: 1s, lasts: 2s}}] | [0].crash.lasts=2s is unknown (known: node, at,",
-                "[{heal: {at: 1s}}, {pause: {node: 1, at: 1s}}] | [1].pause.lasts is missing",
+                "[{heal: {at: 1s}}, {pause: {node: 1, lasts: 1s}}] | [1].pause.at is missing",
                 "[{slow: {node: 1, at: 1s, lasts: 1s, cpuFactor: 0}}] | [0].slow.cpuFactor=0.0 must be a finite number",
                 "[{clock: {node: 1, at: 1s, driftPartsPerMillion: 2e+6}}] | [0].clock.driftPartsPerMillion=",
                 "[{partition: {at: 1s, lasts: 1s, groups: []}}] | [0].partition.groups=[] must not be empty",

@@ -336,6 +336,7 @@ final class Assembly {
     /** As {@link #installOn(Host)}, with the host on which to schedule the operations of each client. */
     void installOn(Host host, IntFunction<Host> hostOfClient) {
         targets = new CommonRoles(succession, cluster.replicas() / scenario.groups(), host);
+        hindrances.setGracefulReplicas(deployment.protocol().stopsGracefully() ? cluster.replicas() : 0);
         injector = FaultInjector.install(plannedFaults, cluster, targets, adversary, hindrances, network, host);
         workload.start(host, hostOfClient);
         administrator = new Administrator(cluster, host);

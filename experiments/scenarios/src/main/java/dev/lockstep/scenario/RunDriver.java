@@ -148,10 +148,12 @@ final class RunDriver {
                         && (longRunEvents == 0 || workers.hasSpareCore()));
     }
 
-    /** A disk that rejects a write can end its process at any event, which the fault injector handles for all partitions. */
+    /** A rejected write or a graceful stop can end a process at any event, which the injector handles for all partitions. */
     private boolean arePartitionsIndependent() {
         return wiring().assembly().injector().activeFaults().stream()
-                .noneMatch(fault -> fault instanceof NodeFault.DiskErrors || fault instanceof NodeFault.DiskFull);
+                .noneMatch(fault -> fault instanceof NodeFault.DiskErrors
+                        || fault instanceof NodeFault.DiskFull
+                        || fault instanceof NodeFault.Stop);
     }
 
     private void settle() {

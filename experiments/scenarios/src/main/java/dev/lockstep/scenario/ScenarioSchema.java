@@ -49,6 +49,7 @@ public final class ScenarioSchema {
             names.add(protocol.name());
             choices.add(optionsOf(protocol, types));
         }
+        FaultSchemas.widen(types);
         schema.set("$defs", types.definitions());
         return schema;
     }

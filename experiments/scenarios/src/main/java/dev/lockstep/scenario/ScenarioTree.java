@@ -140,7 +140,7 @@ public final class ScenarioTree {
         if (file != null) {
             FilesBeside.resolve(rest, file);
         }
-        return LockstepMapper.json().bindOver(base, rest).toBuilder()
+        return FaultExpansion.bindOver(base, rest).toBuilder()
                 .administration(AdministrationText.read(root.path(ADMINISTRATION), protocol))
                 .build();
     }

@@ -122,7 +122,7 @@ final class ScenarioValidation {
         }
     }
 
-    private static void checkFaultTimes(List<Fault> faults, Duration duration) {
+    static void checkFaultTimes(List<Fault> faults, Duration duration) {
         for (int i = 0; i < faults.size(); i++) {
             if (faults.get(i).at().compareTo(duration) >= 0) {
                 throw new IllegalArgumentException("faults[" + i + "].at="

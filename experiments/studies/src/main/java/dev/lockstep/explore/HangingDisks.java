@@ -35,7 +35,8 @@ final class HangingDisks {
                 // a role may be that of any node
                 .filter(other -> other.node().equals(node) || other.node().isRole() || node.isRole())
                 .anyMatch(other -> other.at().compareTo(end) < 0
-                        && other.at().plus(other.lasts()).compareTo(at) > 0);
+                        && (other.lasts() == null
+                                || other.at().plus(other.lasts()).compareTo(at) > 0));
         if (hangsAlready) {
             return Optional.empty();
         }

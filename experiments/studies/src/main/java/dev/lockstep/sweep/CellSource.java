@@ -5,6 +5,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.ExperimentParameters;
+import dev.lockstep.scenario.FaultExpansion;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.HashMap;
@@ -84,7 +85,7 @@ final class CellSource {
     private ScenarioTree whole(List<String> ofProtocol) {
         ScenarioTree tree = base.with(ofProtocol);
         try {
-            return ScenarioTree.of(tree.bind());
+            return FaultExpansion.withDefaults(tree);
         } catch (InvalidInputException e) {
             // it may take the parameters to make it whole
             return tree;

@@ -47,6 +47,7 @@ class FaultTypeTest {
     private static Fault example(FaultType type) {
         String yaml = switch (type) {
             case CRASH -> "crash: {node: leader, at: 317ms, restartAfter: 213ms, disk: TORN_TAIL}";
+            case STOP -> "stop: {node: leader, at: 317ms, restartAfter: 213ms}";
             case RESTART -> "restart: {node: 4, at: 317ms}";
             case REBOOT -> "reboot: {node: 1, at: 317ms, takes: 213ms}";
             case PAUSE -> "pause: {node: 0, at: 317ms, lasts: 213ms}";

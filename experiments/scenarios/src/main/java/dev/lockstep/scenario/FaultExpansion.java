@@ -1,0 +1,278 @@
+package dev.lockstep.scenario;
+
+import static dev.lockstep.scenario.FaultSyntax.GROUPS;
+import static dev.lockstep.scenario.FaultSyntax.LASTS;
+import static dev.lockstep.scenario.FaultSyntax.NODE;
+import static dev.lockstep.scenario.FaultSyntax.NODES;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
+import dev.lockstep.byzantine.Behaviours;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.data.Quantities;
+import dev.lockstep.data.Suggestions;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.Faults;
+import dev.lockstep.fault.LinkFault;
+import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.fault.Partitions;
+import dev.lockstep.node.Internal;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+
+/**
+ * Expands the fault list of a scenario file into plain faults: lists and regions into their nodes, and repetitions and rolling
+ * restarts into their occurrences. Runs, capsules and the shrinker see only the result.
+ */
+@Internal
+public final class FaultExpansion {
+
+    private static final String FAULTS = "faults";
+    private static final Pattern STARTS_WITH_FIELD = Pattern.compile("\\w+(=|\\.|\\[| is missing).*");
+
+    private final Scenario scenario;
+    private final FaultTargets targets;
+    private final Behaviours behaviours;
+    private final Map<String, FaultSyntax> kinds = FaultSyntax.all();
+
+    private FaultExpansion(Scenario scenario) {
+        this.scenario = scenario;
+        this.targets = new FaultTargets(scenario);
+        this.behaviours = new Behaviours(scenario.deployment().behaviours());
+    }
+
+    /** Binds the fields of a scenario. An error in a fault names its position in the written list. */
+    static Scenario bindOver(Scenario base, ObjectNode fields) {
+        JsonNode written = fields.path(FAULTS);
+        if (!written.isArray() || written.isEmpty()) {
+            return LockstepMapper.json().bindOver(base, fields);
+        }
+        ObjectNode others = ScenarioTree.emptyObject().setAll(fields);
+        others.remove(FAULTS);
+        Scenario scenario = LockstepMapper.json().bindOver(base, others);
+        FaultExpansion expansion = new FaultExpansion(scenario);
+        List<Fault> faults = new ArrayList<>();
+        for (int i = 0; i < written.size(); i++) {
+            faults.addAll(
+                    expansion.entry(FAULTS + "[" + i + "]", written.get(i)).faults());
+        }
+        return scenario.toBuilder().faults(new FaultPlan(faults)).unvalidated();
+    }
+
+    /**
+     * A tree with all defaults filled in, in which paths such as {@code faults.0.crash.every} still lead to the written faults.
+     *
+     * @throws InvalidInputException if the tree cannot be bound
+     */
+    public static ScenarioTree withDefaults(ScenarioTree tree) {
+        ObjectNode complete = (ObjectNode) ScenarioTree.of(tree.bind()).toJson();
+        JsonNode written = tree.toJson().path(FAULTS);
+        if (written.isArray() && !isPlain(written, complete.path(FAULTS))) {
+            complete.set(FAULTS, written);
+        }
+        return ScenarioTree.of(complete);
+    }
+
+    private static boolean isPlain(JsonNode written, JsonNode expanded) {
+        try {
+            FaultPlan plain = LockstepMapper.json().bind(written, FaultPlan.class);
+            return LockstepMapper.json().toTree(plain).equals(expanded);
+        } catch (InvalidInputException needsExpansion) {
+            return false;
+        }
+    }
+
+    private FaultPlan entry(String path, JsonNode entry) {
+        if (!entry.isObject() || entry.size() != 1) {
+            throw new InvalidInputException(path + "=" + entry + " must be an object with exactly one of these fields: "
+                    + String.join(", ", kinds.keySet()));
+        }
+        String name = entry.fieldNames().next();
+        FaultSyntax kind = kinds.get(name);
+        if (kind == null) {
+            throw new InvalidInputException(path + "." + unknown(name, entry, List.copyOf(kinds.keySet())));
+        }
+        if (!(entry.get(name) instanceof ObjectNode fields)) {
+            throw new InvalidInputException(path + "." + name + "=" + entry.get(name)
+                    + " must be an object with any of these fields: " + String.join(", ", kind.fields()));
+        }
+        FaultPlan plan;
+        try {
+            plan = expand(kind, fields.deepCopy());
+        } catch (IllegalArgumentException e) {
+            String message = String.valueOf(e.getMessage());
+            String separator = STARTS_WITH_FIELD.matcher(message).matches() ? "." : ": ";
+            throw new InvalidInputException(path + "." + name + separator + message, e);
+        }
+        validate(path, plan);
+        return plan;
+    }
+
+    /** The scenario is validated again, but by then the position in the written list is lost. */
+    private void validate(String path, FaultPlan plan) {
+        try {
+            plan.validate(scenario.cluster(), targets.roles(), behaviours);
+            ScenarioValidation.checkFaultTimes(plan.faults(), scenario.duration());
+        } catch (IllegalArgumentException e) {
+            throw new InvalidInputException(String.valueOf(e.getMessage()).replaceFirst("^faults\\[\\d+]", path), e);
+        }
+    }
+
+    private FaultPlan expand(FaultSyntax kind, ObjectNode fields) {
+        List<String> known = kind.fields();
+        fields.fieldNames().forEachRemaining(field -> {
+            if (!known.contains(field)) {
+                throw new IllegalArgumentException(unknown(field, fields, known));
+            }
+        });
+        String downtime = kind.downtime();
+        if (downtime != null) {
+            renameLasts(fields, downtime);
+        }
+        ObjectNode repetition = ScenarioTree.emptyObject();
+        for (String field : FaultSyntax.REPETITION) {
+            if (fields.hasNonNull(field)) {
+                repetition.set(field, fields.get(field));
+            }
+        }
+        fields.remove(FaultSyntax.REPETITION);
+        expandSides(fields);
+        FaultPlan once = kind.selectors().isEmpty() ? FaultPlan.of(bind(kind, fields)) : onSelected(kind, fields);
+        return repetition.isEmpty() ? once : repeated(kind, once, repetition);
+    }
+
+    private static void renameLasts(ObjectNode fields, String downtime) {
+        if (fields.hasNonNull(LASTS)) {
+            if (fields.hasNonNull(downtime)) {
+                throw new IllegalArgumentException(assignment(LASTS, fields) + " must not be set together with "
+                        + downtime + ", which means the same");
+            }
+            fields.set(downtime, fields.get(LASTS));
+        }
+        fields.remove(LASTS);
+    }
+
+    /** Replaces the regions at either end of a link by their replicas and clients. */
+    private void expandSides(ObjectNode fields) {
+        for (String field : FaultSyntax.NODE_LISTS) {
+            if (fields.hasNonNull(field)) {
+                fields.set(field, toTree(targets.read(field, fields.get(field), true)));
+            }
+        }
+        if (fields.get(GROUPS) instanceof ArrayNode groups) {
+            for (int i = 0; i < groups.size(); i++) {
+                String field = GROUPS + "[" + i + "]";
+                JsonNode group = groups.get(i);
+                groups.set(i, toTree(targets.read(field, group, true)));
+                // [0, 1] is more likely one group with its brackets missing than two groups
+                if (!group.isArray() && !targets.namesRegion(field, group)) {
+                    throw new IllegalArgumentException(field + "=" + group.asText() + " must be a list or a region");
+                }
+            }
+        }
+    }
+
+    private FaultPlan onSelected(FaultSyntax kind, ObjectNode fields) {
+        List<String> given =
+                kind.selectors().stream().filter(fields::hasNonNull).toList();
+        if (given.size() > 1) {
+            throw new IllegalArgumentException(
+                    assignment(given.get(1), fields) + " must not be set together with " + given.get(0));
+        }
+        String field = given.isEmpty() ? NODES : given.get(0);
+        JsonNode value = given.isEmpty() ? TextNode.valueOf(FaultTargets.ALL) : fields.get(field);
+        fields.remove(kind.selectors());
+        if (kind.type() == Fault.Overload.class) {
+            return FaultPlan.of(bind(
+                    kind, given.isEmpty() ? fields : fields.set(NODES, toTree(targets.read(field, value, false)))));
+        }
+        boolean isolates = kind.type() == LinkFault.Isolate.class;
+        List<NodeTarget> nodes = targets.read(field, value, isolates);
+        Quantities.requireNotEmpty(field, nodes);
+        if (kind.type() == FaultSyntax.RollingRestart.class) {
+            return rollingRestart(LockstepMapper.json().bind(fields, FaultSyntax.RollingRestart.class), nodes);
+        }
+        if (given.isEmpty()) {
+            throw new IllegalArgumentException("node is missing, must be a node id, a role or a list; or set region");
+        }
+        boolean isRegion = targets.namesRegion(field, value);
+        if (isolates && (isRegion || nodes.size() > 1)) {
+            return FaultPlan.of(isolateTogether(bind(kind, fields.put(NODE, 0)), nodes, isRegion));
+        }
+        return new FaultPlan(nodes.stream()
+                .map(node -> bind(kind, fields.set(NODE, toTree(node))))
+                .toList());
+    }
+
+    private Fault isolateTogether(Fault isolate, List<NodeTarget> nodes, boolean isRegion) {
+        int limit = isRegion ? scenario.cluster().size() : scenario.nodes();
+        LinkFault.Partition partition = Partitions.isolating(nodes, limit, isolate.at());
+        Duration lasts = isolate.window();
+        return lasts == null ? partition : partition.lasting(lasts);
+    }
+
+    private static FaultPlan rollingRestart(FaultSyntax.RollingRestart restart, List<NodeTarget> nodes) {
+        Faults.OnNodes inOrder = Faults.at(restart.at())
+                .nodes(nodes.stream().map(NodeTarget::toString).toArray(String[]::new));
+        return restart.graceful()
+                ? inOrder.rollingRestart(restart.downtime(), restart.gap())
+                : inOrder.inTurn(
+                        restart.downtime().plus(restart.gap()),
+                        node -> node.crash().lasting(restart.downtime()).withDisk(restart.disk()));
+    }
+
+    private FaultPlan repeated(FaultSyntax kind, FaultPlan once, ObjectNode fields) {
+        FaultSyntax.Repetition repetition = LockstepMapper.json().bind(fields, FaultSyntax.Repetition.class);
+        Duration end = scenario.duration();
+        Fault lastFault = once.faults().get(once.size() - 1);
+        Duration last = lastFault.at();
+        if (kind.type() == FaultSyntax.RollingRestart.class) {
+            Duration round = last.minus(once.faults().get(0).at()).plus(Objects.requireNonNull(lastFault.window()));
+            if (repetition.every().compareTo(round) <= 0) {
+                throw new IllegalArgumentException("every=" + DurationText.format(repetition.every())
+                        + " must be above " + DurationText.format(round) + ", the time that one round takes");
+            }
+        }
+        if (last.compareTo(end) >= 0) {
+            return once; // rejected by validation
+        }
+        Integer times = repetition.times();
+        if (times == null) {
+            Duration until = repetition.until();
+            return once.repeatedUntil(repetition.every(), until == null || until.compareTo(end) > 0 ? end : until);
+        }
+        Quantities.requirePositive("every", repetition.every());
+        long fitting = end.minus(last).minusNanos(1).dividedBy(repetition.every()) + 1;
+        if (times > fitting) {
+            throw new IllegalArgumentException("times=" + times + " must be at most " + fitting
+                    + " to start before the end of the run, duration=" + DurationText.format(end));
+        }
+        return once.repeated(repetition.every(), times);
+    }
+
+    private static Fault bind(FaultSyntax kind, ObjectNode fields) {
+        return (Fault) LockstepMapper.json().bind(fields, kind.type());
+    }
+
+    private static JsonNode toTree(Object value) {
+        return LockstepMapper.json().toTree(value);
+    }
+
+    private static String unknown(String field, JsonNode owner, List<String> known) {
+        return assignment(field, owner) + Suggestions.unknown(field, known).substring(field.length());
+    }
+
+    private static String assignment(String field, JsonNode owner) {
+        JsonNode value = owner.get(field);
+        return field + "=" + (value.isTextual() ? value.textValue() : value.toString());
+    }
+}

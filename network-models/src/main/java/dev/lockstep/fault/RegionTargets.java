@@ -1,0 +1,71 @@
+package dev.lockstep.fault;
+
+import dev.lockstep.data.Suggestions;
+import dev.lockstep.network.Topology;
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Cluster;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** The nodes of each region, as targets of faults. A zone is a region of the topology like any other. */
+@Internal
+public final class RegionTargets {
+
+    private static final String WILDCARD = "*";
+
+    private final Map<String, List<NodeTarget>> byRegion = new LinkedHashMap<>();
+
+    public RegionTargets(Topology topology, Cluster cluster) {
+        if (topology instanceof Topology.Regions regions) {
+            for (int node = 0; node < cluster.size(); node++) {
+                byRegion.computeIfAbsent(regions.regionOf(node, cluster), region -> new ArrayList<>())
+                        .add(NodeTarget.node(node));
+            }
+        }
+    }
+
+    /** The regions that have a node. */
+    public List<String> names() {
+        return List.copyOf(byRegion.keySet());
+    }
+
+    /** The replicas and clients of a region, or of all regions that match a prefix followed by {@code *}. May be empty. */
+    public List<NodeTarget> matching(String name) {
+        return byRegion.entrySet().stream()
+                .filter(region -> matches(name, region.getKey()))
+                .flatMap(region -> region.getValue().stream())
+                .sorted(Comparator.comparingInt(NodeTarget::id))
+                .toList();
+    }
+
+    /**
+     * Like {@link #matching}, but never empty.
+     *
+     * @param field where the name was given
+     * @throws IllegalArgumentException with the known regions
+     */
+    public List<NodeTarget> nodesIn(String field, String name) {
+        if (byRegion.isEmpty()) {
+            throw new IllegalArgumentException(
+                    field + "=" + name + " requires network.topology.regions: this network has no regions");
+        }
+        List<NodeTarget> nodes = matching(name);
+        if (nodes.isEmpty()) {
+            String hint = matching(name + WILDCARD).isEmpty() ? "" : "; " + name + "* selects all with that prefix";
+            throw new IllegalArgumentException(field + "=" + Suggestions.unknown(name, names()) + hint);
+        }
+        return nodes;
+    }
+
+    private static boolean matches(String name, String region) {
+        if (name.endsWith(WILDCARD)) {
+            String prefix = name.substring(0, name.length() - 1);
+            return region.toLowerCase(Locale.ROOT).startsWith(prefix.toLowerCase(Locale.ROOT));
+        }
+        return Suggestions.isSameName(name, region);
+    }
+}
