@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class EdnReader {
 
+    private static final int MAX_DEPTH = 200;
+
     private final String text;
+    private int depth;
     private int at;
     private int line;
 
@@ -72,7 +75,15 @@ final class EdnReader {
         if (!hasNext()) {
             throw wrong("unexpected end of input inside a value");
         }
-        char c = text.charAt(at);
+        if (++depth > MAX_DEPTH) {
+            throw wrong("values must not be nested more than " + MAX_DEPTH + " levels deep");
+        }
+        Object value = value(text.charAt(at));
+        depth--;
+        return value;
+    }
+
+    private @Nullable Object value(char c) {
         return switch (c) {
             case '[' -> items(']');
             case '(' -> items(')');

@@ -5,10 +5,7 @@ import dev.lockstep.check.Judgement;
 import dev.lockstep.data.InvalidInputException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,9 +16,10 @@ import org.jspecify.annotations.Nullable;
  * @param contradiction why the history is not linearizable, in words that name the operations and their lines; null if nothing
  *     was found
  * @param undecided what could not be decided, in words
+ * @param notes what was ignored or assumed
  */
 public record HistoryCheck(
-        String model, int operations, @Nullable String contradiction, List<String> undecided) {
+        String model, int operations, @Nullable String contradiction, List<String> undecided, List<String> notes) {
 
     /** The names of all models. */
     public static List<String> models() {
@@ -31,19 +29,38 @@ public record HistoryCheck(
     /**
      * Checks a file for linearizability.
      *
-     * @param modelName one of {@link #models}; null for the first that knows what the file speaks of
+     * @param modelName one of {@link #models}; null to infer it from the operations
+     * @param initial the initial value of every key, in EDN or JSON; null for the model's default
      * @param configurationLimit how much the search may look at before it gives up, for each object or key
      * @throws InvalidInputException naming the file, the line and what is wrong
      */
-    public static HistoryCheck of(Path file, @Nullable String modelName, int configurationLimit) {
+    public static HistoryCheck of(
+            Path file, @Nullable String modelName, @Nullable String initial, int configurationLimit) {
         HistoryModel<?, ?> named = modelName == null ? null : named(modelName);
+        Object initialValue = initial == null ? null : initialValue(initial);
         String text = HistoryBytes.read(file);
         try {
-            List<RecordedEvent> events = HistoryText.events(text);
-            HistoryModel<?, ?> model = named == null ? fitting(events) : named;
-            return check(model, events, configurationLimit);
+            HistoryNotes notes = new HistoryNotes();
+            List<RecordedEvent> events = HistoryText.events(text, notes);
+            if (!ModelInference.hasSteps(events)) {
+                events = IndependentKeys.separate(events, notes);
+            }
+            HistoryModel<?, ?> model = named == null ? ModelInference.infer(events) : named;
+            if (named == null) {
+                notes.add("model " + model.name() + " was inferred from the operations; --model selects another");
+            }
+            return check(model, EventOrder.of(events, notes), initialValue, configurationLimit, notes);
         } catch (InvalidInputException e) {
             throw new InvalidInputException(file + ": " + e.getMessage(), e);
+        }
+    }
+
+    private static @Nullable Object initialValue(String text) {
+        try {
+            return text.isEmpty() ? text : HistoryText.value(text);
+        } catch (InvalidInputException e) {
+            throw new InvalidInputException(
+                    "--initial " + text + " must be one EDN or JSON value, such as 0, \"a b\" or [1 2]", e);
         }
     }
 
@@ -55,24 +72,21 @@ public record HistoryCheck(
                         "--model " + name + " must be one of " + String.join(", ", models())));
     }
 
-    private static HistoryModel<?, ?> fitting(List<RecordedEvent> events) {
-        Set<String> functions =
-                events.stream().map(RecordedEvent::function).collect(Collectors.toCollection(LinkedHashSet::new));
-        return HistoryModel.all().stream()
-                .filter(model -> functions.stream().allMatch(function -> model.functionOf(function) != null))
-                .findFirst()
-                .orElseThrow(() -> new InvalidInputException("no model supports all of " + String.join(", ", functions)
-                        + "; --model must be one of " + String.join(", ", models())));
-    }
-
     private static <O, R> HistoryCheck check(
-            HistoryModel<O, R> model, List<RecordedEvent> events, int configurationLimit) {
-        RecordedHistory<O, R> history = RecordedHistory.of(model, events);
+            HistoryModel<O, R> model,
+            EventOrder order,
+            @Nullable Object initial,
+            int configurationLimit,
+            HistoryNotes notes) {
+        RecordedHistory<O, R> history = RecordedHistory.of(model, order, initial, notes);
         Judgement<O, R> judgement = history.judge(configurationLimit);
         Contradiction<O, R> contradiction = judgement.contradiction();
         List<String> undecided = new ArrayList<>();
-        if (!history.hasResponse()) {
+        if (!history.hasSuccess()) {
             undecided.add("no operation succeeded, so there is no response to check");
+        }
+        if (contradiction != null && initial == null && history.mayLackInitialValue(contradiction)) {
+            notes.add("the initial state is assumed to be empty; if it was not, set --initial");
         }
         for (Judgement.Open open : judgement.open()) {
             undecided.add(
@@ -80,6 +94,10 @@ public record HistoryCheck(
                             + open.configurations() + " steps; increase --limit");
         }
         return new HistoryCheck(
-                model.name(), history.size(), contradiction == null ? null : history.text(contradiction), undecided);
+                model.name(),
+                history.size(),
+                contradiction == null ? null : history.text(contradiction),
+                undecided,
+                notes.all());
     }
 }

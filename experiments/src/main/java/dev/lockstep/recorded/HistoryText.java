@@ -2,13 +2,21 @@ package dev.lockstep.recorded;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.lockstep.data.InvalidInputException;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.time.OffsetDateTime;
+import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +26,7 @@ final class HistoryText {
 
     /** As in {@code INFO  jepsen.util - 3 :invoke :read nil}, with whatever stands before the process. */
     private static final Pattern LOGGED =
-            Pattern.compile("(?:^|[\\s:])(\\d+|:nemesis)\\s+:(invoke|ok|fail|info)\\s+:([^\\s]+)(.*)$");
+            Pattern.compile("(?:^|[\\s:])(?!type\\s)\"?(\\w[\\w.-]*)\"?\\s+:(invoke|ok|fail|info)\\s+:([^\\s]+)(.*)$");
 
     private static final Pattern JSON_BEGIN = Pattern.compile("[\\s\\uFEFF\\[]*\\{\\s*(\"|\\})");
     private static final Pattern EDN_BEGIN = Pattern.compile("[\\s,\\uFEFF\\[(]*([{;]|#[\\w_{])");
@@ -38,16 +46,41 @@ final class HistoryText {
 
     private final List<RecordedEvent> events = new ArrayList<>();
 
-    private HistoryText() {}
+    private final Set<String> pending = new HashSet<>();
+    private final HistoryNotes notes;
+
+    private HistoryText(HistoryNotes notes) {
+        this.notes = notes;
+    }
+
+    /**
+     * Reads one value in JSON or EDN.
+     *
+     * @throws InvalidInputException if the text is not exactly one value
+     */
+    static @Nullable Object value(String text) {
+        try {
+            return normalized(JSON.readerFor(Object.class)
+                    .with(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                    .readValue(text));
+        } catch (JsonProcessingException notJson) {
+            EdnReader reader = new EdnReader(text, 1);
+            Object value = reader.next();
+            if (reader.hasNext()) {
+                throw new InvalidInputException("more than one value", notJson);
+            }
+            return normalized(value);
+        }
+    }
 
     /**
      * Reads all lines that tell of operations.
      *
      * @throws InvalidInputException naming the line, if something is wrong
      */
-    static List<RecordedEvent> events(String file) {
+    static List<RecordedEvent> events(String file, HistoryNotes notes) {
         String text = withoutFrame(file);
-        HistoryText history = new HistoryText();
+        HistoryText history = new HistoryText(notes);
         if (JSON_BEGIN.matcher(text).lookingAt()) {
             history.readJson(text);
         } else if (EDN_BEGIN.matcher(text).lookingAt()) {
@@ -74,15 +107,20 @@ final class HistoryText {
     }
 
     private void readJson(String text) {
+        int line = 1;
         try (MappingIterator<Map<String, @Nullable Object>> values =
                 JSON.readerForMapOf(Object.class).readValues(text)) {
             while (values.hasNextValue()) {
-                int line = values.getParser().currentTokenLocation().getLineNr();
+                line = values.getParser().currentTokenLocation().getLineNr();
                 Map<String, @Nullable Object> fields = values.nextValue();
+                if (fields == null) {
+                    throw new InvalidInputException("line " + line + ": must be an object, but is null");
+                }
                 add(line, fields);
             }
         } catch (JsonProcessingException e) {
-            throw new InvalidInputException("line " + e.getLocation().getLineNr() + ": " + e.getOriginalMessage(), e);
+            int at = e.getLocation() == null ? line : e.getLocation().getLineNr();
+            throw new InvalidInputException("line " + at + ": " + e.getOriginalMessage(), e);
         } catch (IOException e) {
             throw new IllegalStateException("unexpected I/O error while reading a string", e);
         }
@@ -113,23 +151,31 @@ final class HistoryText {
             number++;
             Matcher found = LOGGED.matcher(line.stripTrailing());
             if (found.find()) {
-                EdnReader rest = new EdnReader(found.group(4), number);
-                Object value = rest.hasNext() ? rest.next() : null;
-                RecordedEvent.Type type = RecordedEvent.Type.named(found.group(2));
-                if (type != null && !found.group(1).equals(":nemesis")) {
-                    boolean hasError = rest.hasNext();
-                    events.add(new RecordedEvent(
-                            number, type, found.group(1), found.group(3), null, value, null, hasError));
-                }
+                addLogged(number, found);
+            } else if (!line.isBlank()) {
+                notes.add(number, "ignored a log line that is not an operation");
             }
         }
     }
 
+    private void addLogged(int line, Matcher logged) {
+        Map<String, @Nullable Object> fields = new LinkedHashMap<>();
+        fields.put("process", logged.group(1));
+        fields.put("type", logged.group(2));
+        fields.put("f", logged.group(3));
+        if (!isNemesis(logged.group(1))) {
+            EdnReader rest = new EdnReader(logged.group(4), line);
+            fields.put("value", rest.hasNext() ? rest.next() : null);
+            fields.put("error", rest.hasNext() ? "logged" : null);
+        }
+        add(line, fields);
+    }
+
     private void add(int line, Map<String, @Nullable Object> fields) {
-        Object process = fields.get("process");
+        Object process = normalized(fields.get("process"));
         RecordedEvent.Type type = RecordedEvent.Type.named(fields.get("type"));
-        if (process instanceof String name && !name.matches("\\d+")) {
-            // the nemesis, which breaks things and asks for nothing
+        if (isNemesis(process)) {
+            notes.add(line, "ignored an event of the nemesis");
             return;
         }
         if (type == null) {
@@ -140,26 +186,62 @@ final class HistoryText {
             throw new InvalidInputException("line " + line + ": " + (process == null ? "process" : "f")
                     + " must be present; each line requires :type, :process and :f");
         }
+        String name = String.valueOf(process);
+        if (type == RecordedEvent.Type.INVOKE) {
+            pending.add(name);
+        } else if (!pending.remove(name) && type == RecordedEvent.Type.INFO) {
+            notes.add(line, "ignored an info event without an invocation");
+            return;
+        }
         events.add(new RecordedEvent(
                 line,
                 type,
-                String.valueOf(process),
-                String.valueOf(fields.get("f")),
-                fields.get("key"),
-                whole(fields.get("value")),
+                name,
+                String.valueOf(fields.get("f")).toLowerCase(Locale.ROOT),
+                normalized(fields.get("key")),
+                normalized(fields.get("value")),
                 // nothing that was found is told as an empty text
-                whole(fields.containsKey("found") && fields.get("found") == null ? "" : fields.get("found")),
-                fields.get("error") != null));
+                normalized(fields.containsKey("found") && fields.get("found") == null ? "" : fields.get("found")),
+                fields.get("error") != null,
+                time(line, fields.getOrDefault("time", fields.get("timestamp")))));
     }
 
-    /** Numbers from JSON come in several sizes. */
-    private static @Nullable Object whole(@Nullable Object value) {
+    private static boolean isNemesis(@Nullable Object process) {
+        return process instanceof String name && (name.equalsIgnoreCase("nemesis") || name.equals(":nemesis"));
+    }
+
+    /** A number in any unit, or an ISO 8601 timestamp in seconds. */
+    private @Nullable BigDecimal time(int line, @Nullable Object value) {
+        if (value == null) {
+            return null;
+        }
+        String text = String.valueOf(value);
+        try {
+            if (text.indexOf(':') < 0) {
+                return new BigDecimal(text);
+            }
+            OffsetDateTime time = OffsetDateTime.parse(text);
+            return BigDecimal.valueOf(time.toEpochSecond()).add(BigDecimal.valueOf(time.getNano(), 9));
+        } catch (NumberFormatException | DateTimeParseException e) {
+            notes.add(line, "ignored a time that is neither a number nor an ISO 8601 timestamp with a zone");
+            return null;
+        }
+    }
+
+    /** With each integer as a {@code Long}, so that 1 equals 1.0. */
+    private static @Nullable Object normalized(@Nullable Object value) {
         if (value instanceof Integer number) {
+            return number.longValue();
+        } else if (value instanceof Double number && Math.abs(number) < 0x1p53 && number % 1 == 0) {
             return number.longValue();
         } else if (value instanceof List<?> list) {
             List<@Nullable Object> items = new ArrayList<>();
-            list.forEach(item -> items.add(whole(item)));
+            list.forEach(item -> items.add(normalized(item)));
             return items;
+        } else if (value instanceof Map<?, ?> map) {
+            Map<Object, @Nullable Object> entries = new LinkedHashMap<>();
+            map.forEach((name, item) -> entries.put(name, normalized(item)));
+            return entries;
         }
         return value;
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.recorded;
 
+import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param value what is written, or was read
  * @param found the value that a compare-and-set found, if that is told
  * @param hasError whether an error is named; then an operation that failed did so for another reason than its condition
+ * @param time when it happened, in any unit; null if the line does not say
  */
 record RecordedEvent(
         int line,
@@ -21,7 +23,21 @@ record RecordedEvent(
         @Nullable Object key,
         @Nullable Object value,
         @Nullable Object found,
-        boolean hasError) {
+        boolean hasError,
+        @Nullable BigDecimal time) {
+
+    boolean isInvocation() {
+        return type == Type.INVOKE;
+    }
+
+    boolean isRead() {
+        return function.equals("read") || function.equals("get");
+    }
+
+    /** The same event with another key and value. */
+    RecordedEvent with(@Nullable Object newKey, @Nullable Object newValue) {
+        return new RecordedEvent(line, type, process, function, newKey, newValue, found, hasError, time);
+    }
 
     enum Type {
         /** The operation begins. */

@@ -12,6 +12,7 @@ import dev.lockstep.model.Call;
 import dev.lockstep.protocol.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -19,8 +20,11 @@ import org.jspecify.annotations.Nullable;
 /** The operations of a file in the words of a model, each with the lines where it begins and ends. */
 final class RecordedHistory<O, R> {
 
+    private static final List<String> CONDITIONAL = List.of("cas", "acquire");
+    private static final List<String> WRITES = List.of("write", "put");
+
     private final HistoryModel<O, R> model;
-    private final boolean isKeyed;
+    private final HistoryNotes notes;
     private final History<O, R> history = new History<>();
     /** By process: what it has under way. */
     private final Map<String, Open> open = new HashMap<>();
@@ -29,25 +33,36 @@ final class RecordedHistory<O, R> {
 
     private final List<Integer> ends = new ArrayList<>();
 
-    private boolean hasResponse;
+    /** The first operations establish the initial state; they are not in the file. */
+    private int setUpCount;
 
-    private RecordedHistory(HistoryModel<O, R> model, boolean isKeyed) {
+    private boolean hasSuccess;
+
+    private RecordedHistory(HistoryModel<O, R> model, HistoryNotes notes) {
         this.model = model;
-        this.isKeyed = isKeyed;
+        this.notes = notes;
     }
 
     /**
-     * Puts events together to operations.
+     * Pairs invocations with their completions.
      *
+     * @param initial the initial value of every key; null for the model's default
      * @throws InvalidInputException naming the line, if an event does not fit the model or those before it
      */
-    static <O, R> RecordedHistory<O, R> of(HistoryModel<O, R> model, List<RecordedEvent> events) {
-        RecordedHistory<O, R> recorded =
-                new RecordedHistory<>(model, !model.name().equals("multi-register") && isKeyed(events));
-        for (int time = 0; time < events.size(); time++) {
-            RecordedEvent event = events.get(time);
+    static <O, R> RecordedHistory<O, R> of(
+            HistoryModel<O, R> model, EventOrder order, @Nullable Object initial, HistoryNotes notes) {
+        RecordedHistory<O, R> recorded = new RecordedHistory<>(model, notes);
+        try {
+            recorded.setUp(order.events(), initial);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidInputException(
+                    "--initial " + initial + " " + e.getMessage() + " with model " + model.name(), e);
+        }
+        int[] ticks = order.ticks();
+        for (int i = 0; i < ticks.length; i++) {
+            RecordedEvent event = order.events().get(i);
             try {
-                recorded.add(time, event);
+                recorded.add(recorded.setUpCount + ticks[i], event);
             } catch (IllegalArgumentException e) {
                 throw new InvalidInputException("line " + event.line() + ": " + e.getMessage(), e);
             }
@@ -55,56 +70,83 @@ final class RecordedHistory<O, R> {
         return recorded;
     }
 
-    /**
-     * Whether values are pairs of a key and what is meant for it, as Jepsen has it where keys are independent. An unkeyed
-     * read asks with nil, and an unkeyed write has one value.
-     */
-    private static boolean isKeyed(List<RecordedEvent> events) {
-        boolean isKeyed = false;
+    private void setUp(List<RecordedEvent> events, @Nullable Object initial) {
+        Map<@Nullable Object, List<RecordedEvent>> byKey = new LinkedHashMap<>();
+        Map<String, List<RecordedEvent>> byProcess = new HashMap<>();
         for (RecordedEvent event : events) {
-            boolean isPair = event.value() instanceof List<?> pair && pair.size() == 2;
-            boolean isCompareAndSet = event.function().startsWith("c");
-            if (event.type() == RecordedEvent.Type.INVOKE) {
-                if (event.key() != null || event.function().equals("txn") || (!isPair && !isCompareAndSet)) {
-                    return false;
-                }
-                boolean hasInnerPair = event.value() instanceof List<?> pair && pair.get(1) instanceof List<?>;
-                if (isCompareAndSet && !hasInnerPair) {
-                    return false;
-                }
-                isKeyed = true;
+            // a completion need not repeat the key
+            if (event.isInvocation()) {
+                byProcess.put(event.process(), byKey.computeIfAbsent(event.key(), key -> new ArrayList<>()));
             }
+            byProcess
+                    .computeIfAbsent(event.process(), process -> new ArrayList<>())
+                    .add(event);
         }
-        return isKeyed;
+        byKey.forEach((key, own) -> {
+            for (Call call : model.translation().setUp(key, initial, own)) {
+                int id = setUpCount++;
+                history.invoke(id, 0, id, model.translation().operation(call));
+                history.ok(id, id, model.translation().result(call, Answer.DONE));
+                operations.add(new Open(id, 0, "", call));
+                ends.add(0);
+            }
+        });
     }
 
-    /** Whether any operation returned a result. */
-    boolean hasResponse() {
-        return hasResponse;
+    /** Whether any operation completed with {@code ok}. */
+    boolean hasSuccess() {
+        return hasSuccess;
     }
 
     private void add(int time, RecordedEvent event) {
-        if (event.type() == RecordedEvent.Type.INVOKE) {
+        if (event.isInvocation()) {
             begin(time, event);
             return;
         }
         Open begun = open.remove(event.process());
         if (begun == null) {
-            if (event.type() == RecordedEvent.Type.INFO) {
-                return;
-            }
             throw new IllegalArgumentException(
                     "process=" + event.process() + " must have a pending invocation to complete");
         }
+        requireSameOperation(begun, event);
         ends.set(begun.id, event.line());
-        if (event.type() == RecordedEvent.Type.OK) {
-            history.ok(begun.id, time, result(begun, event, true));
-            hasResponse = true;
-        } else if (event.type() == RecordedEvent.Type.INFO) {
+        if (event.type() == RecordedEvent.Type.INFO) {
             history.unknown(begun.id);
-        } else if (tellsOfCondition(begun, event)) {
+        } else if (event.type() == RecordedEvent.Type.FAIL) {
+            fail(time, begun, event);
+        } else if (Boolean.FALSE.equals(event.value()) && CONDITIONAL.contains(begun.call.function())) {
+            notes.add(event.line(), "an ok " + begun.call.function() + " with the value false is read as failed");
+            fail(time, begun, event.with(event.key(), null));
+        } else {
+            history.ok(begun.id, time, result(begun, event, true));
+            hasSuccess = true;
+        }
+    }
+
+    private void requireSameOperation(Open begun, RecordedEvent event) {
+        Call call = begun.call;
+        if (!call.function().equals(model.functionOf(event.function()))) {
+            throw new IllegalArgumentException("f=" + event.function() + " must be " + call.function()
+                    + ", as in the invocation on line " + begun.line);
+        }
+        if (event.type() != RecordedEvent.Type.OK) {
+            // the value of a failure may be an error, such as [:timeout 5]
+            return;
+        }
+        if (event.key() != null && !event.key().equals(call.object())) {
+            throw new IllegalArgumentException("key=" + event.key() + " must be " + call.object()
+                    + ", as in the invocation on line " + begun.line);
+        }
+        if (WRITES.contains(call.function())
+                && event.value() != null
+                && !event.value().equals(call.argument())) {
+            notes.add(event.line(), "a write completes with another value than it was invoked with, which is ignored");
+        }
+    }
+
+    private void fail(int time, Open begun, RecordedEvent event) {
+        if (tellsOfCondition(begun, event)) {
             history.ok(begun.id, time, result(begun, event, false));
-            hasResponse = true;
         } else {
             history.fail(begun.id, time);
         }
@@ -122,10 +164,7 @@ final class RecordedHistory<O, R> {
             throw new IllegalArgumentException("f=" + event.function() + " must be one of "
                     + String.join(", ", model.functions()) + " with model " + model.name());
         }
-        Call call = new Call(
-                function,
-                isKeyed ? ((List<?>) value(event)).get(0) : event.key(),
-                isKeyed ? inner(event) : event.value());
+        Call call = new Call(function, event.key(), event.value());
         Open begun = new Open(operations.size(), event.line(), event.process(), call);
         history.invoke(begun.id, 0, time, model.translation().operation(call));
         operations.add(begun);
@@ -133,18 +172,9 @@ final class RecordedHistory<O, R> {
         open.put(event.process(), begun);
     }
 
-    private static Object value(RecordedEvent event) {
-        Object value = event.value();
-        return value == null ? List.of() : value;
-    }
-
-    private static @Nullable Object inner(RecordedEvent event) {
-        return event.value() instanceof List<?> pair && pair.size() == 2 ? pair.get(1) : event.value();
-    }
-
     private R result(Open begun, RecordedEvent event, boolean applied) {
         boolean isCompareAndSet = begun.call.function().equals("cas");
-        Object value = isCompareAndSet ? event.found() : isKeyed ? inner(event) : event.value();
+        Object value = isCompareAndSet ? event.found() : event.value();
         return model.translation().result(begun.call, new Answer(applied, value));
     }
 
@@ -153,7 +183,7 @@ final class RecordedHistory<O, R> {
      * store has to say which value.
      */
     private boolean tellsOfCondition(Open begun, RecordedEvent event) {
-        Object value = isKeyed ? inner(event) : event.value();
+        Object value = event.value();
         return begun.call.function().equals("cas")
                 && !event.hasError()
                 && (value == null || value.equals(begun.call.argument()))
@@ -162,7 +192,7 @@ final class RecordedHistory<O, R> {
 
     /** Number of operations. */
     int size() {
-        return operations.size();
+        return operations.size() - setUpCount;
     }
 
     /** Checks the history with a bound for the search. */
@@ -182,11 +212,25 @@ final class RecordedHistory<O, R> {
                 + (words.isEmpty() ? "every order was tried, and the longest linearizable prefix ends here" : words);
     }
 
+    /** Whether the contradiction is a result that no operation has as its argument, as an initial value would be. */
+    boolean mayLackInitialValue(Contradiction<O, R> contradiction) {
+        String answer = answer(contradiction.unexplained());
+        return !answer.equals("null")
+                && operations.stream().noneMatch(other -> answer.equals(String.valueOf(other.call.argument())));
+    }
+
+    private String answer(Entry<O, R> entry) {
+        R result = entry.result();
+        return result instanceof Answer told ? String.valueOf(told.value()) : valueOf(result);
+    }
+
     private String name(Entry<O, R> entry) {
         Open begun = operations.get((int) entry.id());
+        if (begun.id < setUpCount) {
+            return "the initial \"" + begun.call + "\"";
+        }
         int end = ends.get(begun.id);
-        R result = entry.result();
-        String answer = result instanceof Answer told ? String.valueOf(told.value()) : valueOf(result);
+        String answer = answer(entry);
         String lines = end == 0 ? "line " + begun.line : "lines " + begun.line + " and " + end;
         return "\"" + begun.call + "\" of process " + begun.process
                 + (answer.equals("null") || answer.equals(String.valueOf(begun.call.argument()))

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.zip.GZIPOutputStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -97,7 +98,7 @@ class HistoryCheckTest {
                 (STALE + "; caf\u00e9").getBytes(StandardCharsets.ISO_8859_1),
                 packed.toByteArray())) {
             Path file = Files.write(folder.resolve("history"), bytes);
-            assertThat(HistoryCheck.of(file, null, 1_000).contradiction()).isNotNull();
+            assertThat(HistoryCheck.of(file, null, null, 1_000).contradiction()).isNotNull();
         }
     }
 
@@ -127,7 +128,7 @@ class HistoryCheckTest {
             """;
         assertThat(isLinearizable(steps)).isTrue();
         assertThat(isLinearizable(steps.replace("[:r y 1]", "[:r y 2]"))).isFalse();
-        assertThat(HistoryCheck.of(save(steps.replace(":txn", ":read")), "multi-register", 100)
+        assertThat(HistoryCheck.of(save(steps.replace(":txn", ":read")), "multi-register", null, 100)
                         .contradiction())
                 .isNull();
     }
@@ -160,9 +161,9 @@ class HistoryCheckTest {
         refused("{\"process\": 1, \"type\": \"invoke\", \"f\": }", "line 1: ");
         refused("nothing\nof the kind", "no operations found");
         refused("", "no operations found");
-        assertThatThrownBy(() -> HistoryCheck.of(save(STALE), "mutex", 10))
+        assertThatThrownBy(() -> HistoryCheck.of(save(STALE), "mutex", null, 10))
                 .hasMessageContaining("line 1: f=write must be one of acquire, release with model mutex");
-        assertThatThrownBy(() -> HistoryCheck.of(save(STALE), "lock", 10))
+        assertThatThrownBy(() -> HistoryCheck.of(save(STALE), "lock", null, 10))
                 .hasMessageContaining("--model lock must be one of cas-register, register, key-value");
     }
 
@@ -178,6 +179,106 @@ class HistoryCheckTest {
         }
     }
 
+    @Test
+    void onlyTheNemesisIsIgnoredAndThatIsNoted() {
+        String named = STALE.replace(":process 1", ":process :reader");
+        String log =
+                named.replaceAll("\\{:process (\\S+), :type (\\S+), :f (\\S+), :value (\\w+)}", "INFO - $1 $2 $3 $4");
+        assertThat(check(named).contradiction()).contains("process reader");
+        assertThat(check(log).contradiction()).contains("process reader");
+        String faults = "{:process :nemesis :type :info :f :start}\n{:process :chaos :type :info :f :kill}\n";
+        assertThat(check(faults + CURRENT).notes())
+                .contains(
+                        "ignored an event of the nemesis (line 1)",
+                        "ignored an info event without an invocation (line 2)");
+    }
+
+    @Test
+    void valuesDecideBetweenModelsWithTheSameFunctions() {
+        assertVerdicts("counter", null, "add 3 3; add 3 3; read nil %s", "6", "3");
+        assertVerdicts("counter", null, "add [k 3] [k 3]; read [j nil] [j nil]; read [k nil] [k %s]", "3.0", "4");
+        assertVerdicts("counter", null, "inc 5 5; dec 2 2; inc nil nil; read nil %s", "4", "1");
+        assertVerdicts("set", null, "add 3 3; add 3 3; read nil %s", "#{3}", "#{}");
+        assertVerdicts("multi-register", null, "write {x,1} nil; write {y,2} nil; read nil %s", "{x,1,y,2}", "{x,2}");
+        assertVerdicts("key-value", null, "get nil \"\"; put a a; get nil %s", "a", "\"\"");
+    }
+
+    @Test
+    void aTransactionThatReadsNilAfterAWriteIsAViolation() {
+        assertVerdicts("multi-register", null, "txn [[w,x,1]] [[w,x,1]]; txn [[r,%1$s,nil]] [[r,%1$s,nil]]", "y", "x");
+    }
+
+    @Test
+    void everyKeyStartsWithTheInitialValue() {
+        assertVerdicts("cas-register", "7", "read [a nil] [a 7]; read [b nil] [b %s]", "7", "nil");
+        assertVerdicts("cas-register", "7", "write 1 1; read nil %s", "1", "7");
+        assertVerdicts("key-value", "a", "append b b; get nil %s", "ab", "b");
+        assertVerdicts("counter", "10", "add 1 1; read nil %s", "11", "1");
+        assertVerdicts("set", "[1 2]", "add 3 3; read nil %s", "[3,2,1]", "[3]");
+        assertVerdicts("queue", "[1, 2]", "enqueue 3 3; dequeue nil %s", "1", "2");
+        assertVerdicts("multi-register", "{\"x\": 4}", "txn [[r,x,nil]] [[r,x,%s]]", "4", "nil");
+        assertThat(check(sequential("read nil 7")).notes()).anyMatch(note -> note.contains("--initial"));
+        assertThatThrownBy(() -> HistoryCheck.of(save(sequential("inc nil nil")), null, "x", 10))
+                .hasMessageContaining("--initial x must be an integer with model counter");
+        assertThatThrownBy(() -> HistoryCheck.of(save(STALE), null, "[1", 10))
+                .hasMessageContaining("--initial [1 must be one EDN or JSON value");
+    }
+
+    @Test
+    void timesThatContradictTheLinesDefineTheOrder() {
+        String joined = """
+            {:process 0 :type :invoke :f :read :time %d}
+            {:process 0 :type :ok :f :read :value nil :time %d}
+            {:process 1 :type :invoke :f :write :value 1 :time 10}
+            {:process 1 :type :ok :f :write :value 1 :time 20}
+            """;
+        HistoryCheck stale = check(joined.formatted(21, 30));
+        assertThat(stale.contradiction()).isNotNull();
+        assertThat(stale.notes()).anyMatch(note -> note.contains("ordered by time"));
+        assertThat(isLinearizable(joined.formatted(20, 30))).isTrue();
+        refused(joined.formatted(30, 21), "line 2: time must not be before that on line 1");
+        refused(joined.formatted(21, 30).replace(":time 20", ""), "line 4: time must be present");
+    }
+
+    @Test
+    void aHistoryOfFailedComparisonsIsUndecided() {
+        assertThat(check(sequential("cas [1,2] [1,2]").replace(":ok", ":fail")).undecided())
+                .isNotEmpty();
+        assertThat(isLinearizable(sequential("write 1 1; cas [2,3] false; read nil 1")))
+                .isTrue();
+    }
+
+    @Test
+    void malformedOperationsAreRejectedWithTheirLine() {
+        refused(sequential("cas [4] [4]"), "line 1: argument=[4] of cas must be a list of two values");
+        refused(sequential("read [a nil] [b 1]"), "line 2: key=b must be a");
+        refused(sequential("read [a nil] [a nil]; write 1 1"), "line 3: value=1 must be [key value]");
+        refused(sequential("txn [[r,x,nil]] [[r,x]]"), "line 2: argument=[[r, x]] of txn must be a list of steps");
+        refused(sequential("inc 1.5 1.5"), "line 1: value=1.5 of inc must be an integer");
+        refused(sequential("add 1 1; read nil x"), "line 4: value=x of read must be a collection");
+        refused(STALE.replace(":ok, :f :read", ":ok, :f :write"), "line 6: f=write must be read");
+        refused("{:value " + "[".repeat(50_000), "line 1: values must not be nested");
+        refused("{\"value\": " + "[".repeat(50_000), "line 1: ");
+    }
+
+    private void assertVerdicts(String model, @Nullable String initial, String operations, String right, String wrong) {
+        HistoryCheck valid = HistoryCheck.of(save(sequential(operations.formatted(right))), null, initial, 1_000);
+        assertThat(valid)
+                .extracting(HistoryCheck::model, HistoryCheck::contradiction, HistoryCheck::operations)
+                .containsExactly(model, null, operations.split(";", -1).length);
+        assertThat(HistoryCheck.of(save(sequential(operations.formatted(wrong))), null, initial, 1_000)
+                        .contradiction())
+                .as(operations)
+                .isNotNull();
+    }
+
+    /** One process that runs operations of the form {@code function argument result}, separated by semicolons. */
+    private static String sequential(String operations) {
+        return operations.replaceAll(
+                "(\\w+) (\\[\\w \\S+]|\\S+) ([^;]+);? ?",
+                "{:process 0 :type :invoke :f :$1 :value $2}\n{:process 0 :type :ok :f :$1 :value $3}\n");
+    }
+
     private void refused(String text, String message) {
         assertThatThrownBy(() -> check(text))
                 .isInstanceOf(InvalidInputException.class)
@@ -190,7 +291,7 @@ class HistoryCheckTest {
     }
 
     private HistoryCheck check(String text) {
-        return HistoryCheck.of(save(text), null, 1_000_000);
+        return HistoryCheck.of(save(text), null, null, 1_000_000);
     }
 
     private Path save(String text) {

@@ -31,8 +31,14 @@ public final class CheckCommand extends Subcommand {
             names = "--model",
             paramLabel = "MODEL",
             description = "Sequential model: register, cas-register, key-value, mutex, queue, set, counter or"
-                    + " multi-register. Default: the first that supports all operations.")
+                    + " multi-register. Default: inferred from the operations.")
     private @Nullable String model;
+
+    @Option(
+            names = "--initial",
+            paramLabel = "VALUE",
+            description = "Initial value of every key, in EDN or JSON, such as 0 or [1 2]. Default: nil, 0 or empty.")
+    private @Nullable String initial;
 
     @Option(names = "--limit", paramLabel = "N", description = "Maximum search steps per key. Default: 5000000.")
     private int limit = 5_000_000;
@@ -47,7 +53,7 @@ public final class CheckCommand extends Subcommand {
     @Override
     protected int execute() {
         OptionValues.requirePositive("--limit", limit);
-        HistoryCheck check = HistoryCheck.of(file, model, limit);
+        HistoryCheck check = HistoryCheck.of(file, model, initial, limit);
         session.print(() -> check, out -> print(check, out));
         boolean isUndecided = !check.undecided().isEmpty();
         return check.contradiction() != null || (strict && isUndecided) ? ExitCode.FAILED : ExitCode.HELD;
@@ -55,6 +61,7 @@ public final class CheckCommand extends Subcommand {
 
     private static void print(HistoryCheck check, PrintStream out) {
         out.println(check.operations() + " operations, model " + check.model());
+        check.notes().forEach(note -> out.println("note: " + note));
         check.undecided().forEach(part -> out.println("undecided: " + part));
         if (check.contradiction() != null) {
             out.println("NOT LINEARIZABLE: " + check.contradiction());
