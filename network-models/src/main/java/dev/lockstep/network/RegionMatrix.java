@@ -11,6 +11,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
@@ -36,8 +37,10 @@ public final class RegionMatrix {
     private final RegionNames names;
     private final List<String> regions;
     private final SortedMap<String, RoundTrip> roundTrips;
+    private final List<String> notes;
 
-    RegionMatrix(String source, RegionNames names, SortedMap<String, RoundTrip> roundTrips) {
+    RegionMatrix(String source, RegionNames names, SortedMap<String, RoundTrip> roundTrips, List<String> notes) {
+        this.notes = notes;
         this.source = source;
         this.names = names;
         this.roundTrips = roundTrips;
@@ -115,6 +118,22 @@ public final class RegionMatrix {
         nameOf(path, region);
     }
 
+    /** What was ignored or assumed in reading the table, and in finding these regions in it. */
+    List<String> notes(List<String> spellings) {
+        List<String> all = new ArrayList<>(notes);
+        for (String spelling : new TreeSet<>(spellings)) {
+            String name = names.find(spelling);
+            if (name != null && names.isNew(spelling)) {
+                all.add("region " + spelling + " is read as " + name + " (" + description() + ")");
+            }
+        }
+        return all;
+    }
+
+    private String description() {
+        return source.equals(Resource.NAME) ? "built-in AWS measurements; set csv for other regions" : source;
+    }
+
     /** Whether this way was measured, and not only the way back, or nothing. */
     boolean isMeasured(String from, String to) {
         return roundTrips.containsKey(key(nameOf("region", from), nameOf("region", to)));
@@ -126,8 +145,8 @@ public final class RegionMatrix {
         }
         String name = names.find(region);
         if (name == null || Collections.binarySearch(regions, name) < 0) {
-            throw new InvalidInputException(
-                    path + "=" + region + " must be one of " + String.join(", ", regions) + " (" + source + ")");
+            throw new InvalidInputException(path + "=" + region + (name == null ? "" : " has no measurements, and")
+                    + " must be one of " + String.join(", ", regions) + " (" + description() + ")");
         }
         return name;
     }

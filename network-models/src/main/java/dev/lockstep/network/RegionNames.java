@@ -12,12 +12,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds regions under the names that clouds and people give them: {@code us-east-1}, {@code us_east_1},
  * {@code us-east-1 (N. Virginia)} and {@code US East (N. Virginia)} are one region, and so are {@code East US} and
- * {@code eastus}. The first spelling that is added is the region's name.
+ * {@code eastus}. The first spelling that is added is the region's name. Google Cloud's {@code us-east1} and
+ * Azure's {@code Canada Central} are not the AWS regions that they resemble.
  */
 final class RegionNames {
 
     private static final Pattern WITH_BRACKETS = Pattern.compile("([^()]*)\\(([^()]*)\\)");
     private static final Pattern CODE = Pattern.compile("[a-z]+(-[a-z]+)+-?\\d+");
+    private static final Pattern GOOGLE_CODE = Pattern.compile("[a-z]+-[a-z]+\\d+");
+    /** Azure's names that differ from those of AWS only in the brackets. */
+    private static final List<String> AZURE = List.of("canadacentral", "mexicocentral");
     /** The names that AWS gives its regions, as in the tables of its documentation. */
     private static final List<String> AWS = List.of(
             "af-south-1=Africa (Cape Town)",
@@ -99,14 +103,21 @@ final class RegionNames {
             return known;
         }
         String similar = byLetters.get(key.replace("-", ""));
-        return similar == null || similar.isEmpty() ? null : similar;
+        return similar == null || similar.isEmpty() || areOfDifferentClouds(key, key(similar)) ? null : similar;
+    }
+
+    private static boolean areOfDifferentClouds(String key, String other) {
+        return CODE.matcher(key).matches()
+                && CODE.matcher(other).matches()
+                && GOOGLE_CODE.matcher(key).matches()
+                        != GOOGLE_CODE.matcher(other).matches();
     }
 
     /** What spellings of one region have in common, and those of others do not: its code if it has one. */
     static String key(String spelling) {
         String plain = plain(spelling);
         String aws = AWS_CODES.get(letters(plain));
-        if (aws != null) {
+        if (aws != null && (plain.contains("(") || !AZURE.contains(letters(plain)))) {
             return aws;
         }
         Matcher brackets = WITH_BRACKETS.matcher(plain);

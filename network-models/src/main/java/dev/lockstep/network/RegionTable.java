@@ -1,6 +1,7 @@
 package dev.lockstep.network;
 
 import dev.lockstep.data.Column;
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.NamedText;
 import dev.lockstep.data.Numerals;
 import dev.lockstep.data.Table;
@@ -8,14 +9,19 @@ import dev.lockstep.network.RegionMatrix.RoundTrip;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads measurements between regions: a list with a line for each pair, or a grid with a row and a column for each region,
- * whose cells are medians of round trips in milliseconds, from the region of the row to that of the column.
+ * whose cells are medians of round trips, from the region of the row to that of the column.
  */
 final class RegionTable {
 
@@ -25,7 +31,8 @@ final class RegionTable {
     private static final List<String> MEDIAN = List.of("rtt_p50", "p50", "rtt_median", "median", "rtt");
     private static final List<String> P90 = List.of("rtt_p90", "p90");
     /** What people write where nothing was measured. */
-    private static final List<String> NOTHING = List.of("", "-", "\u2013", "\u2014", "n/a", "N/A");
+    private static final List<String> NOTHING =
+            List.of("", "-", "--", "\u2013", "\u2014", "?", "x", "n/a", "#n/a", "na", "nan", "null", "none");
 
     private static final String RULE = "must be the columns " + RegionMatrix.COLUMNS
             + " (the last is optional), or the header of a matrix with one column and one row per region";
@@ -33,28 +40,33 @@ final class RegionTable {
     private static final BigDecimal LONGEST_NANOS = new BigDecimal("1e15");
     private static final long NANOS_PER_MILLI = 1_000_000;
 
-    private final Table table;
     private final RegionNames names = new RegionNames();
     private final SortedMap<String, RoundTrip> trips = new TreeMap<>();
     private final SortedMap<String, Integer> lines = new TreeMap<>();
+    private final Set<String> notes = new LinkedHashSet<>();
+    private final List<Integer> zeros = new ArrayList<>();
+    private final List<Integer> withoutP90 = new ArrayList<>();
 
-    private RegionTable(Table table) {
-        this.table = table;
-    }
+    private RegionTable() {}
 
     /** Reads all measurements; errors as {@link RegionMatrix#parse}. */
     static RegionMatrix parse(NamedText text) {
-        Table table = Table.open(text, (columns, below) -> isList(columns) || isGrid(columns, below), RULE);
-        RegionTable reader = new RegionTable(table);
-        if (isList(table.columns())) {
-            reader.readList();
-        } else {
-            reader.readGrid();
+        List<Table> tables = Table.openAll(
+                text, (columns, below) -> isList(columns) || RegionGrid.find(columns, below) != null, RULE);
+        RegionTable reader = new RegionTable();
+        for (Table table : tables) {
+            if (isList(table.columns())) {
+                reader.readList(table);
+            } else {
+                reader.readGrid(table);
+            }
         }
         if (reader.trips.isEmpty()) {
-            throw table.refusedColumns("has only a header, but must have a line for each pair of regions");
+            throw tables.get(0).refusedColumns("has no measurements, but must have a line for each pair of regions");
         }
-        return new RegionMatrix(text.source(), reader.names, reader.trips);
+        reader.noteLines(reader.zeros, "a time of 0 between two regions is read as not measured");
+        reader.noteLines(reader.withoutP90, "a pair without a p90 has a constant delay");
+        return new RegionMatrix(text.source(), reader.names, reader.trips, List.copyOf(reader.notes));
     }
 
     private static boolean isList(List<Column> columns) {
@@ -65,129 +77,142 @@ final class RegionTable {
         return columns.stream().anyMatch(column -> names.contains(column.base()));
     }
 
-    /** Whether there is a column with the regions of the rows. */
-    private static boolean isGrid(List<Column> columns, List<Table.Row> below) {
-        return rowNames(columns, below) >= 0;
-    }
-
-    /** The first column whose cells are the names of most of the others; -1 if there is none. */
-    private static int rowNames(List<Column> columns, List<Table.Row> below) {
-        if (columns.size() < 2 || columns.stream().anyMatch(column -> isNumber(column.name()))) {
-            return -1;
-        }
-        for (int index = 0; index < columns.size(); index++) {
-            int at = index;
-            RegionNames rows = new RegionNames();
-            below.stream()
-                    .filter(row -> row.cells().size() > at)
-                    .map(row -> row.cells().get(at))
-                    .filter(cell -> !cell.isEmpty() && !isNumber(cell))
-                    .forEach(rows::add);
-            List<Column> regions = regions(columns, at);
-            long found = regions.stream()
-                    .filter(column -> rows.find(column.name()) != null)
-                    .count();
-            if (found > 0 && 2 * found >= regions.size()) {
-                return index;
-            }
-        }
-        return -1;
-    }
-
-    private static boolean isNumber(String name) {
-        return name.matches("[\\d.,]+");
-    }
-
-    private static List<Column> regions(List<Column> columns, int rowNames) {
-        return columns.stream()
-                .filter(column -> column.index() != rowNames && !column.name().isEmpty())
-                .toList();
-    }
-
-    private void readList() {
-        Column from = required(FROM);
-        Column to = required(TO);
-        Column median = required(MEDIAN);
-        Column p90 = table.column(P90);
-        List<Column> times = p90 == null ? List.of(median) : List.of(median, p90);
-        Numerals numerals = Numerals.of(table, times);
+    private void readList(Table list) {
+        Column from = Objects.requireNonNull(list.column(FROM));
+        Column to = Objects.requireNonNull(list.column(TO));
+        Column median = Objects.requireNonNull(list.column(MEDIAN));
+        Column p90 = list.column(P90);
+        List<Column> read =
+                Stream.of(from, to, median, p90).filter(Objects::nonNull).toList();
+        Table table = list.withHashRows(
+                RegionTable::hasNumber, row -> read.stream().noneMatch(column -> column.index() == 0));
+        noteIgnored(table, read);
+        Numerals numerals = Numerals.of(table, read.subList(2, read.size()));
+        long assumed = median.unitNanos() != 0 ? median.unitNanos() : NANOS_PER_MILLI;
+        Times medians = new Times(table, numerals, median, median.unitNanos(), assumed);
+        Times p90s = p90 == null ? null : new Times(table, numerals, p90, p90.unitNanos(), assumed);
         for (Table.Row row : table) {
             String there = row.cells().get(from.index());
             String back = row.cells().get(to.index());
             if (there.isEmpty() || back.isEmpty()) {
                 throw table.refused(row, "must name two regions");
             }
-            add(row, there, back, median, p90, numerals);
+            add(row, names.add(there), names.add(back), medians, p90s);
         }
     }
 
-    private Column required(List<String> wanted) {
-        Column column = table.column(wanted);
-        if (column == null) {
-            throw table.refusedColumns(RULE);
-        }
-        return column;
-    }
-
-    private void readGrid() {
+    private void readGrid(Table matrix) {
+        RegionNames header = new RegionNames();
+        matrix.columns().forEach(column -> header.add(column.name()));
+        Table table = matrix.withHashRows(
+                RegionTable::hasNumber, row -> !header.isNew(row.cells().get(0)));
         List<Table.Row> rows = new ArrayList<>();
         table.forEach(rows::add);
-        int rowNames = rowNames(table.columns(), rows);
-        List<Column> regions = regions(table.columns(), rowNames).stream()
-                .filter(column -> rows.stream().anyMatch(row -> isRegion(column, row, rowNames)))
-                .toList();
-        RegionNames known = new RegionNames();
-        for (Column column : regions) {
-            if (!known.isNew(column.name())) {
+        RegionGrid grid = RegionGrid.find(table.columns(), rows);
+        if (grid == null) {
+            throw table.refusedColumns(RULE);
+        }
+        List<Column> columns = grid.destinations();
+        noteIgnored(
+                table,
+                Stream.concat(Stream.of(grid.sources()), columns.stream()).toList());
+        for (Table.Row row : rows) {
+            if (grid.source(row).isEmpty()) {
+                throw table.refused(row, "must name a region");
+            }
+        }
+        Numerals numerals = Numerals.of(table, columns);
+        RegionNames seen = new RegionNames();
+        for (Column column : columns) {
+            String to = grid.destination(column);
+            if (!seen.isNew(to)) {
                 throw table.refusedColumns("must not repeat the column for " + column.name());
             }
-            known.add(column.name());
-        }
-        Numerals numerals = Numerals.of(table, regions);
-        for (Table.Row row : rows) {
-            String from = row.cells().get(rowNames);
-            if (known.isNew(from)) {
-                throw table.refused(row, "must name a region from the header, but has " + from);
-            }
-            for (Column column : regions) {
-                if (!NOTHING.contains(row.cells().get(column.index()))) {
-                    add(row, from, column.name(), column, null, numerals);
-                }
-            }
+            seen.add(to);
+            Times medians = new Times(table, numerals, column, grid.unitNanos(column), NANOS_PER_MILLI);
+            rows.forEach(row -> add(row, names.add(grid.source(row)), names.add(to), medians, null));
         }
     }
 
-    /** Whether a row shows that a column is a region, and no remark: it has the name, or a time. */
-    private static boolean isRegion(Column column, Table.Row row, int rowNames) {
-        String cell = row.cells().get(column.index());
-        return RegionNames.key(row.cells().get(rowNames)).equals(RegionNames.key(column.name()))
-                || (!cell.isEmpty() && Character.isDigit(cell.charAt(0)));
+    private static boolean hasNumber(Table.Row row) {
+        return row.cells().stream().anyMatch(cell -> !cell.isEmpty() && Character.isDigit(cell.charAt(0)));
     }
 
-    private void add(Table.Row row, String there, String back, Column median, @Nullable Column p90, Numerals numerals) {
-        String from = names.add(there);
-        String to = names.add(back);
-        Duration middle = time(row, median, numerals, from.equals(to));
-        Duration late = p90 == null ? middle : time(row, p90, numerals, from.equals(to));
-        if (middle.isZero() || late.isZero()) {
-            // a region's way to itself that nobody measured
+    private void add(Table.Row row, String from, String to, Times medians, @Nullable Times p90s) {
+        Duration median = time(row, medians);
+        Duration p90 = p90s == null ? median : time(row, p90s);
+        boolean hasP90 = p90 != null && !p90.isZero();
+        if (median == null || median.isZero()) {
+            if (hasP90 && !from.equals(to)) {
+                throw medians.refused(row, TIME);
+            } else if (median != null && !from.equals(to)) {
+                zeros.add(row.line());
+            }
             return;
+        }
+        if (p90 == null || p90.isZero()) {
+            withoutP90.add(row.line());
+            p90 = median;
+        } else if (p90s != null && p90.compareTo(median) < 0) {
+            throw p90s.refused(row, "must be at least the median, " + medians.text(row));
         }
         String pair = RegionMatrix.key(from, to);
         Integer before = lines.putIfAbsent(pair, row.line());
         if (before != null) {
-            throw table.refused(row, "must not repeat a pair: " + from + " to " + to + " is already in line " + before);
+            throw medians.table.refused(
+                    row, "must not repeat a pair: " + from + " to " + to + " is already in line " + before);
         }
-        trips.put(pair, new RoundTrip(from, to, middle, late));
+        trips.put(pair, new RoundTrip(from, to, median, p90));
     }
 
-    private Duration time(Table.Row row, Column column, Numerals numerals, boolean mayBeZero) {
-        long unit = column.unitNanos() == 0 ? NANOS_PER_MILLI : column.unitNanos();
-        BigDecimal nanos = numerals.readTime(row, column, unit, TIME).multiply(BigDecimal.valueOf(unit));
-        boolean isTime = nanos.signum() > 0 || (mayBeZero && nanos.signum() == 0);
-        if (!isTime || nanos.compareTo(LONGEST_NANOS) >= 0) {
-            throw table.refused(row, column.name() + "=" + row.cells().get(column.index()) + " " + TIME);
+    /** The time in a cell; null if the cell marks a gap. */
+    private @Nullable Duration time(Table.Row row, Times times) {
+        String cell = row.cells().get(times.column.index());
+        if (NOTHING.contains(cell.toLowerCase(Locale.ROOT))) {
+            return null;
+        }
+        long unit = times.unitNanos == 0 ? times.assumedNanos : times.unitNanos;
+        BigDecimal nanos =
+                times.numerals.readTime(row, times.column, unit, TIME).multiply(BigDecimal.valueOf(unit));
+        if (nanos.signum() < 0 || nanos.compareTo(LONGEST_NANOS) >= 0) {
+            throw times.refused(row, TIME);
+        }
+        if (times.unitNanos == 0 && nanos.signum() > 0 && !Numerals.hasUnit(cell)) {
+            notes.add("the measurements have values without a unit: assuming round-trip times in "
+                    + Column.unitName(unit));
         }
         return Duration.ofNanos(Math.round(nanos.doubleValue()));
+    }
+
+    private void noteIgnored(Table table, List<Column> read) {
+        table.notes().forEach(note -> notes.add("in the measurements, " + note));
+        String ignored = table.namesExcept(read);
+        if (!ignored.isEmpty()) {
+            notes.add("ignored columns of the measurements: " + ignored);
+        }
+    }
+
+    private void noteLines(List<Integer> found, String note) {
+        if (!found.isEmpty()) {
+            notes.add("in the measurements, " + note + " ("
+                    + (found.size() == 1 ? "" : found.size() + " times, such as on ") + "line " + found.get(0) + ")");
+        }
+    }
+
+    /**
+     * A column of times.
+     *
+     * @param unitNanos the unit that the table states for it; 0 if there is none
+     * @param assumedNanos the unit otherwise
+     */
+    private record Times(Table table, Numerals numerals, Column column, long unitNanos, long assumedNanos) {
+
+        String text(Table.Row row) {
+            return column.name() + "=" + row.cells().get(column.index());
+        }
+
+        InvalidInputException refused(Table.Row row, String rule) {
+            return table.refused(row, text(row) + " " + rule);
+        }
     }
 }

@@ -152,7 +152,14 @@ public sealed interface Topology permits Topology.Mesh, Topology.Regions {
 
         @Override
         public List<String> notes(Cluster cluster) {
-            return csv == null ? List.of() : UnmeasuredPairs.of(this, cluster).notes();
+            List<String> spellings = new ArrayList<>(names);
+            spellings.addAll(placement.values());
+            spellings.addAll(clients == null ? List.of() : clients);
+            List<String> notes = new ArrayList<>(matrix().notes(spellings));
+            if (csv != null) {
+                notes.addAll(UnmeasuredPairs.of(this, cluster).notes());
+            }
+            return notes;
         }
 
         /** The region that a node is in. */

@@ -85,7 +85,7 @@ final class RegionMatrixTest {
 
     @Test
     void withoutSpreadTheDelayIsConstant() {
-        RegionMatrix matrix = RegionMatrix.parse("test", "from,to,rtt_p50_ms,rtt_p90_ms\na,a,3,2.5\n");
+        RegionMatrix matrix = RegionMatrix.parse("test", "from,to,rtt_p50_ms,rtt_p90_ms\na,a,3,3\n");
         assertThat(matrix.oneWay("a", "a")).isEqualTo(DurationDistribution.constant(Duration.ofNanos(1_500_000)));
     }
 

@@ -43,6 +43,11 @@ class RegionTableTest {
                 "from\\to;berlin;madrid/berlin;0;42,5/madrid;43;0/",
                 "Round trips in ms,,/region,madrid,berlin/madrid,-,43/berlin,42.5,-/",
                 ",region,berlin,madrid,remark/1,berlin,,42.5,by hand/2,madrid,43,,/",
+                "# Delays/Text./| Source | berlin | madrid |/|---|:-:|--:|/| **berlin** | | 42.5 |/| madrid | 43 | NaN |/End.",
+                "## A/Source | madrid/-|-/berlin | 42.5/madrid | -//## B/Source | berlin/-|-/berlin | 0/madrid | 43/",
+                "+--+--+--+/| | berlin | madrid |/+--+--+--+/| berlin | | 42.5 |/| madrid | 43 | |/+--+--+--+/",
+                "RTT (us),berlin,madrid/berlin,,42500/madrid,43000,/",
+                ",berlin (s),madrid [ms]/berlin,,42.5/madrid,0.043,/",
                 "ms\tberlin\tmadrid\t/madrid\t43\t\t/berlin\t\t42.5\t/"
             })
     void aGridHasARowAndAColumnForEachRegion(String text) {
@@ -99,6 +104,47 @@ class RegionTableTest {
         assertThat(own.medianRoundTrip("us-east-1", "b")).isEqualTo(Duration.ofMillis(7));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"East US", "east_us", "East (US)", "east (us)", "Zone S", "#1"})
+    void noPartOfARegionsNameIsAUnitOrAComment(String name) {
+        RegionMatrix matrix = parse("Source,b,%1$s/b,,30/%1$s,31,/".formatted(name));
+        assertThat(matrix.medianRoundTrip("b", name)).isEqualTo(Duration.ofMillis(30));
+        assertThat(matrix.medianRoundTrip(name, "b")).isEqualTo(Duration.ofMillis(31));
+    }
+
+    @Test
+    void gapsMatterOnlyWhereTheyAreUsedAndAssumptionsAreNoted() {
+        RegionMatrix grid = parse(",a,b,new,remark/a,,5,0,/b,5,,0,old/c,7,NA,0,/#d,1,1,1,/");
+        assertThat(grid.medianRoundTrip("a", "c")).isEqualTo(Duration.ofMillis(7));
+        assertThatThrownBy(() -> grid.oneWay("b", "c")).hasMessageContaining("must have a round-trip time to c");
+        assertThatThrownBy(() -> grid.oneWay("a", "new")).hasMessageContaining("region=new has no measurements");
+        assertThat(grid.notes(List.of()))
+                .containsExactly(
+                        "in the measurements, line 5 starts with # and was skipped as commented out; quote the first"
+                                + " cell if it is data",
+                        "ignored columns of the measurements: remark",
+                        "the measurements have values without a unit: assuming round-trip times in milliseconds",
+                        "in the measurements, a time of 0 between two regions is read as not measured (3 times, such as"
+                                + " on line 2)");
+        assertThat(parse("from,to,p50_ms,p90_ms/a,b,5,/a,c,,/").notes(List.of()))
+                .containsExactly("in the measurements, a pair without a p90 has a constant delay (line 2)");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"us-east1", "US_WEST2", "us-west1 (Oregon)", "Canada Central", "mexicocentral"})
+    void regionsOfOtherCloudsDoNotGetTheDelaysOfAws(String name) {
+        assertThatThrownBy(() -> RegionMatrix.aws().oneWay(name, "eu-west-1"))
+                .hasMessageContaining("built-in AWS measurements; set csv");
+    }
+
+    @Test
+    void aRegionThatMatchesOnlyByItsLettersIsNoted() {
+        assertThat(Topology.regions("useast1").notes(new Cluster(1, 0)))
+                .singleElement()
+                .asString()
+                .startsWith("region useast1 is read as us-east-1 (built-in AWS");
+    }
+
     @Test
     void regionsOfOtherCloudsAreFoundByTheirLetters() {
         RegionMatrix matrix = parse("from,to,rtt_ms/East US,West Europe,80/us-east1,us-east-1,3/");
@@ -115,9 +161,10 @@ class RegionTableTest {
             value = {
                 "from,to,latency_ms/a,b,3/ >> line 1: 'from,to,latency_ms' must be the columns from,to,rtt_p50_ms",
                 "from,to,rtt,rtt/a,b,3,3/ >> must not have both rtt and rtt, which are synonyms",
-                ",a,b/a,,3/c,3,/ >> line 3: 'c,3,' must name a region from the header, but has c",
+                ",a,b/a,,3/,3,/ >> line 3: ',3,' must name a region",
+                "from,to,p50_ms,p90_ms/a,b,9,8/ >> line 2: 'a,b,9,8' p90_ms=8 must be at least the median, p50_ms=9",
                 ",a,A/a,,3/ >> must not repeat the column for A",
-                ",a,b/a,,0/b,3,/ >> line 2: 'a,,0' b=0 must be a time above 0",
+                ",a,b/a,,-1/b,3,/ >> line 2: 'a,,-1' b=-1 must be a time above 0",
                 "from,to,rtt/a,b,3/A,b,4/ >> line 3: 'A,b,4' must not repeat a pair: a to b is already in line 2",
                 "from,to,rtt/a,,3/ >> must name two regions"
             })

@@ -23,7 +23,7 @@ public record Column(int index, String name, String base, long unitNanos) {
             new Unit(1, List.of("ns", "nanos", "nanoseconds")));
 
     /** The length of a unit of time in nanoseconds; 0 if there is none of this name. */
-    static long nanosOf(String unit) {
+    public static long nanosOf(String unit) {
         for (Unit known : UNITS) {
             if (known.names.contains(unit)) {
                 return known.nanos;
@@ -43,6 +43,11 @@ public record Column(int index, String name, String base, long unitNanos) {
 
     /** The unit of time that its name ends with, in the plural; empty if there is none. */
     public String unit() {
+        return unitName(unitNanos);
+    }
+
+    /** The name of a unit of time, in the plural; empty if there is none of this length. */
+    public static String unitName(long unitNanos) {
         return UNITS.stream()
                 .filter(unit -> unit.nanos == unitNanos)
                 .map(unit -> unit.names.get(unit.names.size() - 1))

@@ -66,9 +66,7 @@ public final class Numerals {
     public BigDecimal readTime(Table.Row row, Column column, long unitNanos, String rule) {
         String cell = row.cells().get(column.index());
         int digits = digits(cell);
-        long own = digits == cell.length()
-                ? 0
-                : Column.nanosOf(cell.substring(digits).strip());
+        long own = ownUnit(cell);
         if (own == 0) {
             return read(row, column, cell, rule);
         }
@@ -76,6 +74,18 @@ public final class Numerals {
         return read(row, column, cell.substring(0, digits).strip(), rule)
                 .multiply(BigDecimal.valueOf(own))
                 .divide(BigDecimal.valueOf(unitNanos));
+    }
+
+    /** Whether a time has a unit of its own. */
+    public static boolean hasUnit(String cell) {
+        return ownUnit(cell) != 0;
+    }
+
+    private static long ownUnit(String cell) {
+        int digits = digits(cell);
+        return digits == cell.length()
+                ? 0
+                : Column.nanosOf(cell.substring(digits).strip());
     }
 
     private BigDecimal read(Table.Row row, Column column, String cell, String rule) {

@@ -6,15 +6,17 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A table as people and spreadsheets write it: cells between commas, semicolons, tabs or bars, in quotes or not, below a
  * line that names the columns. Above that line may be titles; empty lines and such as begin with # do not count, unless
- * nothing else names the columns.
+ * nothing else names the columns or {@link #withHashRows} accepts them. A table may also be written in Markdown.
  */
 @Internal
 public final class Table implements Iterable<Table.Row> {
@@ -36,8 +38,14 @@ public final class Table implements Iterable<Table.Row> {
     private final Row header;
     private final List<Column> columns = new ArrayList<>();
     private final int width;
+    private final List<String> notes;
 
     private Table(NamedText text, char separator, Row header) {
+        this(text, separator, header, List.of());
+    }
+
+    private Table(NamedText text, char separator, Row header, List<String> notes) {
+        this.notes = notes;
         this.text = text;
         this.separator = separator;
         this.header = header;
@@ -72,8 +80,24 @@ public final class Table implements Iterable<Table.Row> {
      * @throws InvalidInputException if no line names the columns
      */
     public static Table open(NamedText text, Layout layout, String rule) {
+        List<Table> tables = openAll(text, layout, rule);
+        if (tables.size() > 1) {
+            throw tables.get(1).refusedColumns("must not start a second table");
+        }
+        return tables.get(0);
+    }
+
+    /** As {@link #open}, but returns every table of a Markdown page. */
+    public static List<Table> openAll(NamedText text, Layout layout, String rule) {
         requireNoErrors(text);
-        String separators = declared(text.text());
+        List<NamedText> parts = MarkdownTables.in(text);
+        if (parts.stream().allMatch(part -> find(part, '|', layout) == null)) {
+            return List.of(open(text, declared(text.text()), layout, rule));
+        }
+        return parts.stream().map(part -> open(part, "|", layout, rule)).toList();
+    }
+
+    private static Table open(NamedText text, String separators, Layout layout, String rule) {
         Table best = Stream.concat(Stream.of(text), withLinesInComments(text))
                 .map(read -> widest(read, separators, layout))
                 .filter(Objects::nonNull)
@@ -150,6 +174,31 @@ public final class Table implements Iterable<Table.Row> {
         return null;
     }
 
+    /**
+     * This table including the lines that start with # but are rows.
+     *
+     * @param hasValues whether a line with the right number of cells has the values of a row
+     * @param mayStartWithHash whether the first cell of such a line is valid with its #
+     */
+    public Table withHashRows(Predicate<Row> hasValues, Predicate<Row> mayStartWithHash) {
+        HashLines lines = HashLines.resolve(
+                text, separator, header.line(), row -> hasAllCells(row) && hasValues.test(row), mayStartWithHash);
+        return new Table(lines.text(), separator, header, lines.notes());
+    }
+
+    /** How the lines were read that could be rows or comments. */
+    public List<String> notes() {
+        return notes;
+    }
+
+    /** The names of all other columns, separated by commas; empty if there are none. */
+    public String namesExcept(List<Column> read) {
+        return columns.stream()
+                .filter(column -> !read.contains(column) && !column.name().isEmpty())
+                .map(Column::name)
+                .collect(Collectors.joining(", "));
+    }
+
     /** The columns, in order. */
     public List<Column> columns() {
         return List.copyOf(columns);
@@ -198,8 +247,7 @@ public final class Table implements Iterable<Table.Row> {
             @Override
             public Row next() {
                 Row row = rows.next();
-                int size = row.cells().size();
-                if (size < width || (size > width && !isEmptyFrom(row, columns.size()))) {
+                if (!hasAllCells(row)) {
                     throw refused(row, "must have " + width + " cells: " + headerText());
                 }
                 return row;
@@ -220,6 +268,11 @@ public final class Table implements Iterable<Table.Row> {
     /** Whether a cell can have a comma in it. */
     boolean mayHaveCommas() {
         return separator != ',' || text.text().indexOf('"') >= 0;
+    }
+
+    private boolean hasAllCells(Row row) {
+        int size = row.cells().size();
+        return size == width || (size > width && isEmptyFrom(row, columns.size()));
     }
 
     private static boolean isEmptyFrom(Row row, int from) {
