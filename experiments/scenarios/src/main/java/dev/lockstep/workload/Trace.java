@@ -2,7 +2,9 @@ package dev.lockstep.workload;
 
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.NamedText;
+import dev.lockstep.data.Quantities;
 import dev.lockstep.data.TextFiles;
+import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,11 +23,20 @@ import org.jspecify.annotations.Nullable;
  * @param start see {@link Workload#start()}
  * @param stop see {@link Workload#stop()}
  * @param operations what the clients ask for where the lines do not say
+ * @param spreadOver the resolution of coarse timestamps: operations with the same time are evenly spaced over this interval,
+ *     or up to the next timestamp if that is earlier; null to invoke them at once
  */
-public record Trace(String csv, Duration start, @Nullable Duration stop, OperationMix operations) implements Workload {
+public record Trace(
+        String csv,
+        Duration start,
+        @Nullable Duration stop,
+        OperationMix operations,
+        @Nullable Duration spreadOver) implements Workload {
 
     private static final String SOURCE = "lines of the scenario";
     private static final String COLUMN = "at_s";
+    /** Up to one equal timestamp in this many operations is coincidence, and does not distort the load. */
+    private static final int RARE_TIES = 100;
 
     /** What a trace gets that names only its lines: the default mix, from one second on. */
     public static Trace defaults() {
@@ -33,24 +44,38 @@ public record Trace(String csv, Duration start, @Nullable Duration stop, Operati
     }
 
     /** Reads the file if one is named, and checks lines and window. */
+    @Internal
     public Trace {
         csv = TraceFile.check(TextFiles.linesOrFile("csv", csv, SOURCE));
         Workload.requireWindow(start, stop);
+        if (spreadOver != null) {
+            Quantities.requirePositive("spreadOver", spreadOver);
+        }
+    }
+
+    /** A trace whose operations are invoked exactly at their timestamps. */
+    public Trace(String csv, Duration start, @Nullable Duration stop, OperationMix operations) {
+        this(csv, start, stop, operations, null);
+    }
+
+    /** A copy that spaces operations with the same timestamp evenly over this interval. */
+    public Trace spreadingOver(Duration interval) {
+        return new Trace(csv, start, stop, operations, interval);
     }
 
     /** A copy that starts at this time of the run. */
     public Trace startingAt(Duration time) {
-        return new Trace(csv, time, stop, operations);
+        return new Trace(csv, time, stop, operations, spreadOver);
     }
 
     /** A copy that invokes no operations from this time of the run on. */
     public Trace until(Duration time) {
-        return new Trace(csv, start, time, operations);
+        return new Trace(csv, start, time, operations, spreadOver);
     }
 
     /** A copy with other operations, such as {@link Workloads#uniformKeys}. */
     public Trace withOperations(OperationMix mix) {
-        return new Trace(csv, start, stop, mix);
+        return new Trace(csv, start, stop, mix, spreadOver);
     }
 
     @Override
@@ -89,7 +114,14 @@ public record Trace(String csv, Duration start, @Nullable Duration stop, Operati
     @Override
     public List<String> notes(Duration runTime) {
         List<String> notes = new ArrayList<>(lines().notes());
-        int all = rows().size();
+        int all = lines().rows().size();
+        int simultaneous = lines().simultaneous();
+        if (spreadOver == null && simultaneous > all / RARE_TIES) {
+            long resolution = lines().resolutionNanos();
+            notes.add(simultaneous + " of " + all + " operations of the trace have the same time as the one before and"
+                    + " are invoked in bursts; if the timestamps are rounded, set trace.spreadOver to their resolution"
+                    + (resolution == 0 ? "" : ", apparently " + DurationText.format(Duration.ofNanos(resolution))));
+        }
         int late = all - invoked(runTime);
         if (late > 0) {
             notes.add(late + " of " + all + " operations of the trace are not invoked: they come after the end, at "
@@ -99,7 +131,7 @@ public record Trace(String csv, Duration start, @Nullable Duration stop, Operati
     }
 
     private int invoked(Duration runTime) {
-        return lines().countBefore(end(runTime).minus(start).toNanos());
+        return scheduled().countBefore(end(runTime).minus(start).toNanos());
     }
 
     private Duration end(Duration runTime) {
@@ -108,7 +140,11 @@ public record Trace(String csv, Duration start, @Nullable Duration stop, Operati
 
     /** The operations, in the order of time. */
     List<TraceRow> rows() {
-        return lines().rows();
+        return scheduled().rows();
+    }
+
+    private TraceLines scheduled() {
+        return spreadOver == null ? lines() : lines().spreadOver(spreadOver.toNanos());
     }
 
     /** What the lines say. */

@@ -13,7 +13,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
-import java.util.stream.Collectors;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +25,8 @@ final class TraceFile {
     private static final List<String> KIND = List.of("kind", "operation", "op", "type", "command", "method");
     private static final List<String> KEY = List.of("key");
     private static final List<String> BYTES = List.of("bytes", "size", "size_bytes", "value_bytes", "value_size");
+
+    private static final Pattern TIME = Pattern.compile("#?\\s*[.,]?\\d");
 
     private static final int MOST_CLIENTS = 1_000_000;
     private static final int MOST_BYTES = 1 << 30;
@@ -72,12 +74,19 @@ final class TraceFile {
         if (at == null) {
             throw table.refusedColumns(rule);
         }
-        TraceLines lines = new TraceFile(table, at).read();
+        TraceLines lines = new TraceFile(withHashRows(table, at), at).read();
         if (lines.rows().isEmpty()) {
             throw new InvalidInputException(
                     "csv=" + text.source() + " has only a header, but must have a line for each operation");
         }
         return lines;
+    }
+
+    /** A key, or a cell that is not read, may start with #. In any other column, # comments out the row. */
+    private static Table withHashRows(Table table, Column at) {
+        boolean startsWithText = Stream.of(at, table.column(CLIENT), table.column(KIND), table.column(BYTES))
+                .noneMatch(column -> column != null && column.index() == 0);
+        return table.withHashRows(row -> TIME.matcher(cell(row, at)).lookingAt(), row -> startsWithText);
     }
 
     private TraceLines read() {
@@ -106,17 +115,15 @@ final class TraceFile {
             // lines of the same time stay in their order
             rows.sort(Comparator.comparingLong(TraceRow::atNanos));
         }
-        return new TraceLines(List.copyOf(rows), compares, highest, highestLine, notes(isSorted));
+        return new TraceLines(List.copyOf(rows), compares, highest, highestLine, notes(times, isSorted));
     }
 
-    private List<String> notes(boolean isSorted) {
+    private List<String> notes(TraceTimes times, boolean isSorted) {
         List<Column> read =
                 Stream.of(at, client, kind, key, bytes).filter(Objects::nonNull).toList();
-        String unread = table.columns().stream()
-                .filter(column -> !read.contains(column) && !column.name().isEmpty())
-                .map(Column::name)
-                .collect(Collectors.joining(", "));
-        List<String> notes = new ArrayList<>();
+        String unread = table.namesExcept(read);
+        List<String> notes = new ArrayList<>(times.notes());
+        table.notes().forEach(note -> notes.add("in the trace, " + note));
         if (!unread.isEmpty()) {
             notes.add("ignored columns of the trace: " + unread);
         }

@@ -47,6 +47,9 @@ final class TraceTimes {
     private BigDecimal from = BigDecimal.ZERO;
     private BigDecimal to = BigDecimal.ZERO;
     private boolean areDates;
+    private boolean lacksUnit;
+    private boolean hasZone;
+    private boolean lacksZone;
 
     TraceTimes(Table table, Column column, Numerals numerals) {
         this.table = table;
@@ -76,7 +79,22 @@ final class TraceTimes {
         if (rounded == null && hasExponent && value.stripTrailingZeros().precision() < FEWEST_DIGITS) {
             rounded = row;
         }
+        lacksUnit |= !isDate && column.unitNanos() == 0 && !Numerals.hasUnit(cell);
         values.add(value);
+    }
+
+    /** What was assumed about the times of all rows. */
+    List<String> notes() {
+        String subject = "the trace's column " + column.name();
+        if (areDates) {
+            return hasZone && lacksZone ? List.of(subject + " has some times without a zone: assuming UTC") : List.of();
+        } else if (isAbsolute(from, BigDecimal.valueOf(unit()))) {
+            return List.of(subject + " is read as Unix time in "
+                    + Column.unitName(unitSince1970(from).longValue()) + ", relative to the earliest row");
+        }
+        return lacksUnit
+                ? List.of(subject + " has no unit: assuming seconds; for another unit, use a name such as at_ms")
+                : List.of();
     }
 
     /** Nanoseconds from the start of the workload for each row. */
@@ -145,6 +163,9 @@ final class TraceTimes {
                 int minutes = number(date.group(10));
                 boolean isWest = date.group(9) != null && date.group(9).startsWith("-");
                 ZoneOffset zone = ZoneOffset.ofHoursMinutes(hours, isWest ? -minutes : minutes);
+                boolean isZoned = date.group(9) != null || !Character.isDigit(cell.charAt(cell.length() - 1));
+                hasZone |= isZoned;
+                lacksZone |= !isZoned;
                 String fraction = date.group(8) == null ? "0" : date.group(8);
                 return BigDecimal.valueOf(time.toEpochSecond(zone))
                         .add(new BigDecimal("0." + fraction))

@@ -127,6 +127,52 @@ class TraceFormsTest {
     }
 
     @Test
+    void aKeyMayStartWithAHashAndACommentedRowIsNoted() {
+        Trace trace = trace("key,at_s|#1,0|# remark, in words|a,1|# b,2|#2,3|");
+        assertThat(trace.rows()).extracting(TraceRow::key).containsExactly("#1", "a", "#2");
+        assertThat(trace.notes(Duration.ofMinutes(1)))
+                .satisfiesExactly(
+                        note -> assertThat(note)
+                                .contains("2 rows that start with #, first on line 2, were read as data"),
+                        note -> assertThat(note).contains("line 5 starts with # and was skipped"));
+        Trace timeFirst = trace("at_s,key|0,#1|#1,b|");
+        assertThat(timeFirst.rows()).extracting(TraceRow::key).containsExactly("#1");
+        assertThat(timeFirst.notes(Duration.ofMinutes(1)))
+                .singleElement()
+                .asString()
+                .contains("line 3");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = ">>",
+            value = {
+                "time|0|1| >> has no unit: assuming seconds",
+                "at_s|1700158623500|1700158623750| >> is read as Unix time in milliseconds",
+                "time|2026-01-31T12:00:00Z|2026-01-31 12:00:01| >> without a zone: assuming UTC",
+                "at_s|0|0|1|1| >> set trace.spreadOver to their resolution, apparently 1s"
+            })
+    void whatIsAssumedAboutTimesIsNoted(String text, String note) {
+        assertThat(trace(text).notes(Duration.ofMinutes(1)))
+                .singleElement()
+                .asString()
+                .contains(note);
+    }
+
+    @Test
+    void equalTimesAreSpreadOverTheirIntervalInOrder() {
+        Trace trace = trace("at_ms,key|0,a|0,b|500,c|3000,d|3000,e|").spreadingOver(Duration.ofSeconds(1));
+        assertThat(trace.rows())
+                .extracting(row -> row.key() + row.atNanos() / 1_000_000)
+                .containsExactly("a0", "b250", "c500", "d3000", "e3500");
+        assertThat(trace.notes(Duration.ofMillis(4_200)))
+                .singleElement()
+                .asString()
+                .startsWith("1 of 5 operations");
+        assertThatThrownBy(() -> trace.spreadingOver(Duration.ZERO)).hasMessageStartingWith("spreadOver=0");
+    }
+
+    @Test
     void aTraceWithNothingInTheRunIsRefused() {
         Trace late = trace("at_s|2|900|");
         late.requireWithin(Duration.ofMillis(3_001));
