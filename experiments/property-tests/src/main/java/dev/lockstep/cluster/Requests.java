@@ -16,6 +16,7 @@ import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.SteppedRun;
+import dev.lockstep.workload.OperationKinds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +34,7 @@ final class Requests implements Observer {
     private static final Pattern WORKLOAD_KEY = Pattern.compile("k(\\d{1,9})");
 
     private final Protocol<?> protocol;
+    private final @Nullable Set<OperationKind> declared;
     private final GroupIds ids;
     private final Map<Long, Request> operations = new TreeMap<>();
     private final Map<Integer, Request> actions = new TreeMap<>();
@@ -70,6 +72,7 @@ final class Requests implements Observer {
 
     Requests(Scenario scenario) {
         this.protocol = Protocols.named(scenario.protocol());
+        this.declared = OperationKinds.declared(protocol, scenario.options());
         this.ids = GroupIds.of(scenario.groups(), scenario.cluster());
     }
 
@@ -171,7 +174,6 @@ final class Requests implements Observer {
         }
         OperationKind kind =
                 OperationKind.valueOf(operation.kind().toUpperCase(Locale.ROOT).replace('-', '_'));
-        Set<OperationKind> declared = protocol.operations();
         if ((declared != null && !declared.contains(kind)) || (kind == OperationKind.GET && !protocol.servesReads())) {
             throw new IllegalArgumentException("operation=" + operation.kind() + " must be one that protocol "
                     + protocol.name() + " supports"

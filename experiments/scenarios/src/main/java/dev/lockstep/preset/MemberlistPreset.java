@@ -100,7 +100,7 @@ final class MemberlistPreset implements Preset {
         options.put("period", DurationText.format(interval))
                 .put("pingTimeout", DurationText.format(timeout))
                 .put("k", settings.integer("IndirectChecks", 3, 1));
-        extensions.put("tcpFallback", !settings.flag("DisableTcpPings", false));
+        extensions.put("tcpFallback", !settings.flag("DisableTcpPings", false)).put("memberlistAwareness", true);
     }
 
     private void putSuspicion(Settings settings, ObjectNode options) {

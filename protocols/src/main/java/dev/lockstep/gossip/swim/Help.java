@@ -20,8 +20,9 @@ final class Help {
     private record Given(int prober, long probe, long deadlineNanos) {}
 
     Help(SwimOptions options) {
-        this.patienceNanos =
-                (long) (SHARE * options.period().minus(options.pingTimeout()).toNanos());
+        this.patienceNanos = options.extensions().memberlistAwareness()
+                ? options.pingTimeout().toNanos()
+                : (long) (SHARE * options.period().minus(options.pingTimeout()).toNanos());
     }
 
     /** A ping was sent for another member. */

@@ -26,7 +26,11 @@ final class Prober {
     private boolean answered;
     private boolean askedForHelp;
     private int missingNacks;
+    private boolean hasHelpers;
     private long endNanos;
+
+    /** With memberlist's awareness, probes follow a fixed ticker: its next tick, or -1 before the first probe. */
+    private long tickNanos = -1;
 
     /**
      * The detector of a member.
@@ -60,7 +64,10 @@ final class Prober {
             answered = true;
             fallback.close(context, target);
             member.health().improve();
-            if (!askedForHelp) {
+            if (isMemberlist()) {
+                endNanos = tickNanos;
+                waitForEnd(context);
+            } else if (!askedForHelp) {
                 waitForEnd(context);
             }
         }
@@ -81,14 +88,29 @@ final class Prober {
         missingNacks = 0;
         endNanos = context.monotonicNanos()
                 + member.health().stretched(options.period().toNanos());
+        if (isMemberlist()) {
+            advanceTicker(context.monotonicNanos());
+        }
         target = nextTarget(context);
         if (target == NOBODY) {
             waitForEnd(context);
             return;
         }
         context.send(target, new Ping(self, probe, member.newsFor(target)));
+        long timeoutNanos = options.pingTimeout().toNanos();
         context.setTimer(
-                SwimTimer.PROBE, member.health().stretched(options.pingTimeout().toNanos()));
+                SwimTimer.PROBE, isMemberlist() ? timeoutNanos : member.health().stretched(timeoutNanos));
+    }
+
+    private boolean isMemberlist() {
+        return member.options().extensions().memberlistAwareness();
+    }
+
+    /** Skips the ticks that passed during a long probe or a pause. */
+    private void advanceTicker(long nowNanos) {
+        long periodNanos = member.options().period().toNanos();
+        long lastNanos = tickNanos < 0 ? nowNanos : tickNanos;
+        tickNanos = lastNanos + (Math.max(0, nowNanos - lastNanos) / periodNanos + 1) * periodNanos;
     }
 
     private void askForHelp(NodeContext context) {
@@ -104,6 +126,7 @@ final class Prober {
             }
         }
         missingNacks = found;
+        hasHelpers = found > 0;
         if (member.options().extensions().tcpFallback()) {
             fallback.open(context, target, new SwimMessage.TcpPing(probe), endNanos);
         }
@@ -119,7 +142,7 @@ final class Prober {
     private void conclude(NodeContext context) {
         if (target != NOBODY && !answered && member.view().status(target).isPresent()) {
             context.emit(new SwimEvent.ProbeFailed(target, member.view().incarnation(target)));
-            member.health().worsen(1 + missingNacks);
+            member.health().worsen(isMemberlist() && hasHelpers ? missingNacks : 1 + missingNacks);
             member.suspect(context, target);
         }
     }

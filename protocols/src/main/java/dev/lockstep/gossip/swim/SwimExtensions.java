@@ -15,6 +15,8 @@ import java.time.Duration;
  *     multiplied by 2 above 32 members, by 3 above 64, and so on
  * @param pushPullTimeout how long a member retransmits before it abandons such an exchange
  * @param tcpFallback whether a member also pings over TCP when it starts its indirect probes
+ * @param memberlistAwareness whether local health works as in memberlist instead of the Lifeguard paper. It then extends only
+ *     the deadline of an unanswered probe, and a failed probe costs only the helpers' missing nacks
  * @param userEvents broadcasts of clients' writes
  */
 public record SwimExtensions(
@@ -22,11 +24,12 @@ public record SwimExtensions(
         Duration pushPullInterval,
         Duration pushPullTimeout,
         boolean tcpFallback,
+        boolean memberlistAwareness,
         UserEvents userEvents) {
 
     /** All off. The limits are those of memberlist and Serf on a LAN. */
-    public static final SwimExtensions NONE =
-            new SwimExtensions(0, Duration.ZERO, Duration.ofSeconds(10), false, new UserEvents(false, 512, 512, 1400));
+    public static final SwimExtensions NONE = new SwimExtensions(
+            0, Duration.ZERO, Duration.ofSeconds(10), false, false, new UserEvents(false, 512, 512, 1400));
 
     private static final int MAX_RETRANSMIT_MULTIPLIER = 1_000_000;
     private static final int UNSCALED_MEMBERS = 32;
