@@ -45,6 +45,7 @@ class TablesBesideTest {
         assertThat(result.get("notes"))
                 .extracting(JsonNode::textValue)
                 .containsExactly(
+                        "the measurements have values without a unit: assuming round-trip times in milliseconds",
                         "the measurements have no round-trip time within berlin, madrid: assuming 1 ms",
                         "1 of 3 operations of the trace are not invoked: they come after the end, at 3s");
         assertThat(execute("run", folder + "/s.yaml").out)
