@@ -84,15 +84,13 @@ final class Application {
     private void answer(NodeContext context, Leader leader, LogSlice entries, Result[] results) {
         for (int i = 0; i < results.length; i++) {
             LogEntry entry = entries.get(i);
-            if (entry.term() != server.term()) {
-                continue;
-            }
+            boolean isOwn = entry.term() == server.term();
             if (entry.command() instanceof Command.Execute execute) {
-                leader.ordered.remove(execute);
-                if (!server.options.requests().forwarding()) {
+                boolean isAwaited = isOwn ? leader.ordered.remove(execute) : leader.ordered.removeInherited(execute);
+                if (isAwaited && !server.options.requests().forwarding()) {
                     answer(context, execute, results[i]);
                 }
-            } else if (entry.command() instanceof Command.OpenSession open) {
+            } else if (isOwn && entry.command() instanceof Command.OpenSession open) {
                 leader.ordered.remove(open);
                 answer(context, open);
             }

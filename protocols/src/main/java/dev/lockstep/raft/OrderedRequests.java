@@ -15,9 +15,23 @@ final class OrderedRequests {
 
     private final Set<Request> requests = new HashSet<>();
 
-    /** Whether this one is not there yet; it is from now on. */
+    /** Operations of earlier terms that were in the log, and not yet applied, when this leader was elected. */
+    private final Set<Request> inherited = new HashSet<>();
+
+    /** Records a request. Returns whether it has to be appended, because the log has no pending copy. */
     boolean add(Command command) {
-        return requests.add(Request.of(command));
+        Request request = Request.of(command);
+        return requests.add(request) && !inherited.contains(request);
+    }
+
+    void inherit(Command.Execute command) {
+        inherited.add(Request.of(command));
+    }
+
+    /** An operation of an earlier term was applied. Returns whether its client has retried it at this leader and is waiting. */
+    boolean removeInherited(Command.Execute command) {
+        Request request = Request.of(command);
+        return inherited.remove(request) && requests.remove(request);
     }
 
     /** Whether this request would be one more than the limit. */
@@ -25,9 +39,9 @@ final class OrderedRequests {
         return requests.size() >= limit && !requests.contains(Request.of(command));
     }
 
-    /** It was applied: what is asked again is answered from the session. */
-    void remove(Command command) {
-        requests.remove(Request.of(command));
+    /** It was applied: what is asked again is answered from the session. Returns whether it was pending. */
+    boolean remove(Command command) {
+        return requests.remove(Request.of(command));
     }
 
     /** Sessions count their operations; before there is one, a client names a nonce. */

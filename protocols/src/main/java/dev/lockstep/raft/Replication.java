@@ -42,6 +42,9 @@ final class Replication {
     /** A new leader makes itself known, with a no-op of its own term that will commit what came before it (§8). */
     void begin(NodeContext context, Leader leader) {
         leader.matchIndexes.raise(server.id, server.log.durableIndex());
+        if (server.options.requests().deduplicateAcrossTerms()) {
+            inheritRequests(leader);
+        }
         append(context, new LogEntry(server.term(), Command.NoOp.INSTANCE));
         release(context, leader);
         if (!options.parallelDiskWrite()) {
@@ -160,6 +163,14 @@ final class Replication {
     void sendTo(NodeContext context, Leader leader, int follower) {
         leader.nextRound();
         send(context, leader, follower);
+    }
+
+    private void inheritRequests(Leader leader) {
+        for (long index = server.commitIndex + 1; index <= server.log.lastIndex(); index++) {
+            if (server.log.entryAt(index).command() instanceof Command.Execute pending) {
+                leader.ordered.inherit(pending);
+            }
+        }
     }
 
     private void append(NodeContext context, LogEntry entry) {

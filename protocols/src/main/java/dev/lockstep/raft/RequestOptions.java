@@ -13,12 +13,20 @@ import java.util.List;
  * @param timeout with forwarding: how long a member waits for a request to complete. The operation's outcome is then unknown
  * @param maxUncommitted a leader with this many uncommitted requests rejects further ones; zero means no limit
  * @param maxBackoff upper limit of a client's retry timeout, which doubles after each retry and has jitter; zero means no backoff
+ * @param deduplicateAcrossTerms whether a new leader also recognizes retries of the uncommitted requests that earlier leaders
+ *     appended. A leader never appends a second copy of a pending request that it appended itself
  */
 public record RequestOptions(
-        boolean forwarding, List<Integer> members, Duration timeout, int maxUncommitted, Duration maxBackoff) {
+        boolean forwarding,
+        List<Integer> members,
+        Duration timeout,
+        int maxUncommitted,
+        Duration maxBackoff,
+        boolean deduplicateAcrossTerms) {
 
     /** Clients look for the leader and retry at a fixed interval (§8), and the leader accepts every request. */
-    public static final RequestOptions DEFAULTS = new RequestOptions(false, List.of(), Duration.ZERO, 0, Duration.ZERO);
+    public static final RequestOptions DEFAULTS =
+            new RequestOptions(false, List.of(), Duration.ZERO, 0, Duration.ZERO, false);
 
     /** Checks each value. */
     public RequestOptions {

@@ -21,7 +21,7 @@ class ForwardingClusterTest {
     @ParameterizedTest
     @EnumSource(names = "LOCAL_STALE", mode = EnumSource.Mode.EXCLUDE)
     void underFaultsTheInvariantsHoldAndEveryOperationEnds(ReadMode mode) {
-        for (long seed = 0; seed < Long.getLong("seeds", 4); seed++) {
+        for (long seed = 0; seed < 4; seed++) {
             RaftOptions options = OPTIONS.withReads(new ReadOptions(mode))
                     .withElections(new ElectionOptions(seed % 2 == 0, true, true))
                     .withLeaderPriorities(seed % 3 == 0 ? List.of(1, 2, 3, 0, 0) : List.of());
@@ -67,16 +67,16 @@ class ForwardingClusterTest {
     void inconsistentOptionsAreRejected() {
         assertThatThrownBy(() -> cluster(OPTIONS.withRequests(through(3))))
                 .hasMessage("requests.members=[3] must contain only servers from 0 to 2");
-        assertThatThrownBy(() -> new RequestOptions(true, List.of(), Duration.ZERO, 0, Duration.ZERO))
+        assertThatThrownBy(() -> new RequestOptions(true, List.of(), Duration.ZERO, 0, Duration.ZERO, true))
                 .hasMessageContaining("must be above zero with requests.forwarding=true");
-        assertThatThrownBy(() -> new RequestOptions(false, List.of(), ofSeconds(1), 0, Duration.ZERO))
+        assertThatThrownBy(() -> new RequestOptions(false, List.of(), ofSeconds(1), 0, Duration.ZERO, true))
                 .hasMessageContaining("giveUpAfter");
         assertThatThrownBy(() -> OPTIONS.withTimeouts(ofMillis(100), ofMillis(200), ofMillis(50)))
                 .hasMessageContaining("at least 3 times heartbeatInterval");
     }
 
     private static RequestOptions through(Integer... members) {
-        return new RequestOptions(true, List.of(members), ofSeconds(1), 0, Duration.ZERO);
+        return new RequestOptions(true, List.of(members), ofSeconds(1), 0, Duration.ZERO, true);
     }
 
     private static RaftCluster cluster(RaftOptions options) {

@@ -61,6 +61,7 @@ final class EtcdPreset implements Preset {
         options.putObject("reads").put("mode", "FOLLOWER_READ_INDEX");
         options.putObject("requests")
                 .put("forwarding", true)
+                .put("deduplicateAcrossTerms", true)
                 .put("timeout", (REQUEST_ALLOWANCE_MILLIS + 2 * wholeTicksMillis) + "ms");
         options.putObject("replication").put("maxBatchBytes", MAX_MESSAGE_BYTES);
         options.putObject("snapshots")
