@@ -279,7 +279,7 @@ class CommandLineTest {
                 "run echo-test --set nodes.x=3 | --set nodes.x=3 descends into nodes=3, which has no fields",
                 "run echo-test --set faults.0={crash:{node:77,at:1s}} | node=77",
                 "run echo-test --set faults.0={crash:{node:king,at:1s}} | node=king",
-                "run echo-test --set faults.0={partition:{at:1s,groups:[[0],[9]]}} | node=9",
+                "run echo-test --set faults.0={partition:{at:1s,groups:[[0],[9]]}} | groups[1]=9",
                 "run echo-test --set faults.0={crash:{node:0,at:1h}} | must be before the end of the run",
                 "run echo-test --set faults.0={crush:{node:0,at:1s}} | is unknown, did you mean crash?",
                 "run echo-test --set network.topology={regions:{names:[mars-1]}} | mars-1",

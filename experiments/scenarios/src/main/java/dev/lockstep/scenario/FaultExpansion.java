@@ -196,7 +196,7 @@ public final class FaultExpansion {
                     kind, given.isEmpty() ? fields : fields.set(NODES, toTree(targets.read(field, value, false)))));
         }
         boolean isolates = kind.type() == LinkFault.Isolate.class;
-        List<NodeTarget> nodes = targets.read(field, value, isolates);
+        List<NodeTarget> nodes = targets.readDistinct(field, value, isolates);
         Quantities.requireNotEmpty(field, nodes);
         if (kind.type() == FaultSyntax.RollingRestart.class) {
             return rollingRestart(LockstepMapper.json().bind(fields, FaultSyntax.RollingRestart.class), nodes);

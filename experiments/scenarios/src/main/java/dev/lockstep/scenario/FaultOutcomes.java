@@ -4,6 +4,8 @@ import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultInjector;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.NodeFault;
+import dev.lockstep.host.DiskFate;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,5 +34,37 @@ record FaultOutcomes(List<FaultWindow> windows, FaultPlan effective) {
             }
         }
         return new FaultOutcomes(List.copyOf(windows), new FaultPlan(effective));
+    }
+
+    /**
+     * The violation, followed by the disks that were wiped if the protocol does not tolerate that many. It stays as it is if its
+     * check has said so itself, if the protocol declares no quorum, or if the disks may belong to another group.
+     */
+    Violation explain(Violation violation, Scenario scenario) {
+        List<Integer> wiped = effective.faults().stream()
+                .filter(fault -> fault instanceof NodeFault.Crash crash && crash.disk() == DiskFate.WIPE)
+                .map(fault -> fault.targets().get(0).id())
+                .filter(scenario.cluster()::isReplica)
+                .distinct()
+                .sorted()
+                .toList();
+        String detail = violation.detail();
+        if (wiped.isEmpty() || scenario.groups() > 1 || detail.contains("fault model")) {
+            return violation;
+        }
+        Deployment<?> deployment = scenario.deployment();
+        int tolerated = deployment.survivedByzantine();
+        if (deployment.quorum() == 0 || deployment.needsNoQuorum() || wiped.size() <= tolerated) {
+            return violation;
+        }
+        String note = "; the disks of replicas " + wiped + " were wiped, which is outside the fault model of "
+                + scenario.protocol() + " (it tolerates " + tolerated + ")";
+        return new Violation(
+                violation.invariant(),
+                detail + note,
+                violation.event(),
+                violation.timeNanos(),
+                violation.node(),
+                violation.facts());
     }
 }

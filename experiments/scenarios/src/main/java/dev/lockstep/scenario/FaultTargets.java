@@ -35,7 +35,7 @@ final class FaultTargets {
     }
 
     /**
-     * The targets in the order given. An id appears once.
+     * The targets in the order given.
      *
      * @param withClients whether a region stands for its clients as well as its replicas
      * @throws IllegalArgumentException with a message that begins with the field
@@ -45,8 +45,13 @@ final class FaultTargets {
         for (JsonNode item : items(value)) {
             targets.addAll(readItem(field, item, withClients));
         }
+        return targets;
+    }
+
+    /** Like {@link #read}, with each id once. A role may repeat: after a crash, {@code follower} is another node. */
+    List<NodeTarget> readDistinct(String field, JsonNode value, boolean withClients) {
         Set<NodeTarget> seen = new HashSet<>();
-        return targets.stream()
+        return read(field, value, withClients).stream()
                 .filter(target -> target.isRole() || seen.add(target))
                 .toList();
     }

@@ -57,7 +57,7 @@ final class ResultCollector {
         result.cpuSeconds = watch.cpuSeconds();
         result.checked = checkedSafety;
         result.checks = ledger.checks();
-        result.violations = Violation.listOf(ledger.violation());
+        result.violations = violations(ledger);
         result.undecided = ledger.undecided();
         result.verdicts = ledger.verdicts();
         result.faults = faultOutcomes.windows();
@@ -89,6 +89,12 @@ final class ResultCollector {
                 .map(slow -> slow.during(faultsDuring(slow, result.faults)))
                 .toList();
         return result.build();
+    }
+
+    private List<Violation> violations(CheckLedger ledger) {
+        return Violation.listOf(ledger.violation()).stream()
+                .map(violation -> faultOutcomes.explain(violation, assembly.scenario()))
+                .toList();
     }
 
     private SortedMap<String, Number> withStorage(SortedMap<String, Number> measures, Simulation simulation) {
@@ -134,7 +140,7 @@ final class ResultCollector {
                 endNanos / NANOS_PER_SECOND,
                 warmUp.toNanos() / NANOS_PER_SECOND,
                 events,
-                Violation.listOf(ledger.violation()),
+                violations(ledger),
                 ledger.undecided(),
                 ledger.verdicts(),
                 faultOutcomes.windows(),

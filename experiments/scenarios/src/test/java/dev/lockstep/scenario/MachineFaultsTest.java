@@ -112,6 +112,44 @@ class MachineFaultsTest {
                 .isZero();
     }
 
+    @Test
+    void aLeaderThatIsStoppedHandsOverBeforeItExits() {
+        RunResult result = run("faults=[{stop: {node: leader, at: 4s, lasts: 2s}}]");
+
+        assertThat(life).containsExactly(new NodeLifecycle.Crashed(DiskFate.KEEP), new NodeLifecycle.Started(true));
+        assertThat(millis.get(0)).isBetween(4_001L, 4_100L);
+        assertThat(millis.get(1)).isEqualTo(6_000L);
+        assertThat(result.operations().succeeded())
+                .isEqualTo(result.operations().invoked());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"timeout: 500ms, 4500", "restartAfter: 1s, 5000"})
+    void aNodeThatDoesNotGetReadyIsKilled(String limit, long killedMillis) {
+        run("faults=[{pause: {node: 1, at: 3s}}, {stop: {node: 1, at: 4s, " + limit + "}}]");
+
+        assertThat(millis.get(life.indexOf(new NodeLifecycle.Crashed(DiskFate.KEEP))))
+                .isEqualTo(killedMillis);
+    }
+
+    @Test
+    void aProtocolWithoutGracefulStopsExitsAtOnce() {
+        run("protocol=pbft", "faults=[{rollingRestart: {nodes: [1, 2], at: 4s, downtime: 1s, gap: 2s}}]");
+
+        assertThat(millis).containsExactly(4_000L, 5_000L, 7_000L, 8_000L);
+    }
+
+    @Test
+    void aViolationAfterTooManyWipedDisksSaysSoWhicheverCheckFindsIt() {
+        Scenario wiped = scenario(
+                "checks.invariants=false",
+                "workload.openLoop.operations={readShare: 0.5, keys: {count: 100}}",
+                "faults=[{crash: {node: all, at: 4s, lasts: 100ms, disk: WIPE}}]");
+
+        assertThat(Runner.run(wiped, 1).violations().get(0).detail())
+                .endsWith("[0, 1, 2, 3] were wiped, which is outside the fault model of raft (it tolerates 0)");
+    }
+
     private static Scenario scenario(String... assignments) {
         return ScenarioTree.parse(BUSY).with(List.of(assignments)).bind();
     }
