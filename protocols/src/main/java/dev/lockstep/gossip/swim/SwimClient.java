@@ -35,7 +35,7 @@ final class SwimClient implements Node {
 
     @Override
     public void start(NodeContext context) {
-        // waits for the administration
+        publisher.start(context);
     }
 
     @Override
