@@ -131,7 +131,7 @@ class ManualTest {
         if (lines.get(0).matches("; \\S+\\.edn|# \\S+\\.yaml")) {
             Files.write(folder.resolve(lines.get(0).substring(2)), lines);
         }
-        boolean isScenario = lines.stream().anyMatch(line -> line.startsWith("protocol: "));
+        boolean isScenario = lines.stream().anyMatch(line -> line.matches("(protocol|preset): .*"));
         if (isScenario && lines.get(0).startsWith("name: ")) {
             String name = lines.get(0).substring("name: ".length());
             Files.write(folder.resolve(name + ".yaml"), lines);
