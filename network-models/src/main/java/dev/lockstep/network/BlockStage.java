@@ -3,7 +3,6 @@ package dev.lockstep.network;
 import dev.lockstep.host.DropReason;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /** Drops what is sent over a link that some rule blocks. */
@@ -12,8 +11,8 @@ final class BlockStage implements LinkStage {
     private final LinkCount blocked;
     private final List<ActiveRule> active = new ArrayList<>();
 
-    /** The active rules that have not dropped a message yet; usually none. Concurrent lanes remove from it. */
-    private final List<ActiveRule> unused = new CopyOnWriteArrayList<>();
+    /** The active rules that had dropped no message when rules last changed. Concurrent lanes only read it. */
+    private final List<ActiveRule> unused = new ArrayList<>();
 
     BlockStage(int nodes) {
         this.blocked = new LinkCount(nodes);
@@ -21,6 +20,7 @@ final class BlockStage implements LinkStage {
 
     void add(ActiveRule rule) {
         active.add(rule);
+        unused.removeIf(ActiveRule::wasApplied);
         unused.add(rule);
         blocked.add(rule.rule().links());
     }
@@ -37,10 +37,14 @@ final class BlockStage implements LinkStage {
     public void pass(Flight flight) {
         if (blocked.contains(flight.from(), flight.to())) {
             flight.drop(DropReason.PARTITION);
-            ActiveRule candidate = unused.isEmpty() ? null : oldest(unused, flight);
-            if (candidate != null && candidate.equals(oldest(active, flight))) {
-                candidate.markApplied();
-                unused.remove(candidate);
+            for (int i = 0; i < unused.size(); i++) {
+                ActiveRule candidate = unused.get(i);
+                if (!candidate.wasApplied() && candidate.covers(flight)) {
+                    if (candidate.equals(oldest(active, flight))) {
+                        candidate.markApplied();
+                    }
+                    return;
+                }
             }
         }
     }

@@ -36,7 +36,7 @@ final class Partition implements EventLoop, Host {
     private EventLoop loop = this;
     private Position position;
 
-    private volatile @Nullable Thread thread;
+    private volatile @Nullable Object thread;
 
     Partition(SimulationBuilder builder, SharedState shared, Network network, long checkpointEvery) {
         seed = builder.seed;
@@ -107,17 +107,18 @@ final class Partition implements EventLoop, Host {
      *
      * @param own counts the events, and stops them at {@code eventLimit}
      * @param log takes the events for the observers that all partitions share
+     * @param runner identifies the calling thread
      */
-    void runAhead(long untilNanos, Position own, long eventLimit, ObserverLog log) {
+    void runAhead(long untilNanos, Position own, long eventLimit, ObserverLog log, Object runner) {
         Position shared = position;
-        countIn(own, log, Thread.currentThread());
+        countIn(own, log, runner);
         for (long next = nextNanos(); next <= untilNanos && own.events < eventLimit; next = nextNanos()) {
             dispatchNext(next);
         }
         countIn(shared, null, null);
     }
 
-    private void countIn(Position counter, @Nullable ObserverLog log, @Nullable Thread runner) {
+    private void countIn(Position counter, @Nullable ObserverLog log, @Nullable Object runner) {
         position = counter;
         fingerprint.countIn(counter);
         observers.deferTo(log);
@@ -126,7 +127,7 @@ final class Partition implements EventLoop, Host {
 
     /** The thread on which it runs ahead at the moment, or null. */
     @Nullable
-    Thread thread() {
+    Object thread() {
         return thread;
     }
 

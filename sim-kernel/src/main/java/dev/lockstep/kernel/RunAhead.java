@@ -2,12 +2,9 @@ package dev.lockstep.kernel;
 
 import dev.lockstep.node.Internal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -46,8 +43,17 @@ public final class RunAhead {
         /** How many to use for a round of about this many events, including the calling thread. */
         int countFor(long events);
 
-        /** Runs the tasks concurrently, the first on the calling thread, and waits for all. They throw nothing. */
-        void run(List<Runnable> tasks);
+        /**
+         * Runs tasks on up to this many threads, the first task on the calling one, and waits for them. After a failure, no
+         * further task begins.
+         *
+         * @return what a task threw, or null
+         */
+        @Nullable
+        Throwable run(int threads, List<Runnable> tasks);
+
+        /** The calling thread, as it is passed to {@link Simulation#runningOn}. */
+        Object currentThread();
     }
 
     /** Something was thrown while the simulation ran ahead. */
@@ -148,16 +154,16 @@ public final class RunAhead {
     }
 
     private void window(Partitions partitions, long fromNanos, long untilNanos) {
-        LongAdder events = new LongAdder();
+        long[] events = new long[filling.length];
         List<Runnable> tasks = new ArrayList<>(List.of(this::deliverWaiting));
         for (int block = 0; block < filling.length; block++) {
             int index = block;
-            tasks.add(() -> events.add(runBlock(partitions, index, fromNanos, untilNanos)));
+            tasks.add(() -> events[index] = runBlock(partitions, index, fromNanos, untilNanos));
         }
         partitions.setRunningAhead(true);
         run(workers.countFor(lastRoundEvents), tasks);
         partitions.setRunningAhead(false);
-        lastRoundEvents = events.sum();
+        lastRoundEvents = Arrays.stream(events).sum();
         shared.position.events += lastRoundEvents;
         shared.position.nowNanos = untilNanos;
         if (shared.position.events >= eventLimit) {
@@ -174,7 +180,7 @@ public final class RunAhead {
         int end = (int) (1 + count * (block + 1) / filling.length);
         for (int index = (int) (1 + count * block / filling.length); index < end; index++) {
             partitions.receive(index);
-            partitions.all().get(index).runAhead(untilNanos, own, eventLimit, filling[block]);
+            partitions.all().get(index).runAhead(untilNanos, own, eventLimit, filling[block], workers.currentThread());
         }
         filling[block].sort(fromNanos);
         return own.events - shared.position.events;
@@ -196,25 +202,8 @@ public final class RunAhead {
         dispatchedNanos = untilNanos;
     }
 
-    /** Runs tasks on up to this many threads; the first task on the calling one. After a failure, no further task begins. */
     private void run(int threads, List<Runnable> tasks) {
-        AtomicInteger next = new AtomicInteger(1);
-        AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-        IntConsumer work = first -> {
-            try {
-                for (int task = first; task < tasks.size() && failure.get() == null; task = next.getAndIncrement()) {
-                    tasks.get(task).run();
-                }
-            } catch (Throwable thrown) {
-                failure.compareAndSet(null, thrown);
-            }
-        };
-        List<Runnable> loops = new ArrayList<>(List.of(() -> work.accept(0)));
-        while (loops.size() < Math.min(threads, tasks.size())) {
-            loops.add(() -> work.accept(next.getAndIncrement()));
-        }
-        workers.run(loops);
-        Throwable thrown = failure.get();
+        Throwable thrown = workers.run(threads, tasks);
         if (thrown != null) {
             throw new Aborted(thrown);
         }

@@ -238,9 +238,9 @@ public final class Simulation implements Host {
 
     /** The callback that a dispatching thread is in, or null; for a watch on another thread. */
     @Internal
-    public @Nullable Running runningOn(Thread thread) {
+    public @Nullable Running runningOn(Object thread) {
         for (Partition partition : loop.all()) {
-            Thread ahead = partition.thread();
+            Object ahead = partition.thread();
             int node = partition.callback.id();
             if (node >= 0 && (ahead == null || ahead.equals(thread))) {
                 return new Running(node, partition.callback.eventNumber());

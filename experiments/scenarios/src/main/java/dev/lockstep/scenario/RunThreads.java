@@ -3,7 +3,10 @@ package dev.lockstep.scenario;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.kernel.RunAhead;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The additional threads of one run. They start when first needed. */
 final class RunThreads implements RunAhead.Workers, AutoCloseable {
@@ -34,18 +37,25 @@ final class RunThreads implements RunAhead.Workers, AutoCloseable {
     }
 
     @Override
-    public void run(List<Runnable> tasks) {
-        for (Runnable task : tasks.subList(1, tasks.size())) {
+    public @Nullable Throwable run(int threads, List<Runnable> tasks) {
+        Round round = new Round(tasks);
+        for (int helper = 1; helper < Math.min(threads, tasks.size()); helper++) {
             helpers.submit(() -> {
                 StopWatch watch = StopWatch.start();
-                supervisor.accept(task);
+                supervisor.accept(() -> round.workFrom(round.next.getAndIncrement()));
                 return watch.cpuSeconds();
             });
         }
-        tasks.get(0).run();
+        round.workFrom(0);
         while (helpers.pending() > 0) {
             cpuSeconds += helpers.takeUninterruptibly();
         }
+        return round.failure.get();
+    }
+
+    @Override
+    public Object currentThread() {
+        return Thread.currentThread();
     }
 
     /** Whether the rest of the process has lately left a core to these threads. */
@@ -61,5 +71,26 @@ final class RunThreads implements RunAhead.Workers, AutoCloseable {
     @Override
     public void close() {
         helpers.close();
+    }
+
+    /** Tasks that threads claim one at a time. The first is reserved for the calling thread. */
+    private static final class Round {
+        final List<Runnable> tasks;
+        final AtomicInteger next = new AtomicInteger(1);
+        final AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
+
+        Round(List<Runnable> tasks) {
+            this.tasks = tasks;
+        }
+
+        void workFrom(int first) {
+            try {
+                for (int task = first; task < tasks.size() && failure.get() == null; task = next.getAndIncrement()) {
+                    tasks.get(task).run();
+                }
+            } catch (Throwable thrown) {
+                failure.compareAndSet(null, thrown);
+            }
+        }
     }
 }
