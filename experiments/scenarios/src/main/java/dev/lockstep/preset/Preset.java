@@ -1,7 +1,7 @@
 package dev.lockstep.preset;
 
-import java.util.List;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
 
 /** Translates the configuration of a real system into general scenario fields. */
 interface Preset {

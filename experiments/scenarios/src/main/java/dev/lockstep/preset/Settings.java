@@ -1,15 +1,15 @@
 package dev.lockstep.preset;
 
-import com.google.common.primitives.Ints;
-import java.util.ArrayList;
-import java.time.Duration;
-import dev.lockstep.data.DurationText;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.primitives.Ints;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.data.Suggestions;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.data.Suggestions;
 
 /**
  * The settings of a real system as its user wrote them. Case, dashes and underscores in names do not matter, so the spellings of
@@ -45,7 +45,8 @@ final class Settings {
         } catch (IllegalArgumentException reportedBelow) {
             // the parser's message does not name the setting
         }
-        throw invalid(name, value, (allowsBareMillis ? "a number of milliseconds or " : "") + "a duration, such as 500ms");
+        throw invalid(
+                name, value, (allowsBareMillis ? "a number of milliseconds or " : "") + "a duration, such as 500ms");
     }
 
     /** An integer of at least {@code min}. */
@@ -91,7 +92,10 @@ final class Settings {
     }
 
     private @Nullable String spellingOf(String name) {
-        return given.keySet().stream().filter(key -> Suggestions.isSameName(key, name)).findFirst().orElse(null);
+        return given.keySet().stream()
+                .filter(key -> Suggestions.isSameName(key, name))
+                .findFirst()
+                .orElse(null);
     }
 
     private static IllegalArgumentException invalid(String name, JsonNode value, String allowed) {
