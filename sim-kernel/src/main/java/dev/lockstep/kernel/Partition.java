@@ -153,6 +153,7 @@ final class Partition implements EventLoop, Host {
 
     @Override
     public void scheduleGlobal(long atNanos, HostAction action) {
+        position.requireNotPast(atNanos);
         schedule(atNanos, action);
     }
 

@@ -170,7 +170,7 @@ final class Partitions implements EventLoop {
     @Override
     public void scheduleGlobal(long atNanos, HostAction action) {
         cross("an observer scheduled an action");
-        control.schedule(atNanos, action);
+        control.scheduleGlobal(atNanos, action);
     }
 
     @Override

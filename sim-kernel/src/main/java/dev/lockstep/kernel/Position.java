@@ -4,4 +4,11 @@ package dev.lockstep.kernel;
 final class Position {
     long nowNanos;
     long events;
+
+    void requireNotPast(long timeNanos) {
+        if (timeNanos < nowNanos) {
+            throw new IllegalArgumentException(
+                    "timeNanos=" + timeNanos + " must not be before the current time, " + nowNanos);
+        }
+    }
 }

@@ -112,7 +112,7 @@ public final class Simulation implements Host {
      * @throws IllegalStateException if the run is under way, or was ended by an exception
      */
     public void runUntil(long timeNanos) {
-        requireNotPast(timeNanos);
+        position.requireNotPast(timeNanos);
         long until = Math.min(timeNanos, timeLimitNanos);
         dispatchUntil(until);
         long next = loop.nextNanos();
@@ -150,7 +150,7 @@ public final class Simulation implements Host {
      */
     @Internal
     public boolean stepUntil(long timeNanos) {
-        requireNotPast(timeNanos);
+        position.requireNotPast(timeNanos);
         beginDispatching();
         boolean dispatched = advance(timeNanos);
         dispatching = false;
@@ -370,7 +370,6 @@ public final class Simulation implements Host {
 
     @Override
     public void schedule(long atNanos, HostAction action) {
-        requireNotPast(atNanos);
         loop.scheduleGlobal(atNanos, action);
     }
 
@@ -506,13 +505,6 @@ public final class Simulation implements Host {
             stopReason = reason;
         }
         return reason;
-    }
-
-    private void requireNotPast(long timeNanos) {
-        if (timeNanos < position.nowNanos) {
-            throw new IllegalArgumentException(
-                    "timeNanos=" + timeNanos + " must not be before the current time, " + position.nowNanos);
-        }
     }
 
     /** The partition of a node on which the caller wants to act. */

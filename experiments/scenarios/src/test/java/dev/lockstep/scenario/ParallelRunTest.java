@@ -6,7 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeFailures;
+import dev.lockstep.host.Observer;
+import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.scenario.FaultyProtocol.Bug;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.trace.Dispatch;
@@ -208,6 +211,54 @@ class ParallelRunTest {
                     assertThat(undecided.check()).isEqualTo("repeatable");
                     assertThat(undecided.reason()).contains("did not recur", "no answer to");
                 });
+    }
+
+    /** A run with an observer that crashes node 0 after the tenth operation. */
+    private static Run withActingObserver() {
+        return new Run(() -> {
+            List<Wiring> built = new ArrayList<>();
+            int[] completed = {0};
+            Observer observer = (timeNanos, node, event) -> {
+                if (event instanceof ClientEvent.Succeeded && ++completed[0] == 10) {
+                    built.get(0).simulation().schedule(timeNanos + 1, host -> host.crash(0, DiskFate.LOSE_UNSYNCED));
+                }
+            };
+            Assembly assembly = new Assembly(faulty(Bug.NONE, "groups: 3"), 1, Duration.ZERO);
+            built.add(Wiring.of(assembly, List.of(observer), node -> node, (node, factory) -> factory));
+            return built.get(0);
+        });
+    }
+
+    @Test
+    void anObserverThatActsOnTheRunMakesItContinueInOrder() {
+        Run ahead = withActingObserver().threads(2);
+        ahead.driver().longRunEvents(0);
+
+        assertThat(outcome(ahead)).isEqualTo(outcome(withActingObserver()));
+        assertThat(ahead.whyOneThread()).contains("an observer scheduled an action");
+        assertThat(ahead.simulation().isUp(0)).isFalse();
+    }
+
+    @Test
+    void aCapsuleOfAGroupedRunFromAnotherReleaseSaysWhyItsFingerprintDiffers() {
+        Run run = Runner.prepare(faulty(Bug.REPLICA, "groups: 3"), 1);
+        Capsule now = Capsule.of(run, run.execute(ProgressListener.NONE));
+        Capsule old = new Capsule(
+                now.format(),
+                now.formatVersion(),
+                "0.0.1",
+                now.scenario(),
+                now.seed(),
+                now.faults(),
+                now.administration(),
+                now.violation(),
+                "0123456789abcdef",
+                now.checkpoints());
+
+        assertThat(old.replay(ProgressListener.NONE).differences())
+                .last()
+                .asString()
+                .startsWith("the run has groups");
     }
 
     @Test
