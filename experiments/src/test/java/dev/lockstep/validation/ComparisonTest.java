@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.validation.Samples.Quantity;
 import dev.lockstep.validation.Samples.Request;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,11 +20,20 @@ class ComparisonTest {
         Validate.Recording real = Validate.read(
                 Path.of(ComparisonTest.class.getResource(measurement + ".json").toURI()));
 
-        Samples predicted = new Prediction(measurement, real.setup()).simulate(1);
+        Samples predicted = new Prediction(measurement, real.setup(), null).simulate(1);
 
         assertThat(predicted.values().keySet())
                 .isNotEmpty()
                 .isEqualTo(real.samples().values().keySet());
+    }
+
+    @Test
+    void aWriteTakesOneRoundTripOneRequestAndTheFsyncs() {
+        Setup setup = new Setup(3, 40, 100, 1_000, false, "lan", 2);
+
+        Samples predicted = new Prediction(Measurement.ETCD_WRITE, setup, new Machine(2_000, 3_000)).simulate(1);
+
+        assertThat(Collections.min(predicted.of(Quantity.LATENCY))).isBetween(45.0, 48.5);
     }
 
     @Test

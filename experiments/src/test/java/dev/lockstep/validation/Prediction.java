@@ -21,8 +21,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/** Simulates a measurement with the presets as they are, and observes the same quantities as the real run. */
+/** Simulates a measurement with the presets, and observes the same quantities as the real run. */
 final class Prediction {
 
     /** The member that the etcd client is attached to. Seeds that give it the wrong role are not counted. */
@@ -31,7 +32,11 @@ final class Prediction {
     private final Measurement measurement;
     private final Setup setup;
 
-    Prediction(Measurement measurement, Setup setup) {
+    /** Null for the preset's default disk and client links. */
+    private final @Nullable Machine machine;
+
+    Prediction(Measurement measurement, Setup setup, @Nullable Machine machine) {
+        this.machine = machine;
         this.measurement = measurement;
         this.setup = setup;
     }
@@ -86,8 +91,16 @@ final class Prediction {
     }
 
     private String cluster(String preset, long durationMillis) {
-        return "preset: " + preset + "\nnodes: " + setup.members() + "\nrtt: " + setup.rttMillis() + "ms\nduration: "
-                + durationMillis + "ms\n";
+        return "preset: " + preset + "\nnodes: " + setup.members() + "\nduration: " + durationMillis + "ms\n"
+                + environment();
+    }
+
+    private String environment() {
+        if (machine == null) {
+            return "rtt: " + setup.rttMillis() + "ms\n";
+        }
+        return "network: {topology: {mesh: {delay: " + setup.oneWayDelay().toNanos() + "ns, clientDelay: "
+                + machine.requestMicros() / 2 + "us}}}\ndisk: {fsync: " + machine.fsyncMicros() + "us}\n";
     }
 
     private String load(int readShare, long startMillis, long stopMillis) {

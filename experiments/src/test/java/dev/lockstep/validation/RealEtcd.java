@@ -28,6 +28,7 @@ import java.util.regex.Pattern;
 final class RealEtcd {
 
     private static final Pattern ELECTED = Pattern.compile("became leader at term (\\d+)");
+    private static final String WAL_FSYNC = "etcd_disk_wal_fsync_duration_seconds";
     private static final HttpClient HTTP = HttpClient.newBuilder()
             .version(HttpClient.Version.HTTP_1_1)
             .proxy(HttpClient.Builder.NO_PROXY)
@@ -38,7 +39,8 @@ final class RealEtcd {
     /** A request to the v3 JSON gateway, which takes keys and values in Base64. */
     private enum Call {
         PUT("/v3/kv/put", "{\"key\": \"a2V5\", \"value\": \"dmFsdWU=\"}"),
-        GET("/v3/kv/range", "{\"key\": \"a2V5\"}");
+        GET("/v3/kv/range", "{\"key\": \"a2V5\"}"),
+        LOCAL_GET("/v3/kv/range", "{\"key\": \"a2V5\", \"serializable\": true}");
 
         final String path;
         final String body;
@@ -101,15 +103,15 @@ final class RealEtcd {
         return new Member(process, clientUrl);
     }
 
-    Samples writeThroughLeader(int count) throws InterruptedException {
+    Samples writeThroughLeader(int count) throws IOException, InterruptedException {
         return latencies(Call.PUT, true, count);
     }
 
-    Samples readThroughFollower(int count) throws InterruptedException {
+    Samples readThroughFollower(int count) throws IOException, InterruptedException {
         return latencies(Call.GET, false, count);
     }
 
-    private Samples latencies(Call call, boolean throughLeader, int count) throws InterruptedException {
+    private Samples latencies(Call call, boolean throughLeader, int count) throws IOException, InterruptedException {
         Election election = latestElection();
         Member member = member(election, throughLeader);
         int warmUp = 10 * setup.rate();
@@ -117,7 +119,32 @@ final class RealEtcd {
         requireStillLeader(election);
         Samples samples = new Samples();
         samples.addLatencies(requests.subList(warmUp, requests.size()));
+        samples.machines().add(new Machine(localRequestMicros(member), meanFsyncMicros(member)));
         return samples;
+    }
+
+    private long localRequestMicros(Member member) {
+        long[] nanos = load(member, Call.LOCAL_GET, sent -> sent < 5 * setup.rate()).stream()
+                .mapToLong(Request::latencyNanos)
+                .sorted()
+                .toArray();
+        return nanos[nanos.length / 2] / 1_000;
+    }
+
+    private static long meanFsyncMicros(Member member) throws IOException, InterruptedException {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(member.clientUrl() + "/metrics"))
+                .build();
+        String metrics =
+                HTTP.send(request, HttpResponse.BodyHandlers.ofString()).body();
+        return Math.round(1e6 * metric(metrics, WAL_FSYNC + "_sum") / metric(metrics, WAL_FSYNC + "_count"));
+    }
+
+    private static double metric(String metrics, String name) {
+        return metrics.lines()
+                .filter(line -> line.startsWith(name + " "))
+                .mapToDouble(line -> Double.parseDouble(line.substring(name.length())))
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("etcd does not report " + name));
     }
 
     /** Kills the leader of an idle cluster. */

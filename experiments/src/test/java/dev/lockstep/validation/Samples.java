@@ -5,8 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Observed values by quantity, in the order in which the quantities were first observed. */
-record Samples(Map<Samples.Quantity, List<Double>> values) {
+/**
+ * What a measurement observed.
+ *
+ * @param values by quantity, in the order in which the quantities were first observed
+ * @param machines one for each real cluster whose latency was measured
+ */
+record Samples(Map<Samples.Quantity, List<Double>> values, List<Machine> machines) {
 
     /** What is observed. An indicator is 1 or 0 in each sample, and is summarized as a count. */
     enum Quantity {
@@ -32,7 +37,7 @@ record Samples(Map<Samples.Quantity, List<Double>> values) {
     }
 
     Samples() {
-        this(new LinkedHashMap<>());
+        this(new LinkedHashMap<>(), new ArrayList<>());
     }
 
     List<Double> of(Quantity quantity) {
@@ -54,6 +59,7 @@ record Samples(Map<Samples.Quantity, List<Double>> values) {
 
     void addAll(Samples other) {
         other.values.forEach((quantity, list) -> list.forEach(value -> add(quantity, value)));
+        machines.addAll(other.machines);
     }
 
     /** A client's operation, real or simulated. */

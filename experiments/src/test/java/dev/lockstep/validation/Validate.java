@@ -148,10 +148,18 @@ public final class Validate implements Callable<Integer> {
     }
 
     private void compare(Recording real) {
-        Samples predicted = new Prediction(real.measurement(), real.setup())
-                .simulate(Objects.requireNonNullElse(runs, real.measurement().runs));
         System.out.println(real.measurement().describe(real.setup()));
-        System.out.println(Comparison.table(real.samples(), predicted));
+        System.out.println(table(real, null));
+        for (Machine machine : real.samples().machines()) {
+            System.out.println("with this machine's costs: " + machine);
+            System.out.println(table(real, machine));
+        }
+    }
+
+    private String table(Recording real, @Nullable Machine machine) {
+        Samples predicted = new Prediction(real.measurement(), real.setup(), machine)
+                .simulate(Objects.requireNonNullElse(runs, real.measurement().runs));
+        return Comparison.table(real.samples(), predicted);
     }
 
     private Recording record(Measurement measurement) throws InterruptedException, ExecutionException {
