@@ -44,6 +44,11 @@ final class Application {
         }
         server.commitIndex = index;
         context.emit(new RaftEvent.CommitAdvanced(server.term(), index, server.log.termAt(index), asLeader));
+        if (server.isWitness) { // it has nothing to apply, but compacts its log
+            LogSlice committed = server.log.slice(lastApplied + 1, index);
+            lastApplied = index;
+            compaction.applied(context, committed, index);
+        }
         while (lastApplied < index) {
             apply(context, lastApplied + 1, Math.min(index, lastApplied + MOST_AT_ONCE));
         }

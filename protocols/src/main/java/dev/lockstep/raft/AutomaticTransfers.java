@@ -62,7 +62,7 @@ final class AutomaticTransfers {
     void onAppended(NodeContext context, Leader leader, int follower) {
         RaftOptions options = server.options;
         if (options.priorityOf(follower) > options.priorityOf(server.id)
-                && server.isVoter(follower)
+                && server.mayLead(follower)
                 && server.commitIndex >= leader.firstIndex
                 && leader.matchIndexes.of(follower) >= leader.committedAtHeartbeat
                 && !transfer.isUnderWay()
@@ -80,7 +80,7 @@ final class AutomaticTransfers {
     /** In an idle cluster a dead follower has the whole log too, so the latest response breaks ties. */
     private int mostUpToDate(Leader leader) {
         return Arrays.stream(leader.receivers)
-                .filter(server::isVoter)
+                .filter(server::mayLead)
                 .boxed()
                 .max(Comparator.<Integer>comparingLong(leader.matchIndexes::of)
                         .thenComparingLong(follower -> leader.acknowledgedRounds[follower]))

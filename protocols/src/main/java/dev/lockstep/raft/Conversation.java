@@ -26,7 +26,7 @@ final class Conversation {
     private final RaftTimer timer;
     private final LeaderSearch search;
     private final int home;
-    private final RequestOptions routing;
+    private final RaftOptions routing;
     private final Backoff backoff;
     private final long retryNanos;
     private final long searchNanos;
@@ -45,7 +45,7 @@ final class Conversation {
         this.requests = requests;
         this.timer = timer;
         this.home = home;
-        routing = options.requests();
+        routing = options;
         backoff = new Backoff(options);
         retryNanos = options.retryTimeout().toNanos();
         search = new LeaderSearch(servers, retryNanos);

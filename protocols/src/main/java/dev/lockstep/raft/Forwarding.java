@@ -53,7 +53,8 @@ final class Forwarding {
     boolean receive(NodeContext context, int from, Message message) {
         trackMembership(context, from, message);
         // a server outside the cluster does not respond, so that its clients fail over
-        boolean serves = !isRemoved && server.configuration().isMember(server.id);
+        boolean serves =
+                !isRemoved && !server.isWitness && server.configuration().isMember(server.id);
         if (message instanceof ClientRequest request) {
             if (serves) {
                 onCommand(context, from, request.command());

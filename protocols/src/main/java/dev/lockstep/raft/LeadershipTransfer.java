@@ -54,6 +54,8 @@ final class LeadershipTransfer {
                     context, action, "elections.leadershipTransfer=false must be true to transfer leadership");
         } else if (!server.isVoter(to)) {
             administrators.refuse(context, action, "to=" + to + " must be a voter of the cluster");
+        } else if (server.options.isWitness(to)) {
+            administrators.refuse(context, action, Witnesses.cannotLead("to", to));
         } else if (to == server.id) {
             administrators.done(context, action);
         } else if (current != null) {

@@ -39,6 +39,19 @@ public final class LogEntry {
         this.sizeBytes = OVERHEAD_BYTES + configuration.sizeBytes();
     }
 
+    private LogEntry(long term, long hash) {
+        this.term = term;
+        this.command = Command.NoOp.INSTANCE;
+        this.configuration = null;
+        this.hash = hash;
+        this.sizeBytes = OVERHEAD_BYTES + Long.BYTES;
+    }
+
+    /** What a witness stores: the term and the hash of this entry, with a no-op for its command. Configurations stay. */
+    LogEntry metadata() {
+        return command instanceof Command.NoOp ? this : new LogEntry(term, hash);
+    }
+
     /** The term in which the entry was received by a leader. */
     public long term() {
         return term;

@@ -131,6 +131,9 @@ final class Membership {
         Configuration to = Reconfiguration.target(from, current.action);
         boolean isSettled = isCommitted() && !latest.isJoint();
         String objection = Reconfiguration.objection(from, to, options.changes());
+        if (objection == null) {
+            objection = Witnesses.objection(server.options, to.voters());
+        }
         if (to.equals(from)) {
             if (isSettled) {
                 change = null;

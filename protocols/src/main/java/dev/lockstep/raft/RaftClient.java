@@ -44,6 +44,7 @@ final class RaftClient implements Node {
 
     private final int id;
     private final int servers;
+    private final RaftOptions options;
     private final ReadMode readMode;
     private final Conversation commands;
     private final Conversation reads;
@@ -59,12 +60,13 @@ final class RaftClient implements Node {
     private long formerSession = OpenSession.NONE;
 
     RaftClient(RaftOptions options, Cluster cluster, NodeContext context) {
+        this.options = options;
         id = context.id();
         servers = cluster.replicas();
         readMode = options.reads().mode();
-        member = options.requests().forwarding() ? options.requests().memberOf(id - servers, servers) : NOBODY;
+        member = options.requests().forwarding() ? options.endpoint(id - servers, servers) : NOBODY;
         commands = new Conversation(options, servers, member, RaftTimer.RETRY, new Commands());
-        int home = member == NOBODY && readMode.isAtAnyServer() ? id % servers : member;
+        int home = member == NOBODY && readMode.isAtAnyServer() ? options.endpoint(id, servers) : member;
         reads = new Conversation(options, servers, home, RaftTimer.READ_RETRY, new ReadRequests());
         if (home != NOBODY) {
             reads.startWith(home);
@@ -77,7 +79,14 @@ final class RaftClient implements Node {
     public void start(NodeContext context) {
         nonce = context.draw(RaftPurpose.CLIENT_NONCE);
         readNonce = nonce;
-        int first = member != NOBODY ? member : (int) context.drawBetween(RaftPurpose.FIRST_SERVER, 0, servers);
+        int first = member != NOBODY
+                ? member
+                : options.endpoint(
+                        (int) context.drawBetween(
+                                RaftPurpose.FIRST_SERVER,
+                                0,
+                                servers - options.witnesses().size()),
+                        servers);
         commands.startWith(first);
         if (!readMode.isAtAnyServer()) {
             reads.startWith(first);

@@ -57,9 +57,10 @@ final class RaftNode implements Node {
     /**
      * Builds a server from what its storage kept.
      *
-     * @param machine has applied nothing yet
+     * @param replicated has applied nothing yet; a witness does not use it
      */
-    RaftNode(RaftOptions options, Cluster cluster, ReplicatedMachine machine, NodeContext context) {
+    RaftNode(RaftOptions options, Cluster cluster, ReplicatedMachine replicated, NodeContext context) {
+        ReplicatedMachine machine = options.isWitness(context.id()) ? Witnesses.emptyMachine() : replicated;
         isNew = TermAndVote.initialize(context, options.initialState());
         leadsFromTheBeginning = isNew && options.initialState().isLedBy(context.id());
         TermAndVote termAndVote = TermAndVote.recover(context);

@@ -4,6 +4,7 @@ import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * How Raft's servers and clients behave. {@link #DEFAULTS} has a reason for each value.
@@ -26,6 +27,7 @@ import java.util.function.Consumer;
  * @param tickTimers whether servers count time in whole heartbeat intervals, each at its own phase, as etcd does
  * @param leaderPriorities one per server, or empty. A leader transfers leadership to an up-to-date voter with a higher priority
  * @param requests how client requests reach the leader, and what happens to them under overload
+ * @param witnesses the servers that vote and store log metadata, but hold no data, serve no clients and never lead
  */
 public record RaftOptions(
         Duration electionTimeoutMin,
@@ -44,7 +46,8 @@ public record RaftOptions(
         InitialState initialState,
         boolean tickTimers,
         List<Integer> leaderPriorities,
-        RequestOptions requests) {
+        RequestOptions requests,
+        List<Integer> witnesses) {
 
     /** With fewer, the shortest timeout can expire between two heartbeats. */
     private static final int MIN_ELECTION_TICKS = 3;
@@ -99,13 +102,14 @@ public record RaftOptions(
                     elections, heartbeatInterval, leaseNanos(electionTimeoutMin, heartbeatInterval, tickTimers, reads));
         }
         leaderPriorities = List.copyOf(leaderPriorities);
+        witnesses = List.copyOf(witnesses);
         if (!leaderPriorities.isEmpty() && !elections.leadershipTransfer()) {
             throw new IllegalArgumentException(
                     "leaderPriorities=" + leaderPriorities + " must be empty unless elections.leadershipTransfer=true");
         }
     }
 
-    /** Options with continuous timers, no leader priorities and the default handling of requests. */
+    /** Options with continuous timers, no leader priorities, no witnesses and the default handling of requests. */
     public RaftOptions(
             Duration electionTimeoutMin,
             Duration electionTimeoutMax,
@@ -138,7 +142,27 @@ public record RaftOptions(
                 initialState,
                 false,
                 List.of(),
-                RequestOptions.DEFAULTS);
+                RequestOptions.DEFAULTS,
+                List.of());
+    }
+
+    /** Whether a server is one of the {@link #witnesses}. */
+    public boolean isWitness(int server) {
+        return !witnesses.isEmpty() && witnesses.contains(server);
+    }
+
+    /** Whether clients may send requests to a server. */
+    boolean isEndpoint(int server) {
+        return requests.isEndpoint(server) && !isWitness(server);
+    }
+
+    /** Element n, modulo their number, of the servers that clients may use. */
+    int endpoint(int n, int servers) {
+        if (witnesses.isEmpty() || !requests.members().isEmpty()) {
+            return requests.memberOf(n, servers);
+        }
+        int[] endpoints = IntStream.range(0, servers).filter(this::isEndpoint).toArray();
+        return endpoints[n % endpoints.length];
     }
 
     int priorityOf(int server) {
@@ -258,6 +282,11 @@ public record RaftOptions(
         return edited(draft -> draft.requests = other);
     }
 
+    /** These options with other witnesses. */
+    public RaftOptions withWitnesses(List<Integer> servers) {
+        return edited(draft -> draft.witnesses = servers);
+    }
+
     private RaftOptions edited(Consumer<Draft> change) {
         Draft draft = new Draft(this);
         change.accept(draft);
@@ -296,6 +325,7 @@ public record RaftOptions(
         private boolean tickTimers;
         private List<Integer> leaderPriorities;
         private RequestOptions requests;
+        private List<Integer> witnesses;
 
         Draft(RaftOptions original) {
             electionTimeoutMin = original.electionTimeoutMin;
@@ -315,6 +345,7 @@ public record RaftOptions(
             tickTimers = original.tickTimers;
             leaderPriorities = original.leaderPriorities;
             requests = original.requests;
+            witnesses = original.witnesses;
         }
 
         RaftOptions finished() {
@@ -335,7 +366,8 @@ public record RaftOptions(
                     initialState,
                     tickTimers,
                     leaderPriorities,
-                    requests);
+                    requests,
+                    witnesses);
         }
     }
 }

@@ -14,6 +14,7 @@ import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Narrator;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
+import dev.lockstep.protocol.QuorumRule;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.protocol.Tunable;
@@ -21,6 +22,7 @@ import dev.lockstep.protocol.Tunable.Limit;
 import dev.lockstep.raft.invariants.MembersCatchUp;
 import dev.lockstep.raft.invariants.RaftInvariants;
 import dev.lockstep.raft.invariants.SteadyLeadership;
+import dev.lockstep.raft.invariants.WitnessQuorums;
 import dev.lockstep.raft.measures.AppliedOrder;
 import dev.lockstep.raft.measures.LeadershipMeasure;
 import dev.lockstep.raft.measures.MembershipMeasure;
@@ -37,6 +39,7 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Raft as a plug-in: a replicated key-value store with elections, log replication and client sessions. */
 public final class RaftProtocol implements Protocol<RaftOptions> {
@@ -74,6 +77,7 @@ public final class RaftProtocol implements Protocol<RaftOptions> {
             throw new IllegalArgumentException("leaderPriorities=" + priorities
                     + " must have one value for each of the " + cluster.replicas() + " servers");
         }
+        Witnesses.validate(options, cluster);
         int sessions = options.sessions().capacity();
         if (cluster.clients() > sessions) {
             throw new IllegalArgumentException(
@@ -192,7 +196,7 @@ public final class RaftProtocol implements Protocol<RaftOptions> {
 
     @Override
     public RaftAction randomAction(RaftOptions options, Cluster cluster, KeyedDraw draw) {
-        return RandomActions.draw(cluster, options.membership().changes(), draw);
+        return RandomActions.draw(cluster, options, draw);
     }
 
     @Override
@@ -202,12 +206,20 @@ public final class RaftProtocol implements Protocol<RaftOptions> {
             if (impossibility != null) {
                 throw new IllegalArgumentException(impossibility);
             }
+            if (action instanceof RaftAction.TransferLeadership transfer && options.isWitness(transfer.to())) {
+                throw new IllegalArgumentException(Witnesses.cannotLead("to", transfer.to()));
+            }
         }
     }
 
     @Override
     public int quorum(RaftOptions options, Cluster cluster) {
         return options.membership().initial(cluster).voters().cardinality() / 2 + 1;
+    }
+
+    @Override
+    public @Nullable QuorumRule quorumRule(RaftOptions options, Cluster cluster) {
+        return options.witnesses().isEmpty() ? null : new WitnessQuorums(options, cluster);
     }
 
     @Override

@@ -20,15 +20,17 @@ final class RandomActions {
 
     private RandomActions() {}
 
-    static RaftAction draw(Cluster cluster, MembershipOptions.Changes changes, KeyedDraw draw) {
+    static RaftAction draw(Cluster cluster, RaftOptions options, KeyedDraw draw) {
         int server = (int) draw.below("server", cluster.replicas());
         return switch ((int) draw.below("action", 9)) {
-            case 0, 1 -> new TransferLeadership(server);
+            case 0, 1 ->
+                new TransferLeadership(
+                        options.isWitness(server) ? options.endpoint(server, cluster.replicas()) : server);
             case 2, 3 -> new AddServer(server);
             case 4 -> new AddLearner(server);
             case 5, 6 -> new RemoveServer(server);
             default ->
-                changes == MembershipOptions.Changes.JOINT_CONSENSUS
+                options.membership().changes() == MembershipOptions.Changes.JOINT_CONSENSUS
                         ? new ChangeVoters(voters(cluster, server, draw))
                         : new AddServer(server);
         };

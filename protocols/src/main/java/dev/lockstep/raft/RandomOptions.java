@@ -93,8 +93,11 @@ final class RandomOptions {
     private MembershipOptions membership() {
         int servers = cluster.replicas();
         int first = servers > 3 && draw.happens("spare", HALF) ? servers - 1 - (int) draw.below("spares", 2) : servers;
+        int voters = Math.max(Math.min(3, servers), first);
         return new MembershipOptions(
-                Math.max(Math.min(3, servers), first),
+                Witnesses.objection(base, Configuration.ofFirst(voters).voters()) == null
+                        ? voters
+                        : base.membership().initialServers(),
                 draw.oneOf("changes", List.of(MembershipOptions.Changes.values())),
                 true,
                 base.membership().catchUpRounds());

@@ -46,6 +46,10 @@ public final class Reads {
 
     /** Takes the read of a client. {@link #settle} answers it, now or later. */
     void onRequest(NodeContext context, int client, ReadRequest request) {
+        if (server.isWitness) {
+            refuse(context, client);
+            return;
+        }
         if (answerLocally(context, client, request)) {
             return;
         }

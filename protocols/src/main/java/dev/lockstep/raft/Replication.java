@@ -6,6 +6,8 @@ import dev.lockstep.raft.ServerMessage.AppendEntries;
 import dev.lockstep.raft.ServerMessage.Appended;
 import dev.lockstep.raft.ServerMessage.Rejected;
 import dev.lockstep.statemachine.Command;
+import java.util.ArrayList;
+import java.util.List;
 
 /**
  * The leader's side of log replication (§5.3) and the commit rule (§5.4.2).
@@ -109,6 +111,7 @@ final class Replication {
         if (!options.parallelDiskWrite()) {
             sendReleased(context, leader);
         }
+        sendToWitnesses(context, leader);
         releaseIfDue(context, leader);
     }
 
@@ -131,6 +134,9 @@ final class Replication {
             do {
                 send(context, leader, follower);
             } while (hasMoreFor(leader, follower));
+        }
+        if (!server.isVoter(server.id)) {
+            sendToWitnesses(context, leader);
         }
     }
 
@@ -221,7 +227,7 @@ final class Replication {
                     more |= hasMoreFor(leader, follower);
                 } else if (pass == 0) {
                     reachesAll &= leader.progress[follower].isSilent(options.silentHeartbeats());
-                    heldBack += leader.progress[follower].state() == Progress.State.REPLICATE ? 1 : 0;
+                    heldBack += isWindowFull(leader, follower) ? 1 : 0;
                 }
             }
         }
@@ -233,11 +239,31 @@ final class Replication {
         }
     }
 
+    /** Of a follower that was not sent a new batch: whether its window is the reason. A witness waits for the leader's disk. */
+    private boolean isWindowFull(Leader leader, int follower) {
+        Progress progress = leader.progress[follower];
+        return progress.state() == Progress.State.REPLICATE
+                && !(server.options.isWitness(follower)
+                        && progress.hasRoom(options.pipelineEntries(), options.pipelineBytes()));
+    }
+
+    /** Entries become sendable to witnesses later than to other followers. */
+    private void sendToWitnesses(NodeContext context, Leader leader) {
+        List<Integer> witnesses = server.options.witnesses();
+        for (int i = 0; i < witnesses.size(); i++) {
+            int witness = witnesses.get(i);
+            while (leader.sendsTo(witness) && hasMoreFor(leader, witness)) {
+                sendTo(context, leader, witness);
+            }
+        }
+    }
+
     /** Whether there are entries for a follower that may leave now. */
     private boolean hasMoreFor(Leader leader, int follower) {
         Progress progress = leader.progress[follower];
-        return progress.nextIndex() <= sendableIndex(leader)
-                && progress.hasRoom(options.pipelineEntries(), options.pipelineBytes());
+        long sendable =
+                server.options.isWitness(follower) ? Witnesses.sendableIndex(server, leader) : sendableIndex(leader);
+        return progress.nextIndex() <= sendable && progress.hasRoom(options.pipelineEntries(), options.pipelineBytes());
     }
 
     /** Dissertation 10.2.1: entries may be sent before they are on the leader's own disk. */
@@ -256,26 +282,39 @@ final class Replication {
         }
         long previous = progress.nextIndex() - 1;
         boolean withEntries = hasMoreFor(leader, follower);
+        if (server.options.isWitness(follower)) {
+            AppendEntries metadata =
+                    build(leader, previous, withEntries ? metadataBatch(leader, previous) : LogSlice.EMPTY);
+            transmit(context, follower, progress, metadata, metadata.entries().sizeBytes());
+            return;
+        }
         AppendEntries message = leader.built;
         if (message == null
                 || message.prevLogIndex() != previous
                 || message.entries().isEmpty() == withEntries) {
-            message = build(leader, previous, withEntries ? lastOfBatch(leader, previous) : previous);
+            message = build(
+                    leader,
+                    previous,
+                    withEntries ? server.log.slice(previous + 1, lastOfBatch(leader, previous)) : LogSlice.EMPTY);
             if (withEntries && message.lastIndex() < sendableIndex(leader)) {
                 context.emit(new RaftEvent.BatchCut(message.entries().size()));
             }
             leader.built = message;
             leader.builtBytes = message.entries().sizeBytes();
         }
+        transmit(context, follower, progress, message, leader.builtBytes);
+    }
+
+    private void transmit(
+            NodeContext context, int follower, Progress progress, AppendEntries message, long entryBytes) {
         context.send(follower, message);
-        progress.sent(message.lastIndex(), message.entries().size(), leader.builtBytes);
+        progress.sent(message.lastIndex(), message.entries().size(), entryBytes);
         if (savesHeartbeats) {
             progress.sparesHeartbeat();
         }
     }
 
-    private AppendEntries build(Leader leader, long previous, long last) {
-        LogSlice entries = last == previous ? LogSlice.EMPTY : server.log.slice(previous + 1, last);
+    private AppendEntries build(Leader leader, long previous, LogSlice entries) {
         return new AppendEntries(
                 server.term(),
                 server.id,
@@ -284,6 +323,21 @@ final class Replication {
                 entries,
                 server.commitIndex,
                 leader.round);
+    }
+
+    private LogSlice metadataBatch(Leader leader, long previous) {
+        long limit = Math.min(Witnesses.sendableIndex(server, leader), previous + options.maxBatchEntries());
+        List<LogEntry> batch = new ArrayList<>();
+        long bytes = 0;
+        for (long index = previous + 1; index <= limit; index++) {
+            LogEntry entry = server.log.entryAt(index).metadata();
+            bytes += entry.sizeBytes();
+            if (bytes > options.maxBatchBytes() && !batch.isEmpty()) {
+                break;
+            }
+            batch.add(entry);
+        }
+        return LogSlice.of(batch.toArray(new LogEntry[0]));
     }
 
     private long lastOfBatch(Leader leader, long previous) {

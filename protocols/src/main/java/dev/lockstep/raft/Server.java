@@ -17,6 +17,7 @@ final class Server {
     final TermAndVote persistent;
     final RaftLog log;
     final Ticks ticks;
+    final boolean isWitness;
 
     /** Index of the highest entry known to be committed. */
     long commitIndex;
@@ -36,15 +37,21 @@ final class Server {
         this.persistent = persistent;
         this.log = log;
         this.ticks = new Ticks(options);
+        this.isWitness = options.isWitness(id);
         this.configuration = log.configurations().latest();
         this.electionMinNanos = options.electionTimeoutMin().toNanos();
         this.electionMaxNanos = options.electionTimeoutMax().toNanos();
         this.leases = options.reads().mode() == ReadMode.LEASE;
     }
 
-    /** Whether a server has a vote in the configuration that this one uses, and so may lead. */
+    /** Whether a server has a vote in the configuration that this one uses. */
     boolean isVoter(int other) {
         return configuration.isVoter(other);
+    }
+
+    /** Whether leadership can be transferred to a server. */
+    boolean mayLead(int other) {
+        return isVoter(other) && !options.isWitness(other);
     }
 
     long term() {
@@ -75,9 +82,9 @@ final class Server {
         }
     }
 
-    /** Whether the cluster may need this server as its leader; one that waits or learns, or was removed, stays silent. */
+    /** Whether the cluster may need this server as its leader; a witness, a learner or a non-member stays silent. */
     boolean mayCampaign() {
-        return log.configurations().mayNeedVoter(id, commitIndex);
+        return !isWitness && log.configurations().mayNeedVoter(id, commitIndex);
     }
 
     /**

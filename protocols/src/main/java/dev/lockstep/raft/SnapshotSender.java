@@ -32,7 +32,7 @@ final class SnapshotSender {
         Progress progress = leader.progress[follower];
         Transfer transfer = progress.transfer();
         if (transfer == null) {
-            transfer = begin(progress);
+            transfer = begin(progress, follower);
             if (!progress.isSilent(silentHeartbeats)) {
                 sendChunk(context, leader, follower, transfer);
                 return;
@@ -59,7 +59,7 @@ final class SnapshotSender {
             sendChunk(context, leader, follower, transfer);
         } else if (isAnswerToHeartbeat && reply.offset() == 0) {
             // it was started anew, or has seen nothing: there may be a newer snapshot
-            sendChunk(context, leader, follower, begin(progress));
+            sendChunk(context, leader, follower, begin(progress, follower));
         } else if (isAnswerToHeartbeat) {
             transfer.offset = reply.offset();
             sendChunk(context, leader, follower, transfer);
@@ -76,13 +76,14 @@ final class SnapshotSender {
         }
     }
 
-    private Transfer begin(Progress progress) {
+    private Transfer begin(Progress progress, int follower) {
         Snapshot snapshot = compaction.latest();
         if (snapshot == null) {
             throw new IllegalStateException(
                     "entries up to " + server.log.baseIndex() + " were removed without a snapshot");
         }
-        Transfer transfer = new Transfer(snapshot);
+        Transfer transfer =
+                new Transfer(server.options.isWitness(follower) ? Witnesses.metadataOf(snapshot) : snapshot);
         progress.snapshotBegins(transfer);
         return transfer;
     }

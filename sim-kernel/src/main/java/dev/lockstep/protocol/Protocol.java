@@ -209,6 +209,11 @@ public interface Protocol<O extends Record> {
         return 0;
     }
 
+    /** A new rule for one run, if not every set of {@link #quorum} replicas can make progress; otherwise null. */
+    default @Nullable QuorumRule quorumRule(O options, Cluster cluster) {
+        return null;
+    }
+
     /** How many Byzantine replicas it survives; 0 if it trusts all of them. */
     default int survivedByzantine(O options, Cluster cluster) {
         return 0;

@@ -15,6 +15,7 @@ import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Narrator;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
+import dev.lockstep.protocol.QuorumRule;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.protocol.Tunable;
@@ -219,6 +220,12 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     @Override
     public int quorum(O options, Cluster cluster) {
         return protocol.quorum(options, ids(cluster).one());
+    }
+
+    /** A rule for one group, in that group's ids. */
+    @Override
+    public @Nullable QuorumRule quorumRule(O options, Cluster cluster) {
+        return protocol.quorumRule(options, ids(cluster).one());
     }
 
     @Override

@@ -8,6 +8,7 @@ import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.network.LinkSet;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.QuorumRule;
 import java.util.BitSet;
 import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
@@ -71,9 +72,14 @@ public final class Reach {
 
     /** Whether some client can exchange messages with a replica that receives from a quorum. */
     boolean servesAClient(int quorum) {
+        return servesAClient(quorum, null);
+    }
+
+    /** The same, counting only the replicas that the protocol's rule admits. */
+    boolean servesAClient(int quorum, @Nullable QuorumRule rule) {
         for (int node = 0; node < replicas; node++) {
             BitSet heard = heardBy(node);
-            if (replicasAmong(heard) < quorum) {
+            if (replicasAmong(heard) < quorum || (rule != null && supporters(rule, node, heard) < quorum)) {
                 continue;
             }
             for (int client = heard.nextSetBit(replicas); client >= 0; client = heard.nextSetBit(client + 1)) {
@@ -93,6 +99,12 @@ public final class Reach {
             loss.of(node, heard);
         }
         return heard.get(node) ? heard : new BitSet();
+    }
+
+    private long supporters(QuorumRule rule, int leader, BitSet heard) {
+        return heard.stream()
+                .filter(member -> member < replicas && rule.counts(member, leader))
+                .count();
     }
 
     private int replicasAmong(BitSet nodes) {

@@ -10,11 +10,13 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.QuorumRule;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The check {@code progress}: while an operation is in flight, an event that counts as progress
@@ -41,6 +43,7 @@ public final class Watchdog implements Invariant {
     private long waitingSinceNanos;
 
     private final int quorum;
+    private final @Nullable QuorumRule rule;
     private final Reach reach;
     private boolean isReachable = true;
     private long reachChangedNanos;
@@ -65,20 +68,22 @@ public final class Watchdog implements Invariant {
      * @param quorum the number of replicas required for progress; 0 if unknown
      */
     public Watchdog(Cluster cluster, Duration patience, int quorum) {
-        this(cluster, patience, quorum, IntUnaryOperator.identity());
+        this(cluster, patience, quorum, null, IntUnaryOperator.identity());
     }
 
     /**
      * A check for one of several groups.
      *
+     * @param rule which replicas can form a quorum, or null if any can
      * @param localId maps a node that a fault names to its id in the group, or to -1 if it belongs to another group
      */
     @Internal
-    public Watchdog(Cluster group, Duration timeout, int quorum, IntUnaryOperator localId) {
+    public Watchdog(Cluster group, Duration timeout, int quorum, @Nullable QuorumRule rule, IntUnaryOperator localId) {
         this.cluster = group;
         this.timeoutNanos = timeout.toNanos();
         this.inFlight = new long[group.clients()];
         this.quorum = quorum;
+        this.rule = rule;
         this.reach = new Reach(group, localId);
     }
 
@@ -90,6 +95,12 @@ public final class Watchdog implements Invariant {
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         check(timeNanos);
+        if (rule != null) {
+            rule.observe(timeNanos, node, event);
+            if (!isReachable && event.isProgress()) {
+                updateReach(timeNanos);
+            }
+        }
         // tested by class: a failing test for an interface is a linear search
         if (event instanceof FaultEvent.Began || event instanceof FaultEvent.Ended) {
             followFault(timeNanos, (FaultEvent) event);
@@ -107,6 +118,7 @@ public final class Watchdog implements Invariant {
         if (totalInFlight > 0) {
             unservedUntilNanos = endNanos;
         }
+        applyRule(endNanos);
         check(endNanos);
     }
 
@@ -145,6 +157,9 @@ public final class Watchdog implements Invariant {
 
     private String whyUnreachable() {
         int connected = reach.most();
+        if (rule != null && reach.servesAClient(quorum)) {
+            return "no connected replica could lead (" + rule.obstacle() + ")";
+        }
         return connected >= quorum
                 ? "no client could reach a quorum"
                 : "no quorum (at most " + connected + " of " + cluster.replicas() + " replicas connected, " + quorum
@@ -190,12 +205,24 @@ public final class Watchdog implements Invariant {
         if (!needsQuorum || cluster.clients() == 0) {
             return;
         }
+        applyRule(timeNanos);
         if (event instanceof FaultEvent.Began) {
             reach.begin(event.fault());
         } else {
             reach.end(event.fault());
         }
-        if (isReachable != reach.servesAClient(quorum)) {
+        updateReach(timeNanos);
+    }
+
+    /** What the rule admits also changes between faults. It is evaluated only when a verdict depends on it. */
+    private void applyRule(long timeNanos) {
+        if (rule != null && totalInFlight > 0 && isReachable) {
+            updateReach(timeNanos);
+        }
+    }
+
+    private void updateReach(long timeNanos) {
+        if (isReachable != reach.servesAClient(quorum, rule)) {
             isReachable = !isReachable;
             reachChangedNanos = timeNanos;
         }
@@ -203,7 +230,11 @@ public final class Watchdog implements Invariant {
 
     private void check(long timeNanos) {
         long sinceNanos = Math.max(waitingSinceNanos, reachChangedNanos);
-        if (totalInFlight > 0 && isReachable && timeNanos - sinceNanos > timeoutNanos) {
+        if (timeNanos - sinceNanos <= timeoutNanos) {
+            return;
+        }
+        applyRule(timeNanos);
+        if (totalInFlight > 0 && isReachable) {
             throw violation("no progress since " + DurationText.formatNanos(sinceNanos) + ", with " + totalInFlight
                             + " operations pending; the watchdog timeout is " + DurationText.formatNanos(timeoutNanos))
                     .rule("stalled")

@@ -13,6 +13,7 @@ import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Protocol;
+import dev.lockstep.protocol.QuorumRule;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
@@ -162,6 +163,12 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
     /** How many replicas it takes to get on, or 0 if that is not known. */
     public int quorum() {
         return protocol.quorum(options, cluster);
+    }
+
+    /** A new rule for the quorums of one group, or null if their size is all that matters. */
+    @Nullable
+    QuorumRule quorumRule() {
+        return protocol.quorumRule(options, cluster);
     }
 
     boolean recoversByReboot() {

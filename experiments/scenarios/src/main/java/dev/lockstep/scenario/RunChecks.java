@@ -132,6 +132,7 @@ final class RunChecks {
                         groups.one(),
                         timeout,
                         quorum,
+                        deployment.quorumRule(),
                         node -> groups.groupOf(node) == group ? groups.within(node) : -1)),
                 null);
     }

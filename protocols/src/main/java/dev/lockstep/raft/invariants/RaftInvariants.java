@@ -77,9 +77,12 @@ public final class RaftInvariants implements Invariant {
                 new ConfigurationInUse(cluster, logs, initial),
                 new OneChangeAtATime(cluster, logs, options.membership()),
                 new StateMachineSafety(cluster, logs),
-                new SnapshotSafety(cluster, logs),
+                new SnapshotSafety(cluster, logs, options),
                 new ExactlyOnce(cluster, operations),
                 new AcknowledgedIsCommitted(cluster, operations)));
+        if (!options.witnesses().isEmpty()) {
+            invariants.add(new WitnessHoldsNoData(cluster, options));
+        }
         if (options.elections().checkQuorum()) {
             invariants.add(new LeaderHasFollowers(cluster, logs, options));
         }

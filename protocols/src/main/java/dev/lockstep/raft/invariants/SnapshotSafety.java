@@ -3,15 +3,18 @@ package dev.lockstep.raft.invariants;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.raft.LongList;
 import dev.lockstep.raft.RaftEvent;
+import dev.lockstep.raft.RaftOptions;
 
 /**
  * A snapshot is what the entries that it replaces led to (§7): the state at an index, sessions included, is the same on all
  * servers, whether they applied the entries or installed a snapshot, and a snapshot names the index and the term of the
- * entry that was applied last. A log is removed only as far as a snapshot of what was applied replaces it.
+ * entry that was applied last. A log is removed only as far as a snapshot of what was applied replaces it. A witness has
+ * no state, and its commit index stands for what it has applied.
  */
 final class SnapshotSafety extends RaftInvariant {
 
     private final ReplicaLogs logs;
+    private final RaftOptions options;
     // hash of the state after each entry, and the entry's term, as the first server told them that applied it
     private final LongList states = new LongList();
     private final LongList terms = new LongList();
@@ -19,7 +22,7 @@ final class SnapshotSafety extends RaftInvariant {
     private final long[] compactedTo;
     private long highestApplied;
 
-    SnapshotSafety(Cluster cluster, ReplicaLogs logs) {
+    SnapshotSafety(Cluster cluster, ReplicaLogs logs, RaftOptions options) {
         super(
                 "snapshot-safety",
                 cluster,
@@ -29,12 +32,16 @@ final class SnapshotSafety extends RaftInvariant {
                 RaftEvent.SnapshotInstalled.class,
                 RaftEvent.Recovered.class);
         this.logs = logs;
+        this.options = options;
         lastApplied = new long[cluster.replicas()];
         compactedTo = new long[cluster.replicas()];
     }
 
     @Override
     void check(int node, RaftEvent event) {
+        if (options.isWitness(node)) {
+            lastApplied[node] = logs.commitIndex(node);
+        }
         if (event instanceof RaftEvent.EntriesApplied applied) {
             applied(node, applied);
         } else if (event instanceof RaftEvent.SnapshotTaken taken) {
@@ -104,7 +111,8 @@ final class SnapshotSafety extends RaftInvariant {
     }
 
     private void require(int node, long index, long term, long stateHash, String verb) {
-        if (isKnown(index) && (terms.get(index) != term || states.get(index) != stateHash)) {
+        boolean isOtherState = !options.isWitness(node) && states.get(index) != stateHash;
+        if (isKnown(index) && (terms.get(index) != term || isOtherState)) {
             throw violation("server " + node + " " + verb + " a snapshot up to entry " + index + " of term " + term
                             + (terms.get(index) == term
                                     ? ", which differs from the state after that entry"

@@ -1,0 +1,16 @@
+package dev.lockstep.protocol;
+
+import dev.lockstep.host.Observer;
+
+/**
+ * Which replicas can form a quorum at the moment, where their number alone does not decide it. The progress check does not blame
+ * a protocol for a stall during which no connected quorum satisfies the rule. Derive it from events, not from the nodes' code.
+ */
+public interface QuorumRule extends Observer {
+
+    /** Whether a replica counts towards a quorum that the other one leads. The two may be the same. */
+    boolean counts(int member, int leader);
+
+    /** Why enough connected replicas may still be no quorum, for reports. */
+    String obstacle();
+}
