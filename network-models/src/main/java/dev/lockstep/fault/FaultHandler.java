@@ -26,6 +26,9 @@ public abstract class FaultHandler<F extends Fault> {
         return faultClass;
     }
 
+    /** Schedules what must happen before the fault at this position of the plan begins. */
+    void prepare(F fault, int index, FaultInjector injector) {}
+
     /** Applies a fault whose roles are resolved. Its window is already open, unless it happens at one instant. */
     abstract Injection inject(F fault, ActiveFault window, FaultInjector injector);
 

@@ -3,6 +3,7 @@ package dev.lockstep.fault;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
+import dev.lockstep.host.SyncedData;
 import dev.lockstep.network.ActiveRule;
 import dev.lockstep.network.LinkRule;
 import dev.lockstep.network.ModeledNetwork;
@@ -17,6 +18,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +66,12 @@ public final class FaultInjector {
 
     /** By position in the plan: why the fault has had no effect, or null if it has had one. */
     private final List<Supplier<@Nullable String>> outcomes;
+
+    /** By position in the plan and node: the backups that were taken and are not restored yet. */
+    private final Map<Integer, Map<Integer, SyncedData.Backup>> backups = new TreeMap<>();
+
+    /** By position in the plan: the synced data that the fault destroyed, in words. */
+    private final Map<Integer, String> losses = new TreeMap<>();
 
     private FaultInjector(
             FaultPlan plan,
@@ -127,6 +135,7 @@ public final class FaultInjector {
                 node -> host.schedule(host.nowNanos(), at -> injector.nodeEffects.exitIfStopping(node)));
         for (int i = 0; i < plan.size(); i++) {
             int index = i;
+            injector.prepare(plan.faults().get(i), index);
             host.schedule(plan.faults().get(i).at().toNanos(), at -> injector.begin(index));
         }
         return injector;
@@ -142,6 +151,7 @@ public final class FaultInjector {
     public HostAction add(Fault fault) {
         FaultPlan.of(fault).validate(cluster, roles.names(), behaviours);
         int index = plan.size();
+        prepare(fault, index);
         plan = plan.with(fault);
         ranks = ranks(plan.faults());
         resolved.add(fault);
@@ -182,6 +192,25 @@ public final class FaultInjector {
     @Internal
     public @Nullable String whyNoEffect(int index) {
         return outcomes.get(index).get();
+    }
+
+    /** The synced data that the fault at this position of the plan destroyed, in words; null if none. */
+    @Internal
+    public @Nullable String lostData(int index) {
+        return losses.get(index);
+    }
+
+    void recordLoss(ActiveFault window, String data) {
+        losses.put(window.index(), data);
+    }
+
+    Map<Integer, Map<Integer, SyncedData.Backup>> backups() {
+        return backups;
+    }
+
+    /** Ends a fault that is being injected and finds nothing to act on. */
+    void cancel(ActiveFault window) {
+        close(window);
     }
 
     Host host() {
@@ -225,11 +254,16 @@ public final class FaultInjector {
         return !ended.isEmpty();
     }
 
+    private void prepare(Fault fault, int index) {
+        FaultType.handler(fault).prepare(fault, index, this);
+    }
+
     private void begin(int index) {
         Fault planned = plan.faults().get(index);
         for (NodeTarget target : planned.targets()) {
             if (target.role() != null && roles.nodeIn(target.role()) < 0) {
                 outcomes.set(index, () -> "it was skipped because no node had the role " + target + " at that time");
+                backups.remove(index);
                 host.publish(-1, new FaultEvent.Skipped(index, planned));
                 return;
             }

@@ -31,6 +31,8 @@ public enum FaultType {
     CLOCK(new NodeHandlers.Clock(), NODE, UP, End.WINDOW, Wrapper.NONE, GENERATED),
     DISK_ERRORS(new NodeHandlers.DiskErrors(), NODE, UNRESPONSIVE, End.WINDOW, Wrapper.OPTIONAL, NEVER),
     DISK_FULL(new NodeHandlers.DiskFull(), NODE, UNRESPONSIVE, End.WINDOW, Wrapper.HINDERED, NEVER),
+    RESTORE_BACKUP(new DataHandlers.RestoreBackup(), NODE, DOWN, End.RESTART, Wrapper.NONE, NEVER),
+    CORRUPT_DISK(new DataHandlers.CorruptDisk(), NODE, DOWN, End.WINDOW, Wrapper.NONE, NEVER),
     STALL(new NodeHandlers.Stall(), MESSAGES, UNRESPONSIVE, End.WINDOW, Wrapper.HINDERED, NEVER),
     BYZANTINE(new NodeHandlers.Byzantine(), MESSAGES, UP, End.REBOOT, Wrapper.BYZANTINE, GENERATED),
     PARTITION(new LinkHandlers.Partition(), LINKS, UP, End.WINDOW, Wrapper.NONE, MUTATED),

@@ -232,6 +232,22 @@ public final class Faults {
             return new NodeFault.DiskFull(node, at, null);
         }
 
+        /** The node restarts at once with the data that it had synced this long before. */
+        public DataFault.RestoreBackup restoreBackup(Duration age) {
+            return new DataFault.RestoreBackup(node, at, age, null, Duration.ZERO);
+        }
+
+        /** The node restarts at once with the data that it had synced at this time of the run. */
+        public DataFault.RestoreBackup restoreBackupTakenAt(Duration time) {
+            return new DataFault.RestoreBackup(node, at, null, time, Duration.ZERO);
+        }
+
+        /** A record in the middle of the synced log fails its checksum, and the node refuses to start. */
+        public DataFault.CorruptDisk corruptDisk() {
+            return new DataFault.CorruptDisk(
+                    node, at, null, DataFault.Recovery.REFUSE, DataFault.CorruptDisk.MIDDLE, null);
+        }
+
         /** The time of day jumps forward, or back if the step is negative. */
         public NodeFault.Clock clockStep(Duration step) {
             return new NodeFault.Clock(node, at, null, step, 0);

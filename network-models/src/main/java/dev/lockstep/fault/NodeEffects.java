@@ -75,6 +75,10 @@ final class NodeEffects {
         downtime(node).ifPresentOrElse(this::expose, () -> restart(node));
     }
 
+    boolean refusesToStart(int node) {
+        return open.has(node, DataFault.CorruptDisk.class);
+    }
+
     /** Starts a node if it is down, which unmasks the faults that began in its downtime. */
     void restart(int node) {
         if (!host.isUp(node)) {

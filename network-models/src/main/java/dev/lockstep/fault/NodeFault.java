@@ -24,7 +24,8 @@ public sealed interface NodeFault extends Fault
                 NodeFault.DiskFull,
                 NodeFault.MemoryPressure,
                 NodeFault.Stall,
-                NodeFault.Stop {
+                NodeFault.Stop,
+                DataFault {
 
     /** The node that has it. */
     NodeTarget node();

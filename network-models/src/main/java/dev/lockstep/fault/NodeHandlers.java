@@ -38,7 +38,11 @@ final class NodeHandlers {
 
         @Override
         Injection inject(NodeFault.Crash fault, ActiveFault window, FaultInjector injector) {
-            return injector.nodes().crash(window, fault.node().id(), fault.disk());
+            int node = fault.node().id();
+            if (fault.disk() == DiskFate.WIPE && injector.host().isUp(node)) {
+                injector.recordLoss(window, "its whole disk");
+            }
+            return injector.nodes().crash(window, node, fault.disk());
         }
 
         @Override
@@ -111,6 +115,9 @@ final class NodeHandlers {
             int node = fault.node().id();
             boolean wasDown = !injector.host().isUp(node);
             injector.closeEndedBy(FaultType.End.RESTART, node);
+            if (injector.nodes().refusesToStart(node)) {
+                return Injection.instant(false, "the node refused to start with a corrupted disk");
+            }
             injector.nodes().restart(node);
             return Injection.instant(wasDown, "the node was already up");
         }

@@ -106,6 +106,16 @@ public interface Host {
         throw new UnsupportedOperationException(getClass().getName() + " does not support disk faults");
     }
 
+    /**
+     * The durable contents of a node's disk.
+     *
+     * @throws UnsupportedOperationException if this host does not run in virtual time
+     */
+    @Internal
+    default SyncedData syncedData(int node) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support faults of synced data");
+    }
+
     /** Moves a node's time of day by this much, forward or back. Its monotonic clock and timers do not move. */
     void stepClock(int node, long nanos);
 

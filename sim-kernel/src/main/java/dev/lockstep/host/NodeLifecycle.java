@@ -1,6 +1,7 @@
 package dev.lockstep.host;
 
 import dev.lockstep.node.ProtocolEvent;
+import java.util.List;
 
 /** What a host does to a node, as told to observers. */
 public sealed interface NodeLifecycle extends ProtocolEvent {
@@ -10,6 +11,38 @@ public sealed interface NodeLifecycle extends ProtocolEvent {
 
     /** A node crashed, and this happened to its disk. */
     record Crashed(DiskFate fate) implements NodeLifecycle {}
+
+    /** The synced data of a node was copied, and the node may restart from that copy later. */
+    record BackedUp() implements NodeLifecycle {}
+
+    /**
+     * A node that is down lost a part of its synced data, through a restored backup or corruption.
+     *
+     * @param logRecords the number of log records that are gone
+     * @param cells the names of the cells that are gone or have an older value
+     */
+    record SyncedDataLost(long logRecords, List<String> cells) implements NodeLifecycle {
+
+        /** Copies the list. */
+        public SyncedDataLost {
+            cells = List.copyOf(cells);
+        }
+
+        /** The loss in words, such as {@code 12 synced log records and the synced value of vote}. */
+        public String text() {
+            String log = logRecords + " synced log record" + (logRecords == 1 ? "" : "s");
+            String values = cells.size() == 1 ? "the synced value of " + cells.get(0) : cells.size() + " synced values";
+            if (cells.isEmpty()) {
+                return log;
+            }
+            return logRecords == 0 ? values : log + " and " + values;
+        }
+    }
+
+    /** Whether an event means that its node lost synced data: a {@link SyncedDataLost}, or a crash that wiped the disk. */
+    static boolean losesSyncedData(ProtocolEvent event) {
+        return event instanceof SyncedDataLost || (event instanceof Crashed crashed && crashed.fate() == DiskFate.WIPE);
+    }
 
     /**
      * The code of a node threw, or its disk refused a write, which counts as a crash of it; told before {@link Crashed}.

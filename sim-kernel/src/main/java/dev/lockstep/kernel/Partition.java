@@ -4,6 +4,7 @@ import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
 import dev.lockstep.host.Network;
+import dev.lockstep.host.SyncedData;
 import dev.lockstep.machine.MachineLimits;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
@@ -254,6 +255,12 @@ final class Partition implements EventLoop, Host {
     @Override
     public void setDiskFailing(int node, boolean failing) {
         callback.storageOf(node).setFailing(failing);
+    }
+
+    @Override
+    public SyncedData syncedData(int node) {
+        processor.boot(node, nowNanos());
+        return callback.storageOf(node).syncedData(nowNanos());
     }
 
     @Override

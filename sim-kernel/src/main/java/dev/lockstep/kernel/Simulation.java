@@ -8,6 +8,7 @@ import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.DiskModel;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
+import dev.lockstep.host.SyncedData;
 import dev.lockstep.machine.SimulatedStorage;
 import dev.lockstep.machine.Traffic;
 import dev.lockstep.machine.TrafficCounter;
@@ -433,6 +434,12 @@ public final class Simulation implements Host {
     @Override
     public void setDiskFailing(int node, boolean failing) {
         outside(node).setDiskFailing(node, failing);
+    }
+
+    @Internal
+    @Override
+    public SyncedData syncedData(int node) {
+        return outside(node).syncedData(node);
     }
 
     @Override

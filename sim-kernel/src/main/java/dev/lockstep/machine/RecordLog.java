@@ -18,6 +18,15 @@ final class RecordLog {
     private int count;
     private long first;
 
+    RecordLog copy() {
+        RecordLog copy = new RecordLog();
+        copy.records = Arrays.copyOfRange(records, head, head + count);
+        copy.sizes = Arrays.copyOfRange(sizes, head, head + count);
+        copy.count = count;
+        copy.first = first;
+        return copy;
+    }
+
     long firstPosition() {
         return first;
     }

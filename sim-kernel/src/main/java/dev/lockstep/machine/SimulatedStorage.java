@@ -2,12 +2,15 @@ package dev.lockstep.machine;
 
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.DiskModel;
+import dev.lockstep.host.SyncedData;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Storage;
 import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -186,6 +189,29 @@ public final class SimulatedStorage implements Storage {
         diskBusyUntil = nowNanos;
     }
 
+    /** The data that is durable at this time. */
+    @Internal
+    public SyncedData syncedData(long nowNanos) {
+        return new SyncedStorage(this, nowNanos);
+    }
+
+    /** A copy without the writes that are not durable at this time. */
+    SimulatedStorage syncedCopy(long nowNanos) {
+        SimulatedStorage copy = new SimulatedStorage(node, seed, disk, host);
+        copy.log = log.copy();
+        cells.forEach(cell -> copy.cells.add(cell.copy()));
+        undo.settle(nowNanos);
+        undo.forEachPending(copy::takeBack);
+        return copy;
+    }
+
+    /** Takes over the contents of a copy, all of them durable. */
+    void replaceBy(SimulatedStorage copy, long nowNanos) {
+        crash(nowNanos, DiskFate.WIPE);
+        cells.addAll(copy.cells);
+        log = copy.log;
+    }
+
     private void wrote(Object undoEntry, long sizeBytes) {
         undo.add(undoEntry);
         unsyncedBytes += sizeBytes;
@@ -207,13 +233,15 @@ public final class SimulatedStorage implements Storage {
         if (undoEntry == UndoLog.APPEND) {
             log.removeLast();
         } else if (undoEntry instanceof PutUndo put) {
-            put.cell.value = put.before;
-            put.cell.sizeBytes = put.beforeBytes;
+            // found by name, because this may be a copy of the storage that wrote it
+            Cell cell = Objects.requireNonNull(cell(put.cell.name));
+            cell.value = put.before;
+            cell.sizeBytes = put.beforeBytes;
             if (put.before == null) {
-                cells.remove(put.cell);
+                cells.remove(cell);
             }
         } else if (undoEntry instanceof RemoveUndo removal) {
-            cells.add(removal.cell);
+            cells.add(removal.cell.copy());
         } else if (undoEntry instanceof TruncateUndo truncate) {
             log.appendAll(truncate.removed);
         } else if (undoEntry instanceof DiscardUndo discard) {
@@ -237,6 +265,13 @@ public final class SimulatedStorage implements Storage {
 
         Cell(String name) {
             this.name = name;
+        }
+
+        Cell copy() {
+            Cell copy = new Cell(name);
+            copy.value = value;
+            copy.sizeBytes = sizeBytes;
+            return copy;
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.machine;
 
 import java.util.ArrayDeque;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** How to take back the writes that are not durable yet, oldest first, and when which of them will be. */
@@ -72,6 +73,14 @@ final class UndoLog {
     Object removeLast() {
         long number = writes--;
         return !others.isEmpty() && others.getLast().number == number ? others.removeLast().undoEntry : APPEND;
+    }
+
+    /** Visits the undo entries of the writes that are not known to be durable, newest first. */
+    void forEachPending(Consumer<Object> visitor) {
+        ArrayDeque<Write> left = others.clone();
+        for (long number = writes; number > durable; number--) {
+            visitor.accept(!left.isEmpty() && left.getLast().number == number ? left.removeLast().undoEntry : APPEND);
+        }
     }
 
     void clear() {

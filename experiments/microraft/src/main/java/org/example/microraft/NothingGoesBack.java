@@ -1,7 +1,6 @@
 package org.example.microraft;
 
 import dev.lockstep.check.Invariant;
-import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import java.util.TreeMap;
@@ -39,7 +38,7 @@ final class NothingGoesBack implements Invariant {
                         .nodes(node)
                         .index(before.commitIndex(), report.commitIndex());
             }
-        } else if (event instanceof NodeLifecycle.Crashed crashed && crashed.fate() == DiskFate.WIPE) {
+        } else if (NodeLifecycle.losesSyncedData(event)) {
             latest.remove(node);
         } else if (event instanceof MicroRaftEvent.Began) {
             // what is committed is learned again from the leader

@@ -7,6 +7,7 @@ import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.Hindrances;
 import dev.lockstep.fault.Succession;
+import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.host.DiskModel;
 import dev.lockstep.host.Host;
@@ -75,6 +76,7 @@ final class Assembly {
     private final ModeledNetwork network;
     private final Adversary adversary;
     private final Hindrances hindrances;
+    private final AcknowledgedWrites acknowledgedWrites;
     private final @Nullable SharedCores cores;
     private @Nullable FaultInjector injector;
     private @Nullable Administrator administrator;
@@ -114,6 +116,7 @@ final class Assembly {
         this.plannedFaults =
                 FaultSetup.plan(scenario, roles.names(), adversary.behaviours(), deployment.survivedByzantine(), seed);
         this.hindrances = isStepped ? new Hindrances(cluster) : new Hindrances(plannedFaults, cluster);
+        this.acknowledgedWrites = new AcknowledgedWrites(plannedFaults, GroupIds.of(scenario.groups(), cluster));
         this.administration = AdministrationSetup.plan(scenario, deployment, seed);
         this.workload = new WorkloadDriver(scenario.workload(), cluster, scenario.groups(), seed, scenario.duration());
         this.manualOperations = isStepped ? new ManualOperations(workload) : null;
@@ -197,6 +200,10 @@ final class Assembly {
         return availability;
     }
 
+    AcknowledgedWrites acknowledgedWrites() {
+        return acknowledgedWrites;
+    }
+
     ClientMeasure clientMeasure() {
         return clientMeasure;
     }
@@ -242,6 +249,9 @@ final class Assembly {
         if (successes != null) {
             own.accept(successes);
             own.accept(hindrances);
+        }
+        if (acknowledgedWrites.isNeeded()) {
+            own.accept(acknowledgedWrites);
         }
         if (stairs != null) {
             own.accept(stairs);

@@ -1,10 +1,13 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.fault.DataFault;
 import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.OperationKind;
+import dev.lockstep.protocol.Protocol;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.Phases;
@@ -47,7 +50,7 @@ public final class FaultModel {
         CLOCK_DRIFT,
         /** No more replicas are Byzantine than the protocol tolerates. */
         BYZANTINE_REPLICAS,
-        /** A replica that loses its disk counts as Byzantine. */
+        /** A replica that loses synced data counts as Byzantine. */
         DURABLE_DISKS,
         /** Every fault ends. */
         HEALING,
@@ -154,7 +157,8 @@ public final class FaultModel {
             case CLOCK_DRIFT -> clocksStayTogether();
             case BYZANTINE_REPLICAS -> byzantineReplicas() <= deployment.survivedByzantine();
             case DURABLE_DISKS ->
-                wipedReplicas() == 0 || wipedReplicas() + byzantineReplicas() <= deployment.survivedByzantine();
+                replicasLosingData() == 0
+                        || replicasLosingData() + byzantineReplicas() <= deployment.survivedByzantine();
             case HEALING -> safetyOnly || healed().isPresent();
             case SYNCHRONY ->
                 hop == null
@@ -223,29 +227,68 @@ public final class FaultModel {
         return FaultTimes.byzantineReplicas(scenario.faults(), scenario.cluster(), deployment.recoversByReboot());
     }
 
-    private long wipedReplicas() {
-        return ofReplicas(NodeFault.Crash.class).stream()
-                .filter(crash -> crash.disk() == DiskFate.WIPE)
+    private long replicasLosingData() {
+        return ofReplicas(NodeFault.class).stream()
+                .filter(FaultModel::mayLoseSyncedData)
                 .map(NodeFault::node)
                 .distinct()
                 .count();
     }
 
+    private static boolean mayLoseSyncedData(NodeFault fault) {
+        return fault instanceof DataFault.RestoreBackup
+                || (fault instanceof DataFault.CorruptDisk corrupt && corrupt.recovery() == DataFault.Recovery.TRUNCATE)
+                || (fault instanceof NodeFault.Crash crash && crash.disk() == DiskFate.WIPE);
+    }
+
     private boolean clocksStayTogether() {
-        List<NodeFault.Clock> clocks = ofReplicas(NodeFault.Clock.class);
-        FaultEnds ends = new FaultEnds(scenario.faults());
-        Function<Fault, Duration> end = fault -> Objects.requireNonNullElse(ends.of(fault), scenario.duration());
+        return excessDrift(
+                        ofReplicas(NodeFault.Clock.class),
+                        scenario.faults(),
+                        scenario.duration(),
+                        scenario.nodes(),
+                        deployment.toleratedClockDrift())
+                .isEmpty();
+    }
+
+    /** Whether a guarantee depends on clock rates. The default bound limits only generated faults, and 1 stands for no bound. */
+    static boolean boundsClockDrift(Scenario scenario) {
+        try {
+            return scenario.deployment().toleratedClockDrift() < 1
+                    && !Protocols.named(scenario.protocol())
+                            .getClass()
+                            .getMethod("toleratedClockDrift", Record.class)
+                            .getDeclaringClass()
+                            .equals(Protocol.class);
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    /**
+     * The first overlapping clock faults under which clocks drift apart faster than tolerated; empty if there are none.
+     *
+     * @param clocks faults of the plan on this many consecutive replicas
+     */
+    static List<NodeFault.Clock> excessDrift(
+            List<NodeFault.Clock> clocks, FaultPlan plan, Duration duration, int replicas, double tolerated) {
+        FaultEnds ends = new FaultEnds(plan);
+        Function<Fault, Duration> end = fault -> Objects.requireNonNullElse(ends.of(fault), duration);
         return clocks.stream()
                 .flatMap(clock -> Stream.of(clock.at(), end.apply(clock)))
                 .distinct()
-                .allMatch(time -> isTolerated(clocks.stream()
+                .sorted()
+                .map(time -> clocks.stream()
                         .filter(clock -> clock.at().compareTo(time) <= 0 && time.compareTo(end.apply(clock)) < 0)
-                        .toList()));
+                        .toList())
+                .filter(active -> !isTolerated(active, replicas, tolerated))
+                .findFirst()
+                .orElse(List.of());
     }
 
     /** Overlapping drifts add up. One that targets a role may hit the fastest clock or the slowest. */
-    private boolean isTolerated(List<NodeFault.Clock> active) {
-        double[] drifts = new double[scenario.nodes()];
+    private static boolean isTolerated(List<NodeFault.Clock> active, int replicas, double tolerated) {
+        double[] drifts = new double[replicas];
         double fastest = MILLION;
         double slowest = MILLION;
         for (NodeFault.Clock clock : active) {
@@ -253,12 +296,12 @@ public final class FaultModel {
                 fastest += Math.max(0, clock.driftPartsPerMillion());
                 slowest += Math.min(0, clock.driftPartsPerMillion());
             } else {
-                drifts[clock.node().id()] += clock.driftPartsPerMillion();
+                drifts[clock.node().id() % replicas] += clock.driftPartsPerMillion();
             }
         }
         fastest += Arrays.stream(drifts).max().orElseThrow();
         slowest += Arrays.stream(drifts).min().orElseThrow();
-        return fastest <= Math.nextUp(slowest * (1 + deployment.toleratedClockDrift()));
+        return fastest <= Math.nextUp(slowest * (1 + tolerated));
     }
 
     private <F extends NodeFault> List<F> ofReplicas(Class<F> type) {

@@ -3,6 +3,7 @@ package dev.lockstep.scenario;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.fault.DataFault;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.measure.LatencySummary;
@@ -206,6 +207,10 @@ public final class RealRun {
     private static void requirePossible(Scenario scenario) {
         List<Fault> faults = scenario.faults().faults();
         for (int i = 0; i < faults.size(); i++) {
+            if (faults.get(i) instanceof DataFault fault) {
+                throw new IllegalArgumentException("faults[" + i + "]=" + fault.text()
+                        + " must run in virtual time: real threads support neither restoreBackup nor corruptDisk");
+            }
             if (faults.get(i) instanceof NodeFault.Slow slow && slow.cpuFactor() < 1) {
                 throw new IllegalArgumentException("faults[" + i + "].slow.cpuFactor=" + slow.cpuFactor()
                         + " must be at least 1 on real threads: they cannot be made faster");

@@ -29,12 +29,14 @@ final class ResultCollector {
     private final Traffic traffic;
     private final long endNanos;
     private final FaultOutcomes faultOutcomes;
+    private final ExcessFaults excessFaults;
 
     ResultCollector(Assembly assembly, Traffic traffic, long endNanos) {
         this.assembly = assembly;
         this.traffic = traffic;
         this.endNanos = endNanos;
         this.faultOutcomes = assembly.faultOutcomes(endNanos);
+        this.excessFaults = new ExcessFaults(assembly.scenario(), faultOutcomes, assembly.acknowledgedWrites());
     }
 
     /** The result of a run in virtual time. */
@@ -46,6 +48,7 @@ final class ResultCollector {
             SortedMap<String, Number> measures,
             StopWatch watch) {
         ClientMeasure clients = assembly.clientMeasure();
+        CheckLedger explained = excessFaults.explain(ledger);
         RunResultBuilder result = new RunResultBuilder();
         result.scenario = assembly.scenario().name();
         result.seed = assembly.seed();
@@ -56,9 +59,9 @@ final class ResultCollector {
         result.wallSeconds = watch.wallSeconds();
         result.cpuSeconds = watch.cpuSeconds();
         result.checked = checkedSafety;
-        result.checks = ledger.checks();
+        result.checks = explained.checks();
         result.violations = violations(ledger);
-        result.undecided = ledger.undecided();
+        result.undecided = explained.undecided();
         result.verdicts = ledger.verdicts();
         result.faults = faultOutcomes.windows();
         result.faultImpacts = faultImpacts();
@@ -93,7 +96,7 @@ final class ResultCollector {
 
     private List<Violation> violations(CheckLedger ledger) {
         return Violation.listOf(ledger.violation()).stream()
-                .map(violation -> faultOutcomes.explain(violation, assembly.scenario()))
+                .map(excessFaults::explain)
                 .toList();
     }
 
@@ -132,6 +135,7 @@ final class ResultCollector {
             SortedMap<String, Number> measures,
             @Nullable HeapUse heap) {
         ClientMeasure clients = assembly.clientMeasure();
+        CheckLedger explained = excessFaults.explain(ledger);
         return new RealResult(
                 assembly.scenario().name(),
                 assembly.seed(),
@@ -141,7 +145,7 @@ final class ResultCollector {
                 warmUp.toNanos() / NANOS_PER_SECOND,
                 events,
                 violations(ledger),
-                ledger.undecided(),
+                explained.undecided(),
                 ledger.verdicts(),
                 faultOutcomes.windows(),
                 assembly.actionOutcomes(),
@@ -162,7 +166,7 @@ final class ResultCollector {
                 clients.histogram().text(),
                 clients.latencyOverTime(),
                 assembly.scenario().workload().isSteady() ? clients.degradation(fromNanos(), untilNanos()) : null,
-                ledger.checks());
+                explained.checks());
     }
 
     private SortedMap<String, Long> work(RealTimeHost host) {

@@ -189,7 +189,13 @@ public final class Run {
     public Checked check(ProgressListener progress) {
         CheckLedger ledger = end(() -> advance(progress)).ledger;
         return new Checked(
-                ledger.checks(), Violation.listOf(ledger.violation()).stream().findFirst());
+                ledger.checks(),
+                Violation.listOf(ledger.violation()).stream().findFirst().map(this::withExcessFaults));
+    }
+
+    private Violation withExcessFaults(Violation violation) {
+        FaultOutcomes outcomes = assembly().faultOutcomes(kernel().nowNanos());
+        return new ExcessFaults(scenario(), outcomes, assembly().acknowledgedWrites()).explain(violation);
     }
 
     /** The fingerprint of the run so far, 16 hexadecimal digits. */

@@ -73,6 +73,8 @@ final class Wording {
             return started.restart() ? Telling.turn("restarts") : Telling.DETAIL;
         } else if (event instanceof NodeLifecycle.Failed failed) {
             return Telling.turn("fails: " + failed.detail());
+        } else if (event instanceof NodeLifecycle.SyncedDataLost lost) {
+            return Telling.turn("loses " + lost.text());
         } else if (event instanceof NodeLifecycle.Crashed crashed && crashed.fate() == DiskFate.KEEP) {
             return Telling.step("is down");
         }

@@ -147,7 +147,7 @@ class MachineFaultsTest {
                 "faults=[{crash: {node: all, at: 4s, lasts: 100ms, disk: WIPE}}]");
 
         assertThat(Runner.run(wiped, 1).violations().get(0).detail())
-                .endsWith("[0, 1, 2, 3] were wiped, which is outside the fault model of raft (it tolerates 0)");
+                .contains("outside the fault model of raft: 4 replicas with lost data");
     }
 
     private static Scenario scenario(String... assignments) {

@@ -57,6 +57,8 @@ class FaultTypeTest {
             case CLOCK -> "clock: {node: 0, at: 317ms, lasts: 213ms, driftPartsPerMillion: 900000}";
             case DISK_ERRORS -> "diskErrors: {node: 1, at: 317ms, lasts: 213ms}";
             case DISK_FULL -> "diskFull: {node: 1, at: 317ms, lasts: 213ms}";
+            case RESTORE_BACKUP -> "restoreBackup: {node: leader, at: 317ms, age: 113ms, restartAfter: 213ms}";
+            case CORRUPT_DISK -> "corruptDisk: {node: 1, at: 317ms, restartAfter: 213ms, recovery: TRUNCATE}";
             case STALL -> "stall: {node: 0, at: 317ms, lasts: 213ms, sendsBlock: true}";
             case BYZANTINE -> "byzantine: {node: 0, at: 317ms, lasts: 213ms, behaviour: silent, victims: [1]}";
             case PARTITION -> "partition: {at: 317ms, lasts: 213ms, groups: [[0], [1, 2]]}";

@@ -1,7 +1,6 @@
 package dev.lockstep.pbft.invariants;
 
 import dev.lockstep.check.Undecided;
-import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.pbft.PbftEvent;
@@ -33,7 +32,7 @@ public final class FaultyReplicas {
 
     /** Takes note of what happened to a node. Returns whether it was Byzantine, and is a correct one again. */
     public boolean follow(int node, ProtocolEvent event) {
-        boolean lostDisk = event instanceof NodeLifecycle.Crashed crashed && crashed.fate() == DiskFate.WIPE;
+        boolean lostDisk = NodeLifecycle.losesSyncedData(event);
         boolean amnesiac = event instanceof PbftEvent.Recovered recovered && recovered.amnesiac();
         if (node < 0) {
             return false;

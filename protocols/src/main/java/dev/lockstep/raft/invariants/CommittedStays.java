@@ -53,6 +53,17 @@ final class CommittedStays extends RaftInvariant {
         }
     }
 
+    /** The number of committed entries that a server does not have. Before the horizon, any entry counts as the right one. */
+    long missingFrom(int node) {
+        long index = committedIndex;
+        while (index > 0
+                && !logs.holds(
+                        node, index, index < logs.horizon() ? logs.chain(node, index) : committedChains.get(index))) {
+            index--;
+        }
+        return committedIndex - index;
+    }
+
     private void truncated(int node, long index) {
         // ReplicaLogs has cut the log already, but keeps the hashes behind the cut until they are overwritten
         if (index <= committedIndex

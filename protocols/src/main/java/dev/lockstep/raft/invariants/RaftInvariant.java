@@ -1,7 +1,6 @@
 package dev.lockstep.raft.invariants;
 
 import dev.lockstep.check.Invariant;
-import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
@@ -42,9 +41,7 @@ abstract class RaftInvariant implements Invariant {
         nowNanos = timeNanos;
         if (event instanceof RaftEvent raftEvent) {
             restsAfter(timeNanos, node, raftEvent);
-        } else if (event instanceof NodeLifecycle.Crashed crashed
-                && crashed.fate() == DiskFate.WIPE
-                && cluster.isReplica(node)) {
+        } else if (NodeLifecycle.losesSyncedData(event) && cluster.isReplica(node)) {
             voided = voided || !survivesLossOfDisk(node);
         }
     }

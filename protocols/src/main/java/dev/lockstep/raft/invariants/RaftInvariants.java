@@ -4,7 +4,6 @@ import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.host.ClassTable;
-import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
@@ -112,7 +111,11 @@ public final class RaftInvariants implements Invariant {
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
-        return List.of(RaftEvent.class, NodeLifecycle.Crashed.class);
+        return List.of(
+                RaftEvent.class,
+                NodeLifecycle.Crashed.class,
+                NodeLifecycle.BackedUp.class,
+                NodeLifecycle.SyncedDataLost.class);
     }
 
     @Override
@@ -122,13 +125,15 @@ public final class RaftInvariants implements Invariant {
             try {
                 check(timeNanos, node, raftEvent);
             } catch (InvariantViolation violation) {
-                throw diskLoss == null ? violation : violation.withDetail(violation.detail() + "; " + diskLoss);
+                throw diskLoss == null
+                        ? violation
+                        : violation.withDetail(violation.detail() + "; " + diskLoss + lostEntries(node, raftEvent));
             }
         } else if (event instanceof NodeLifecycle) {
-            if (event instanceof NodeLifecycle.Crashed crashed
-                    && crashed.fate() == DiskFate.WIPE
-                    && cluster.isReplica(node)) {
-                loseDisk(node);
+            if (NodeLifecycle.losesSyncedData(event) && cluster.isReplica(node)) {
+                loseDisk(node, event instanceof NodeLifecycle.Crashed ? "its disk" : "synced data");
+            } else if (event instanceof NodeLifecycle.BackedUp) {
+                logs.freezeHorizon();
             }
             for (RaftInvariant invariant : invariants) {
                 invariant.observe(timeNanos, node, event);
@@ -150,17 +155,28 @@ public final class RaftInvariants implements Invariant {
             all.addAll(invariant.undecided());
         }
         if (diskLoss != null) {
-            String reason =
-                    diskLoss + "; committed entries were still compared, but elections and quorums were not checked";
+            String reason = diskLoss
+                    + ", which is outside Raft's fault model; committed entries were still compared, but elections and quorums were not checked";
             all.add(new Undecided(name(), "the rest of the run", 0, reason));
         }
         return all;
     }
 
-    private void loseDisk(int server) {
+    /** A leader overwrites the committed entries that it lacks. */
+    private String lostEntries(int node, RaftEvent event) {
+        for (RaftInvariant invariant : invariants) {
+            if (event instanceof RaftEvent.LeaderElected && invariant instanceof CommittedStays committed) {
+                long missing = committed.missingFrom(node);
+                return missing == 0 ? "" : "; committed entries lost: " + missing;
+            }
+        }
+        return "";
+    }
+
+    private void loseDisk(int server, String what) {
         logs.wiped(server);
         if (diskLoss == null) {
-            diskLoss = "server " + server + " lost its disk, which is outside Raft's fault model";
+            diskLoss = "server " + server + " lost " + what;
         }
     }
 

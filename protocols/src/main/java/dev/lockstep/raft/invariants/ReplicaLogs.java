@@ -5,6 +5,7 @@ import dev.lockstep.raft.LogSlice;
 import dev.lockstep.raft.LongList;
 import dev.lockstep.raft.RaftEvent;
 import dev.lockstep.random.Mix;
+import java.util.BitSet;
 import java.util.TreeMap;
 
 /**
@@ -42,6 +43,10 @@ public final class ReplicaLogs {
     private final TreeMap<Long, Long> snapshotChains = new TreeMap<>();
 
     private long horizon;
+    private boolean isHorizonFrozen;
+
+    /** The servers that lost synced data and have not recovered since. */
+    private final BitSet wiped = new BitSet();
 
     /** The logs of so many servers, in a cluster that begins with this configuration. */
     public ReplicaLogs(int servers, Configuration initial) {
@@ -99,8 +104,14 @@ public final class ReplicaLogs {
         return storedIndexes[server] >= index && holds(server, index, chain);
     }
 
-    /** A server lost its disk, and may receive again what it had compacted. */
+    /** A server may return to the log that it has now, so nothing more may be forgotten. */
+    void freezeHorizon() {
+        isHorizonFrozen = true;
+    }
+
+    /** A server lost synced data, and may receive again what it had compacted. */
     void wiped(int server) {
+        wiped.set(server);
         chains[server] = new LongList();
         lastChains[server] = 0;
         lastIndexes[server] = 0;
@@ -130,6 +141,10 @@ public final class ReplicaLogs {
             configurations[server].replacedBy(installed.lastIndex(), installed.configuration());
             installed(server, installed.lastIndex());
         } else if (event instanceof RaftEvent.Recovered recovered) {
+            if (wiped.get(server) && recovered.snapshotIndex() > 0) {
+                installed(server, recovered.snapshotIndex());
+            }
+            wiped.clear(server);
             unsettledBases[server] = 0;
             bases[server] = recovered.snapshotIndex();
             commitIndexes[server] = recovered.snapshotIndex();
@@ -172,6 +187,9 @@ public final class ReplicaLogs {
     private void settle(int server, long base) {
         settledBases[server] = Math.max(settledBases[server], base);
         chains[server].forgetBefore(settledBases[server]);
+        if (isHorizonFrozen) {
+            return;
+        }
         long lowest = Long.MAX_VALUE;
         long highest = 0;
         for (long settled : settledBases) {

@@ -1,0 +1,162 @@
+package dev.lockstep.fault;
+
+import static dev.lockstep.fault.FaultText.at;
+import static dev.lockstep.fault.FaultText.name;
+import static dev.lockstep.fault.FaultText.subject;
+
+import dev.lockstep.data.DurationText;
+import dev.lockstep.host.DiskFate;
+import dev.lockstep.host.Host;
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.host.SyncedData;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/** The handlers of faults that act on synced data. */
+final class DataHandlers {
+
+    private DataHandlers() {}
+
+    static final class RestoreBackup extends FaultHandler<DataFault.RestoreBackup> {
+
+        RestoreBackup() {
+            super(DataFault.RestoreBackup.class);
+        }
+
+        /** Any replica may have a role by the time of the fault, so all of them are backed up for one. */
+        @Override
+        void prepare(DataFault.RestoreBackup fault, int index, FaultInjector injector) {
+            Host host = injector.host();
+            if (fault.backupTime().toNanos() < host.nowNanos()) {
+                throw new IllegalArgumentException("fault=" + fault.text() + " must not need a backup from before now, "
+                        + DurationText.formatNanos(host.nowNanos()));
+            }
+            int first = fault.node().isRole() ? 0 : fault.node().id();
+            int end = fault.node().isRole() ? injector.cluster().replicas() : first + 1;
+            host.schedule(fault.backupTime().toNanos(), at -> {
+                Map<Integer, SyncedData.Backup> byNode = new TreeMap<>();
+                for (int node = first; node < end; node++) {
+                    byNode.put(node, host.syncedData(node).backup());
+                    host.publish(node, new NodeLifecycle.BackedUp());
+                }
+                injector.backups().put(index, byNode);
+            });
+        }
+
+        @Override
+        Injection inject(DataFault.RestoreBackup fault, ActiveFault window, FaultInjector injector) {
+            int node = fault.node().id();
+            Map<Integer, SyncedData.Backup> byNode =
+                    Objects.requireNonNull(injector.backups().remove(window.index()));
+            SyncedData.Backup backup = Objects.requireNonNull(byNode.get(node));
+            return alter(node, window, injector, data -> data.restore(backup));
+        }
+
+        @Override
+        String text(DataFault.RestoreBackup fault) {
+            return "restore " + name(fault.node()) + at(fault) + " from a backup taken at "
+                    + DurationText.format(fault.backupTime()) + restart(fault.window());
+        }
+
+        @Override
+        public String began(DataFault.RestoreBackup fault) {
+            return subject(fault.node()) + " is restored from a backup that is "
+                    + DurationText.format(fault.at().minus(fault.backupTime())) + " old";
+        }
+
+        @Override
+        public String ended(DataFault.RestoreBackup fault) {
+            return "the downtime of " + subject(fault.node()) + " ends";
+        }
+    }
+
+    static final class CorruptDisk extends FaultHandler<DataFault.CorruptDisk> {
+
+        CorruptDisk() {
+            super(DataFault.CorruptDisk.class);
+        }
+
+        @Override
+        Injection inject(DataFault.CorruptDisk fault, ActiveFault window, FaultInjector injector) {
+            int node = fault.node().id();
+            SyncedData synced = injector.host().syncedData(node);
+            long records = synced.logRecords();
+            List<String> cells = synced.cells();
+            String named = fault.cell();
+            if (named == null ? records == 0 && cells.isEmpty() : !cells.contains(named)) {
+                injector.cancel(window);
+                return Injection.instant(
+                        false,
+                        named == null
+                                ? "the node had no synced data"
+                                : "the node had no synced cell " + named + "; it had " + sample(cells));
+            }
+            if (fault.recovery() == DataFault.Recovery.REFUSE) {
+                return injector.nodes().crash(window, node, DiskFate.KEEP);
+            }
+            if (named == null && records > 0) {
+                return alter(node, window, injector, data -> data.truncateLog(select(fault, records)));
+            }
+            String cell = named == null ? cells.get((int) select(fault, cells.size())) : named;
+            return alter(node, window, injector, data -> data.discard(cell));
+        }
+
+        @Override
+        String text(DataFault.CorruptDisk fault) {
+            return "corrupt " + part(fault) + " of " + name(fault.node()) + at(fault)
+                    + (fault.position() == DataFault.CorruptDisk.MIDDLE
+                            ? ""
+                            : ", position " + FaultText.number(fault.position()))
+                    + ", recovery " + fault.recovery() + restart(fault.window());
+        }
+
+        @Override
+        public String began(DataFault.CorruptDisk fault) {
+            return subject(fault.node()) + " finds its " + part(fault) + " corrupted and "
+                    + (fault.recovery() == DataFault.Recovery.REFUSE ? "refuses to start" : "discards synced data");
+        }
+
+        @Override
+        public String ended(DataFault.CorruptDisk fault) {
+            return "the disk of " + subject(fault.node()) + " is repaired";
+        }
+
+        private static String part(DataFault.CorruptDisk fault) {
+            return fault.cell() == null ? "disk" : "cell " + fault.cell();
+        }
+
+        private static long select(DataFault.CorruptDisk fault, long count) {
+            return Math.min(count - 1, (long) (fault.position() * count));
+        }
+
+        private static String sample(List<String> cells) {
+            int shown = 8;
+            return cells.size() > shown ? cells.subList(0, shown) + " and more" : cells.toString();
+        }
+    }
+
+    /** Kills a node if it is up, changes its disk, and reports any loss. */
+    private static Injection alter(
+            int node,
+            ActiveFault window,
+            FaultInjector injector,
+            Function<SyncedData, NodeLifecycle.SyncedDataLost> change) {
+        Injection crash = injector.nodes().crash(window, node, DiskFate.LOSE_UNSYNCED);
+        NodeLifecycle.SyncedDataLost lost = change.apply(injector.host().syncedData(node));
+        if (lost.logRecords() == 0 && lost.cells().isEmpty()) {
+            return crash;
+        }
+        injector.recordLoss(window, lost.text());
+        injector.host().publish(node, lost);
+        return new Injection(crash.undo(), () -> true, "");
+    }
+
+    private static String restart(@Nullable Duration after) {
+        return after == null || after.isZero() ? "" : ", restart after " + DurationText.format(after);
+    }
+}
