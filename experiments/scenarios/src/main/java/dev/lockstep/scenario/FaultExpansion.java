@@ -27,7 +27,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 
 /**
  * Expands the fault list of a scenario file into plain faults: lists and regions into their nodes, and repetitions and rolling
@@ -37,7 +36,6 @@ import java.util.regex.Pattern;
 public final class FaultExpansion {
 
     private static final String FAULTS = "faults";
-    private static final Pattern STARTS_WITH_FIELD = Pattern.compile("\\w+(=|\\.|\\[| is missing).*");
 
     private final Scenario scenario;
     private final FaultTargets targets;
@@ -109,9 +107,7 @@ public final class FaultExpansion {
         try {
             plan = expand(kind, fields.deepCopy());
         } catch (IllegalArgumentException e) {
-            String message = String.valueOf(e.getMessage());
-            String separator = STARTS_WITH_FIELD.matcher(message).matches() ? "." : ": ";
-            throw new InvalidInputException(path + "." + name + separator + message, e);
+            throw ScenarioTree.errorUnder(path + "." + name, e);
         }
         validate(path, plan);
         return plan;

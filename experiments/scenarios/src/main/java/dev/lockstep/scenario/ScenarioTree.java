@@ -182,15 +182,20 @@ public final class ScenarioTree {
         return bindUnder(OPTIONS, defaults, options);
     }
 
-    /** Reads a record that users see under a name; a message that begins with a field gets the name in front. */
+    /** Reads a record that users see under a name. */
     static <T extends Record> T bindUnder(String name, T defaults, JsonNode tree) {
         try {
             return LockstepMapper.json().bindOver(defaults, tree);
         } catch (InvalidInputException e) {
-            String message = String.valueOf(e.getMessage());
-            String separator = STARTS_WITH_FIELD.matcher(message).matches() ? "." : ": ";
-            throw new InvalidInputException(name + separator + message, e);
+            throw errorUnder(name, e);
         }
+    }
+
+    /** An error in the value at a path. If its message begins with a field, that field continues the path. */
+    static InvalidInputException errorUnder(String path, IllegalArgumentException error) {
+        String message = String.valueOf(error.getMessage());
+        String separator = STARTS_WITH_FIELD.matcher(message).matches() ? "." : ": ";
+        return new InvalidInputException(path + separator + message, error);
     }
 
     /** An empty object, for paths that lead through fields that are not there yet. */
