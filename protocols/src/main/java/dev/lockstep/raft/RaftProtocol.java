@@ -87,6 +87,14 @@ public final class RaftProtocol implements Protocol<RaftOptions> {
     }
 
     @Override
+    public void validateOverride(RaftOptions options, RaftOptions ofReplica) {
+        if (!ofReplica.witnesses().equals(options.witnesses())) {
+            throw new IllegalArgumentException("options.witnesses=" + ofReplica.witnesses()
+                    + " must be the same on all servers; set it in the scenario's own options");
+        }
+    }
+
+    @Override
     public Node replica(RaftOptions options, Cluster cluster, NodeContext context) {
         int sessions = options.sessions().capacity();
         return new RaftNode(

@@ -29,6 +29,23 @@ class RetriesTest {
     }
 
     @Test
+    void byDefaultARetryStormAddsOneEntryPerRequest() {
+        ServerUnderTest leader = ServerUnderTest.leaderWithLog(RaftOptions.DEFAULTS, 2);
+        int length = leader.logTerms().size();
+
+        for (int retry = 0; retry < 50; retry++) {
+            for (int sequence = 1; sequence <= 20; sequence++) {
+                leader.request(write(sequence));
+            }
+            leader.syncAll();
+            leader.expire(RaftTimer.HEARTBEAT);
+        }
+
+        assertThat(leader.commitIndex()).isLessThanOrEqualTo(length);
+        assertThat(leader.logTerms()).hasSize(length + 20);
+    }
+
+    @Test
     void aLeaderAtItsLimitRejectsNewRequestsUntilOneCommits() {
         ServerUnderTest leader = ServerUnderTest.leaderWithLog(options(1, Duration.ZERO, false), 2);
         leader.request(write(1));

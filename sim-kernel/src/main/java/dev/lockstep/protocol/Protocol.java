@@ -195,6 +195,13 @@ public interface Protocol<O extends Record> {
      */
     default void validateAction(O options, Cluster cluster, AdministrativeAction action) {}
 
+    /**
+     * Rejects the options of a single replica if they differ from the cluster's in something that all nodes must agree on.
+     *
+     * @throws IllegalArgumentException naming the field, its value and what is allowed
+     */
+    default void validateOverride(O options, O ofReplica) {}
+
     /** The ways to deviate from it that need to know its messages; names are unique. */
     default List<ByzantineBehaviour> behaviours() {
         return List.of();

@@ -96,6 +96,11 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     }
 
     @Override
+    public void validateOverride(O options, O ofReplica) {
+        protocol.validateOverride(options, ofReplica);
+    }
+
+    @Override
     public Node replica(O options, Cluster cluster, NodeContext context) {
         GroupIds ids = ids(cluster);
         return new GroupNode(ids, own -> protocol.replica(options, ids.one(), own), context);

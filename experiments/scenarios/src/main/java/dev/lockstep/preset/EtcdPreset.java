@@ -14,13 +14,20 @@ final class EtcdPreset implements Preset {
     /** The request timeout is this allowance for queues and disks plus two election timeouts. */
     private static final long REQUEST_ALLOWANCE_MILLIS = 5_000;
 
+    /** etcd's {@code readIndexRetryTime} (etcd-io/etcd#12780), which 3.4.23 has and early 3.4 releases lack. */
     private static final long READ_INDEX_RETRY_MILLIS = 500;
+
     private static final int SNAPSHOT_CATCH_UP_ENTRIES = 5_000;
     private static final int MAX_MESSAGE_BYTES = 1 << 20;
 
     @Override
     public String name() {
         return "etcd";
+    }
+
+    @Override
+    public String environmentPrefix() {
+        return "ETCD_";
     }
 
     @Override

@@ -8,6 +8,11 @@ interface Preset {
     /** The value of the field {@code preset}. */
     String name();
 
+    /** What the system puts before the name of a setting to make it an environment variable; empty if it reads none. */
+    default String environmentPrefix() {
+        return "";
+    }
+
     /** The settings of the system that have no effect in the model, so that they can be told from misspellings. */
     List<String> unmodeledSettings();
 

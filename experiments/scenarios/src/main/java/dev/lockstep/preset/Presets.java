@@ -46,7 +46,7 @@ public final class Presets {
             return scenario;
         }
         Preset preset = named(scenario.path(PRESET));
-        Settings settings = settingsOf(scenario.path(SETTINGS));
+        Settings settings = settingsOf(scenario.path(SETTINGS), preset);
         ObjectNode fields =
                 preset.fields(settings, Math.max(1, scenario.path("nodes").asInt(defaultNodes)));
         requireProtocol(preset, fields.path(PROTOCOL).asText(), scenario.path(PROTOCOL));
@@ -72,11 +72,11 @@ public final class Presets {
                         () -> new IllegalArgumentException("preset=" + Suggestions.unknown(name.asText(), names())));
     }
 
-    private static Settings settingsOf(JsonNode settings) {
+    private static Settings settingsOf(JsonNode settings, Preset preset) {
         if (!settings.isObject() && !settings.isMissingNode() && !settings.isNull()) {
             throw new IllegalArgumentException("settings=" + settings + " must be an object of names and values");
         }
-        return new Settings(settings);
+        return new Settings(settings, preset.environmentPrefix());
     }
 
     private static void requireProtocol(Preset preset, String expected, JsonNode given) {
@@ -114,11 +114,11 @@ public final class Presets {
     }
 
     private static String describeIgnored(String name, Preset preset, Settings settings) {
-        if (preset.unmodeledSettings().stream().anyMatch(known -> Suggestions.isSameName(known, name))) {
+        if (preset.unmodeledSettings().stream().anyMatch(known -> settings.isSameName(known, name))) {
             return name;
         }
         return name
-                + Suggestions.closest(name, settings.known())
+                + Suggestions.closest(settings.withoutPrefix(name), settings.known())
                         .map(known -> " (did you mean " + known + "?)")
                         .orElse("");
     }

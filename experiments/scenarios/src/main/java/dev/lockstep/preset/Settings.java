@@ -13,14 +13,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a real system as its user wrote them. Case, dashes and underscores in names do not matter, so the spellings of
- * flags, files and source code are all found. It records which settings were read.
+ * flags, environment variables, files and source code are all found. It records which settings were read.
  */
 final class Settings {
     private final Map<String, JsonNode> unread = new LinkedHashMap<>();
     private final Map<String, JsonNode> given = new LinkedHashMap<>();
     private final List<String> known = new ArrayList<>();
+    private final String environmentPrefix;
 
-    Settings(JsonNode settings) {
+    Settings(JsonNode settings, String environmentPrefix) {
+        this.environmentPrefix = environmentPrefix;
         settings.properties().forEach(setting -> {
             if (spellingOf(setting.getKey()) != null) {
                 throw new IllegalArgumentException("settings." + setting.getKey() + " must not be given twice");
@@ -67,7 +69,12 @@ final class Settings {
         if (value != null && !value.asText().matches("(?i)true|false")) {
             throw invalid(name, value, "true or false");
         }
-        return value == null ? byDefault : Boolean.parseBoolean(value.asText());
+        if (value != null) {
+            return Boolean.parseBoolean(value.asText());
+        }
+        // as on a command line, --flag without a value means true
+        String spelling = spellingOf(name);
+        return byDefault || (spelling != null && spelling.startsWith("-"));
     }
 
     /** The names that were read, whether or not the user gave them. */
@@ -78,6 +85,17 @@ final class Settings {
     /** The user's settings that were not read, in the user's spelling. */
     List<String> unread() {
         return List.copyOf(unread.keySet());
+    }
+
+    boolean isSameName(String one, String other) {
+        return Suggestions.isSameName(withoutPrefix(one), withoutPrefix(other));
+    }
+
+    /** The name of an environment variable without the system's prefix; any other name as it is. */
+    String withoutPrefix(String name) {
+        return name.regionMatches(true, 0, environmentPrefix, 0, environmentPrefix.length())
+                ? name.substring(environmentPrefix.length())
+                : name;
     }
 
     private @Nullable JsonNode read(String name) {
@@ -93,7 +111,7 @@ final class Settings {
 
     private @Nullable String spellingOf(String name) {
         return given.keySet().stream()
-                .filter(key -> Suggestions.isSameName(key, name))
+                .filter(key -> isSameName(key, name))
                 .findFirst()
                 .orElse(null);
     }

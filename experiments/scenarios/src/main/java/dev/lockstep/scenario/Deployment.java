@@ -1,5 +1,6 @@
 package dev.lockstep.scenario;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.groups.GroupedProtocol;
@@ -61,6 +62,13 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
      */
     public Deployment<?> with(Record otherOptions, Cluster otherCluster) {
         return of(protocol, otherOptions, otherCluster);
+    }
+
+    /** The deployment of one replica whose options have these changes. */
+    Deployment<?> overridden(ObjectNode changes) {
+        O changed = ScenarioTree.bindUnder("options", options, changes);
+        protocol.validateOverride(options, changed);
+        return with(changed, cluster);
     }
 
     /** Other options under which the protocol promises the same. */

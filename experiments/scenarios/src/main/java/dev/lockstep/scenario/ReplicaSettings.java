@@ -52,9 +52,7 @@ record ReplicaSettings(NavigableMap<Long, Deployment<?>> deployments, CostModel 
         if (options != null) {
             long fromNanos = override.from() == null ? 0 : override.from().toNanos();
             changed.put(fromNanos, deploymentAt(fromNanos));
-            changed.tailMap(fromNanos, true)
-                    .replaceAll((nanos, before) -> before.with(
-                            ScenarioTree.bindUnder("options", before.options(), options), before.cluster()));
+            changed.tailMap(fromNanos, true).replaceAll((nanos, before) -> before.overridden(options));
         }
         return new ReplicaSettings(
                 changed,

@@ -14,6 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The expected latencies and failures were measured on three members of etcd 3.4.23. */
 class EtcdPresetTest {
@@ -104,6 +105,14 @@ class EtcdPresetTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"--election-timeout: 2000, --pre-vote", "ETCD_ELECTION_TIMEOUT: '2000', ETCD_PRE_VOTE: 'true'"})
+    void flagsAndEnvironmentVariablesAreSettings(String settings) {
+        assertThat(etcd("settings: {" + settings + "}"))
+                .isEqualTo(etcd("settings: {election-timeout: 2000, pre-vote: true}"));
+    }
+
     @Test
     void timeoutsAreRoundedDownToWholeTicks() {
         RaftOptions options = (RaftOptions) etcd("settings: {heartbeat-interval: 300, election-timeout: 2000}")
@@ -122,6 +131,7 @@ class EtcdPresetTest {
                 "heartbeat-interval: 1500us | must be a positive integer",
                 "election-timeout: 50001 | must be at most 50000",
                 "snapshot-count: -1 | must be an integer of at least 0",
+                "election-timeout: 900, ETCD_ELECTION_TIMEOUT: 900 | must not be given twice",
                 "pre-vote: maybe | must be true or false"
             })
     void settingsThatEtcdRejectsAreRejected(String setting, String message) {
