@@ -96,7 +96,7 @@ public final class Watchdog implements Invariant {
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         check(timeNanos);
         if (rule != null) {
-            rule.observe(timeNanos, node, event);
+            rule.follow(node, event);
             if (!isReachable && event.isProgress()) {
                 updateReach(timeNanos);
             }

@@ -6,7 +6,6 @@ import dev.lockstep.protocol.QuorumRule;
 import dev.lockstep.raft.LogSlice;
 import dev.lockstep.raft.RaftEvent;
 import dev.lockstep.raft.RaftOptions;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -30,18 +29,9 @@ public final class WitnessQuorums implements QuorumRule {
         lastTerms = new long[cluster.replicas()];
     }
 
-    @Override
-    public List<Class<? extends ProtocolEvent>> interests() {
-        return List.of(
-                RaftEvent.EntriesAppended.class,
-                RaftEvent.SnapshotTaken.class,
-                RaftEvent.SnapshotInstalled.class,
-                RaftEvent.Recovered.class);
-    }
-
     /** A truncation is followed by an append in the same step, so it needs no handling. */
     @Override
-    public void observe(long timeNanos, int node, ProtocolEvent event) {
+    public void follow(int node, ProtocolEvent event) {
         if (event instanceof RaftEvent.EntriesAppended appended) {
             endsWith(node, appended.firstIndex() - 1, 0, appended.entries());
         } else if (event instanceof RaftEvent.SnapshotTaken taken) {
