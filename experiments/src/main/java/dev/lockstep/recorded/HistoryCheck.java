@@ -21,6 +21,13 @@ import org.jspecify.annotations.Nullable;
 public record HistoryCheck(
         String model, int operations, @Nullable String contradiction, List<String> undecided, List<String> notes) {
 
+    private static final String NO_SUCCESS = "no operation succeeded, so there is no response to check";
+
+    /** Whether no operation succeeded. Such a history is no evidence that the system works. */
+    public boolean lacksSuccess() {
+        return undecided.contains(NO_SUCCESS);
+    }
+
     /** The names of all models. */
     public static List<String> models() {
         return HistoryModel.all().stream().map(HistoryModel::name).toList();
@@ -83,7 +90,7 @@ public record HistoryCheck(
         Contradiction<O, R> contradiction = judgement.contradiction();
         List<String> undecided = new ArrayList<>();
         if (!history.hasSuccess()) {
-            undecided.add("no operation succeeded, so there is no response to check");
+            undecided.add(NO_SUCCESS);
         }
         if (contradiction != null && initial == null && history.mayLackInitialValue(contradiction)) {
             notes.add("the initial state is assumed to be empty; if it was not, set --initial");

@@ -18,7 +18,11 @@ import picocli.CommandLine.Parameters;
         name = "check",
         description = "Check whether a recorded operation history is linearizable, and show the conflicting"
                 + " operations if it is not.%n",
-        footer = {"", "Exit codes: 0 linearizable, or undecided; 1 not linearizable; 2 bad input."})
+        footer = {
+            "",
+            "Exit codes: 0 linearizable, or the search reached its limit; 1 not linearizable, or no operation",
+            "succeeded; 2 bad input."
+        })
 public final class CheckCommand extends Subcommand {
 
     @Parameters(
@@ -43,7 +47,7 @@ public final class CheckCommand extends Subcommand {
     @Option(names = "--limit", paramLabel = "N", description = "Maximum search steps per key. Default: 5000000.")
     private int limit = 5_000_000;
 
-    @Option(names = "--strict", description = "Exit with code 1 if the result is undecided.")
+    @Option(names = "--strict", description = "Also exit with code 1 if the search reaches its limit.")
     private boolean strict;
 
     public CheckCommand(Terminal terminal) {
@@ -56,7 +60,8 @@ public final class CheckCommand extends Subcommand {
         HistoryCheck check = HistoryCheck.of(file, model, initial, limit);
         session.print(() -> check, out -> print(check, out));
         boolean isUndecided = !check.undecided().isEmpty();
-        return check.contradiction() != null || (strict && isUndecided) ? ExitCode.FAILED : ExitCode.HELD;
+        boolean fails = check.contradiction() != null || check.lacksSuccess() || (strict && isUndecided);
+        return fails ? ExitCode.FAILED : ExitCode.HELD;
     }
 
     private static void print(HistoryCheck check, PrintStream out) {

@@ -77,6 +77,17 @@ class CheckCommandTest {
     }
 
     @Test
+    void aHistoryWithoutASuccessfulOperationDoesNotPass() throws IOException {
+        Path file = Files.writeString(folder.resolve("h.edn"), """
+            {:process 0, :type :invoke, :f :write, :value 3}
+            {:process 0, :type :info, :f :write, :value 3, :error :timeout}
+            """);
+        Output check = execute("check", file.toString());
+        assertThat(check.text).contains("no operation succeeded", "UNDECIDED");
+        assertThat(check.exitCode).isEqualTo(ExitCode.FAILED);
+    }
+
+    @Test
     void badInputIsSaidInOneLineWithFileAndLine() throws IOException {
         Path file = Files.writeString(folder.resolve("h.edn"), "{:process 1, :type :ok, :f :read, :value 1}\n");
         Output check = execute("check", file.toString());
