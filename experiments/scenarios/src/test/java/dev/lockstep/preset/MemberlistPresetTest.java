@@ -87,6 +87,17 @@ class MemberlistPresetTest {
     }
 
     @Test
+    void theCheckOfUserEventsPassesWithPushPullAndReportsLossesWithout() {
+        String checked = "workload: {openLoop: {rate: 1, stop: 100s}}, duration: 110s, checks: {synchronousHop: 10ms}";
+
+        assertThat(run(checked + ", settings: {PushPullInterval: 1s}").undecided())
+                .isEmpty();
+        assertThat(run(checked + ", settings: {PushPullInterval: 0s}").undecided())
+                .singleElement()
+                .satisfies(part -> assertThat(part.reason()).contains("user events did not reach all live members"));
+    }
+
+    @Test
     void aWriteAboveTheSizeLimitFails() {
         RunResult result = Runner.run(lan("duration: 20s, settings: {UserEventSizeLimit: 50}"), 1);
 

@@ -40,6 +40,39 @@ class RealCommandTest {
                 .contains("including the state of the checks", "all checks held, on the record of ");
     }
 
+    /** No event fits in a datagram, so only push-pull spreads them. The partition starts fallback pings. */
+    @Test
+    void theExtensionsOfSwimRunOverTcp(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("serf.yaml"), """
+            preset: memberlist-lan
+            nodes: 3
+            settings: {ProbeInterval: 100ms, ProbeTimeout: 30ms, PushPullInterval: 100ms, UDPBufferSize: 1}
+            workload: {openLoop: {rate: 20}}
+            faults: [{partition: {groups: [[0], [1]], at: 0s, lasts: 1s}}]
+            duration: 2s
+            """);
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PrintStream stream = new PrintStream(out, true, StandardCharsets.UTF_8);
+        String[] arguments = {
+            "real",
+            file.toString(),
+            "--transport=tcp",
+            "--warm-up=0s",
+            "--history=none",
+            "--out=" + directory.resolve("out")
+        };
+
+        assertThat(Lockstep.execute(arguments, stream, stream))
+                .as(() -> out.toString(StandardCharsets.UTF_8))
+                .isZero();
+        JsonNode real = LockstepMapper.json()
+                .readTree(Files.readString(directory.resolve("out/run.json")))
+                .path("real");
+        assertThat(real.at("/messages/Sync/messages").asLong()).isPositive();
+        assertThat(real.at("/messages/Syn/messages").asLong()).isPositive();
+        assertThat(real.at("/measures/userEventsRepaired").asDouble()).isPositive();
+    }
+
     @Test
     void aPortInUseLeavesNoFolderBehind(@TempDir Path parent) {
         try (MetricsServer other = new MetricsServer(InetAddress.getLoopbackAddress(), 0)) {

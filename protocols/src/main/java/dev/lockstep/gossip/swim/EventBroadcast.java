@@ -52,7 +52,7 @@ final class EventBroadcast {
         while (isExpired(recent.element())) {
             recentItems.remove(recent.remove().item());
         }
-        context.emit(new UserEvent.Delivered(event.item(), source));
+        context.emit(new UserEvent.Delivered(event.item(), event.time(), source));
         // an event that fits in no packet would block the queue
         if (source != Source.SYNC && SwimMessage.HEADER_BYTES + event.wireBytes() <= options.packetBytes()) {
             queue.add(new Queued(event, 0, sequence++));

@@ -84,6 +84,11 @@ final class SwimMetrics {
                     .lowerIsBetter()
                     .absentWhen("there was no user event"),
             Metric.fraction(
+                            "userEventsInterrupted",
+                            "Fraction of the user events for which the last member that lacked them crashed or left.")
+                    .lowerIsBetter()
+                    .absentWhen("there was no user event"),
+            Metric.fraction(
                             "userEventsIncomplete",
                             "Fraction of the user events that some live member lacks at the end, including those still in flight.")
                     .lowerIsBetter()

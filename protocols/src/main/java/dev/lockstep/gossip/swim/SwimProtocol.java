@@ -14,6 +14,7 @@ import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -103,13 +104,17 @@ public final class SwimProtocol implements Protocol<SwimOptions> {
 
     @Override
     public List<Invariant> convergence(SwimOptions options, Cluster cluster, Synchrony synchrony) {
-        return List.of(
+        List<Invariant> checks = new ArrayList<>(List.of(
                 new ConvergesWithin(
                         "views-converge",
                         new RightViews(options, cluster),
                         synchrony,
                         convergenceBound(options, cluster, synchrony)),
-                new NewsSpreads(options, cluster, synchrony));
+                new NewsSpreads(options, cluster, synchrony)));
+        if (options.extensions().userEvents().enabled()) {
+            checks.add(new UserEventsSpread(options, cluster, synchrony));
+        }
+        return checks;
     }
 
     @Override

@@ -21,7 +21,7 @@ record UserEvent(long item, long time, int payloadBytes) {
     }
 
     /** A member passed an event to its application. */
-    record Delivered(long item, Source source) implements Delivery {}
+    record Delivered(long item, long lamportTime, Source source) implements Delivery {}
 
     int wireBytes() {
         return HEADER_BYTES + payloadBytes;

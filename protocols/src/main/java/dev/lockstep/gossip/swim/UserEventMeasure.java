@@ -1,105 +1,88 @@
 package dev.lockstep.gossip.swim;
 
-import dev.lockstep.gossip.swim.UserEvent.Source;
-import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.gossip.swim.UserEventTracker.Spread;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Measure;
-import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.Comparator;
-import java.util.LinkedHashMap;
-import java.util.List;
+import java.math.BigDecimal;
+import java.math.MathContext;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 
 /**
- * The time until a user event has reached all members: those that were up when it was accepted, except any that have since
- * crashed or left. Percentiles are Kaplan-Meier estimates, so an event that is incomplete at the end counts as taking longer
- * than its age. Omitting it would hide the tail.
+ * The time until a user event has reached all members. Percentiles are Kaplan-Meier estimates. An event is censored, and so
+ * counts as taking longer than its age, if the run ends or the last member that lacks it goes down. Omitting it would hide the
+ * tail.
  */
 final class UserEventMeasure implements Measure {
 
     private static final double NANOS_PER_SECOND = 1e9;
     private static final double ROUNDING_ERROR = 1e-9;
 
-    private final BitSet members = new BitSet();
-    private final Map<Long, Spread> events = new LinkedHashMap<>();
+    /** Bounds the size of the histogram. */
+    private static final MathContext PRECISION = new MathContext(4);
 
-    private static final class Spread {
+    private final UserEventTracker tracker = new UserEventTracker(this::finish);
+    private final NavigableMap<Long, Counts> countsByNanos = new TreeMap<>();
+    private long repaired;
+    private long interrupted;
 
-        private final long startNanos;
-        private final BitSet missing;
-        private long lastNanos;
-        private boolean isRepaired;
+    private record Counts(long complete, long censored) {
+        static final Counts COMPLETE = new Counts(1, 0);
+        static final Counts CENSORED = new Counts(0, 1);
 
-        Spread(long startNanos, BitSet members) {
-            this.startNanos = startNanos;
-            this.missing = (BitSet) members.clone();
-            this.lastNanos = startNanos;
-        }
-
-        boolean isComplete() {
-            return missing.isEmpty();
-        }
-
-        /** A lower bound if the event is incomplete. */
-        long nanos(long endNanos) {
-            return (isComplete() ? lastNanos : endNanos) - startNanos;
+        Counts plus(Counts other) {
+            return new Counts(complete + other.complete, censored + other.censored);
         }
     }
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        if (event instanceof UserEvent.Delivered delivered) {
-            deliver(timeNanos, node, delivered);
-        } else if (event instanceof SwimEvent.Joined) {
-            members.set(node);
-        } else if ((event instanceof SwimEvent.Departed || event instanceof NodeLifecycle.Crashed)
-                && members.get(node)) {
-            members.clear(node);
-            events.values().forEach(spread -> spread.missing.clear(node));
-        }
+        tracker.observe(timeNanos, node, event);
     }
 
-    private void deliver(long timeNanos, int node, UserEvent.Delivered delivered) {
-        Spread spread = events.computeIfAbsent(delivered.item(), item -> new Spread(timeNanos, members));
-        if (spread.missing.get(node)) {
-            spread.missing.clear(node);
-            spread.lastNanos = timeNanos;
-            spread.isRepaired |= delivered.source() == Source.SYNC;
-        }
+    private void finish(Spread spread, long timeNanos) {
+        repaired += spread.isRepaired ? 1 : 0;
+        interrupted += spread.isInterrupted ? 1 : 0;
+        countsByNanos.merge(
+                ageNanos(spread, timeNanos), spread.isInterrupted ? Counts.CENSORED : Counts.COMPLETE, Counts::plus);
+    }
+
+    private static long ageNanos(Spread spread, long timeNanos) {
+        return new BigDecimal(timeNanos - spread.startNanos, PRECISION).longValue();
     }
 
     @Override
     public void report(long endNanos, Report report) {
-        List<Spread> sorted = new ArrayList<>(events.values());
-        sorted.sort(Comparator.<Spread>comparingLong(spread -> spread.nanos(endNanos))
-                .thenComparing(spread -> !spread.isComplete()));
-        report.put("userEvents", sorted.size());
-        if (sorted.isEmpty()) {
+        long events = tracker.accepted();
+        report.put("userEvents", events);
+        if (events == 0) {
             return;
         }
-        double incomplete =
-                (double) sorted.stream().filter(spread -> !spread.isComplete()).count();
-        double repaired =
-                (double) sorted.stream().filter(spread -> spread.isRepaired).count();
-        report.putRatio("userEventsIncomplete", incomplete, sorted.size());
-        report.putRatio("userEventsRepaired", repaired, sorted.size());
-        report.put("userEventMedianSeconds", quantileSeconds(sorted, 0.5, endNanos));
-        report.put("userEventP99Seconds", quantileSeconds(sorted, 0.99, endNanos));
+        NavigableMap<Long, Counts> histogram = new TreeMap<>(countsByNanos);
+        long allRepaired = repaired;
+        for (Spread spread : tracker.pending()) {
+            histogram.merge(ageNanos(spread, endNanos), Counts.CENSORED, Counts::plus);
+            allRepaired += spread.isRepaired ? 1 : 0;
+        }
+        report.putRatio("userEventsIncomplete", tracker.pending().size(), events);
+        report.putRatio("userEventsInterrupted", (double) interrupted, events);
+        report.putRatio("userEventsRepaired", (double) allRepaired, events);
+        report.put("userEventMedianSeconds", quantileSeconds(histogram, events, 0.5));
+        report.put("userEventP99Seconds", quantileSeconds(histogram, events, 0.99));
     }
 
-    /** NaN if too many events are incomplete, which also keeps other groups from supplying a value. */
-    private static double quantileSeconds(List<Spread> sorted, double quantile, long endNanos) {
+    /** NaN if too many events are censored, which also keeps other groups from supplying a value. */
+    private static double quantileSeconds(NavigableMap<Long, Counts> histogram, long events, double quantile) {
         double survival = 1;
-        int atRisk = sorted.size();
-        for (Spread spread : sorted) {
-            if (spread.isComplete()) {
-                survival *= (atRisk - 1.0) / atRisk;
-                if (survival <= 1 - quantile + ROUNDING_ERROR) {
-                    return spread.nanos(endNanos) / NANOS_PER_SECOND;
-                }
+        long atRisk = events;
+        for (Map.Entry<Long, Counts> bucket : histogram.entrySet()) {
+            Counts counts = bucket.getValue();
+            survival *= 1 - (double) counts.complete() / atRisk;
+            if (survival <= 1 - quantile + ROUNDING_ERROR) {
+                return bucket.getKey() / NANOS_PER_SECOND;
             }
-            atRisk--;
+            atRisk -= counts.complete() + counts.censored();
         }
         return Double.NaN;
     }

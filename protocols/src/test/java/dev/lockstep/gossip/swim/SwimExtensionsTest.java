@@ -55,7 +55,7 @@ class SwimExtensionsTest {
         node.receive(context, CLIENT, new Publish(7, 100));
         node.receive(context, CLIENT, new Publish(7, 100));
         assertThat(context.sentTo(CLIENT)).containsExactly(new Published(7), new Published(7));
-        assertThat(context.emitted(Delivered.class)).containsExactly(new Delivered(7, Source.CLIENT));
+        assertThat(context.emitted(Delivered.class)).containsExactly(new Delivered(7, 0, Source.CLIENT));
 
         context.clearEffects();
         expire(SwimTimer.GOSSIP);
@@ -79,7 +79,7 @@ class SwimExtensionsTest {
     void anEventFromAStateSyncIsDeliveredButNotGossiped() {
         node.receive(context, 1, new Sync(true, events(7, 0)));
 
-        assertThat(context.emitted(Delivered.class)).containsExactly(new Delivered(7, Source.SYNC));
+        assertThat(context.emitted(Delivered.class)).containsExactly(new Delivered(7, 0, Source.SYNC));
         assertThat(context.sentTo(1)).containsExactly(new Sync(false, events(7, 0)));
         assertThat(context.isSet(SwimTimer.GOSSIP)).isFalse();
     }

@@ -59,15 +59,27 @@ class UserEventMeasureTest {
     }
 
     @Test
-    void aMemberThatLeavesIsNotWaitedFor() {
+    void aRepeatedDeliveryDoesNotRestartAFinishedEvent() {
+        deliver(0, 0, 1, Source.CLIENT);
+        deliver(1, 1, 1, Source.GOSSIP);
+        deliver(5, 1, 1, Source.CLIENT);
+
+        assertThat(reportAt(10)).containsEntry("userEvents", 1L).containsEntry("userEventsIncomplete", 0.0);
+    }
+
+    @Test
+    void anEventIsCensoredWhenTheLastMemberThatLacksItLeaves() {
         deliver(0, 0, 1, Source.CLIENT);
         measure.observe(SECOND, 1, new SwimEvent.Departed());
 
-        assertThat(reportAt(10)).containsEntry("userEventsIncomplete", 0.0);
+        assertThat(reportAt(10))
+                .containsEntry("userEventsIncomplete", 0.0)
+                .containsEntry("userEventsInterrupted", 1.0)
+                .containsEntry("userEventMedianSeconds", Double.NaN);
     }
 
     private void deliver(int second, int node, long item, Source source) {
-        measure.observe(second * SECOND, node, new Delivered(item, source));
+        measure.observe(second * SECOND, node, new Delivered(item, item, source));
     }
 
     private Map<String, Number> reportAt(int second) {

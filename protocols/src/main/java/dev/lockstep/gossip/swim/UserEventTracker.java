@@ -1,0 +1,121 @@
+package dev.lockstep.gossip.swim;
+
+import dev.lockstep.gossip.swim.UserEvent.Delivered;
+import dev.lockstep.gossip.swim.UserEvent.Source;
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.ProtocolEvent;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.ObjLongConsumer;
+
+/**
+ * Tracks each user event until no member is waiting for it. A member waits if it was up when the event was accepted and has
+ * neither received it, crashed nor left. Of a finished event only one bit remains.
+ */
+final class UserEventTracker {
+
+    private final BitSet members = new BitSet();
+    private final Map<Long, Spread> pending = new LinkedHashMap<>();
+
+    /** The items seen so far, 64 to a word. A restarted member delivers an old event again, which must not restart it. */
+    private final Map<Long, Long> seen = new TreeMap<>();
+
+    private final ObjLongConsumer<Spread> finished;
+    private long accepted;
+
+    /** The progress of one event. */
+    static final class Spread {
+        final long item;
+        final long startNanos;
+        final BitSet missing;
+
+        /** The live members that have delivered it. */
+        final BitSet holders = new BitSet();
+
+        /** The lowest of its copies: a client's retry can make a second member accept it. */
+        long lamportTime = Long.MAX_VALUE;
+
+        boolean isRepaired;
+
+        /** Whether the last member that lacked it crashed or left instead of receiving it. */
+        boolean isInterrupted;
+
+        private Spread(long item, long startNanos, BitSet members) {
+            this.item = item;
+            this.startNanos = startNanos;
+            this.missing = (BitSet) members.clone();
+        }
+    }
+
+    /** Passes each event to {@code finished}, with the time from which no member waits for it. */
+    UserEventTracker(ObjLongConsumer<Spread> finished) {
+        this.finished = finished;
+    }
+
+    void observe(long timeNanos, int node, ProtocolEvent event) {
+        if (event instanceof Delivered delivered) {
+            deliver(timeNanos, node, delivered);
+        } else if (event instanceof SwimEvent.Joined) {
+            members.set(node);
+        } else if ((event instanceof SwimEvent.Departed || event instanceof NodeLifecycle.Crashed)
+                && members.get(node)) {
+            remove(timeNanos, node);
+        }
+    }
+
+    long accepted() {
+        return accepted;
+    }
+
+    /** The events that some member waits for, oldest first. Removing one ends its tracking. */
+    Collection<Spread> pending() {
+        return pending.values();
+    }
+
+    private void deliver(long timeNanos, int node, Delivered delivered) {
+        long item = delivered.item();
+        if (markSeen(item)) {
+            accepted++;
+            pending.put(item, new Spread(item, timeNanos, members));
+        }
+        Spread spread = pending.get(item);
+        if (spread == null) {
+            return;
+        }
+        spread.lamportTime = Math.min(spread.lamportTime, delivered.lamportTime());
+        spread.holders.set(node, members.get(node));
+        spread.isRepaired |= spread.missing.get(node) && delivered.source() == Source.SYNC;
+        spread.missing.clear(node);
+        if (spread.missing.isEmpty()) {
+            pending.remove(item);
+            finished.accept(spread, timeNanos);
+        }
+    }
+
+    /** Returns whether the item is new. */
+    private boolean markSeen(long item) {
+        long index = Math.floorDiv(item, Long.SIZE);
+        long bit = 1L << Math.floorMod(item, Long.SIZE);
+        long word = seen.getOrDefault(index, 0L);
+        seen.put(index, word | bit);
+        return (word & bit) == 0;
+    }
+
+    private void remove(long timeNanos, int node) {
+        members.clear(node);
+        for (Iterator<Spread> spreads = pending().iterator(); spreads.hasNext(); ) {
+            Spread spread = spreads.next();
+            spread.holders.clear(node);
+            spread.missing.clear(node);
+            if (spread.missing.isEmpty()) {
+                spreads.remove();
+                spread.isInterrupted = true;
+                finished.accept(spread, timeNanos);
+            }
+        }
+    }
+}
