@@ -10,6 +10,7 @@ import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.FaultModel;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.shrink.ClusterSimplifier;
 import dev.lockstep.shrink.Frame;
 import dev.lockstep.shrink.PlanSimplifier;
@@ -112,9 +113,13 @@ record ScenarioSpace(
 
     /** The workload without unsupported operations; a protocol that declares none gets reads and puts. */
     private Workload supported(Workload workload) {
-        return protocol == null
-                ? workload
-                : OperationKinds.restrict(workload, OperationKinds.supported(protocol, Workloads.plain()));
+        if (protocol == null) {
+            return workload;
+        }
+        Record options = ScenarioTree.options(
+                protocol.defaultOptions(),
+                set.stream().filter(text -> text.matches("(?s)options[.=].*")).toList());
+        return OperationKinds.restrict(workload, OperationKinds.supported(protocol, options, Workloads.plain()));
     }
 
     /** Plans that fit every cluster of this space. */

@@ -10,10 +10,12 @@ import dev.lockstep.host.DiskFate;
 import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.shrink.ScenarioText;
+import dev.lockstep.workload.OperationKinds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -44,6 +46,26 @@ class ShrinkingTest {
             Duration.ofSeconds(8),
             false,
             List.of());
+
+    @Property(tries = 10)
+    void fixedOptionsThatEnableOperationsGetAWorkload(@ForAll long seed) {
+        ScenarioSpace space = new ScenarioSpace(
+                Protocols.named("swim"),
+                List.of(3),
+                1,
+                Duration.ofSeconds(10),
+                0,
+                0,
+                List.of(),
+                List.of(LinkOrdering.values()),
+                null,
+                false,
+                List.of("options.extensions.userEvents.enabled=true"));
+
+        assertThat(OperationKinds.usedBy(draw(space.scenarios(), seed).value().workload()))
+                .isNotEmpty()
+                .doesNotContain(OperationKind.GET);
+    }
 
     @Property(tries = 200)
     void everyDrawnScenarioIsValidAndHealsInTime(@ForAll long seed) {

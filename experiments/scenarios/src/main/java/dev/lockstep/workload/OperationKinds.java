@@ -22,11 +22,6 @@ public final class OperationKinds {
     private OperationKinds() {}
 
     /** The kinds that generators may send: the declared ones, or without a declaration those of the user's workload. */
-    public static Set<OperationKind> supported(Protocol<?> protocol, Workload own) {
-        return supported(protocol, protocol.defaultOptions(), own);
-    }
-
-    /** The same with the given options of the protocol instead of its defaults. */
     public static Set<OperationKind> supported(Protocol<?> protocol, Record options, Workload own) {
         Set<OperationKind> declared = declared(protocol, options);
         Set<OperationKind> kinds = EnumSet.noneOf(OperationKind.class);

@@ -82,6 +82,14 @@ class ScorecardCommandTest {
     }
 
     @Test
+    void swimWithUserEventsIsComparedOnWrites() {
+        assertThat(compare("gossip swim --set swim.options.extensions.userEvents.enabled=true" + SMALL).out)
+                .containsPattern("lost acknowledged writes +n/a: needs get and put")
+                .contains("note: swim does not support all operations")
+                .doesNotContain("no operation succeeded");
+    }
+
+    @Test
     void aCellThatDoesNotApplySaysSo() {
         String out = compare("pbft rumor" + SMALL.replace("nodes=3", "nodes=4")).out;
         assertThat(out)

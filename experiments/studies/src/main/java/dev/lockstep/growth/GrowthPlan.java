@@ -51,11 +51,16 @@ record GrowthPlan(Scenario base) {
         }
         OpenLoop load = Workloads.openLoop(loadFactor * REPLICA_OPERATIONS_PER_SECOND / nodes)
                 .withOperations(Workloads.uniformKeys(KEYS));
+        Record options = ScenarioTree.options(
+                protocol.defaultOptions(),
+                assignments.stream()
+                        .filter(text -> text.matches("(?s)options[.=].*"))
+                        .toList());
         Scenario defaults = Scenario.builder(protocol.name())
                 .name(protocol.name() + "-growth")
                 .nodes(nodes)
                 .clients(CLIENTS)
-                .workload(OperationKinds.restrict(load, OperationKinds.supported(protocol, load)))
+                .workload(OperationKinds.restrict(load, OperationKinds.supported(protocol, options, load)))
                 .duration(DURATION)
                 .unvalidated();
         return new GrowthPlan(ScenarioTree.of(defaults).with(assignments).bind());

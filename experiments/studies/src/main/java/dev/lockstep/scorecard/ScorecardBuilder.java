@@ -51,16 +51,11 @@ public final class ScorecardBuilder {
     private List<Integer> sizes = List.of(4, 7, DEFAULT_CLIENTS);
     private boolean isReal;
 
-    /** Begins a plan for these protocols, which must be at least two, distinct, and serve clients. */
+    /** Begins a plan for these protocols, which must be at least two and distinct. */
     public ScorecardBuilder(List<String> names) {
         for (String name : names) {
             Protocol<?> protocol = Protocols.named(name);
             require(protocols.put(protocol.name(), protocol) == null, "protocol " + name + " is named twice");
-            Set<OperationKind> operations = protocol.operations();
-            require(
-                    operations == null || !operations.isEmpty(),
-                    "protocol " + name + " has no client operations, so it has no throughput, availability or"
-                            + " consistency to compare; the key-value store of the gossip family is 'gossip'");
         }
         require(names.size() >= 2, "a scorecard needs at least two protocols, such as raft pbft gossip");
     }
@@ -114,6 +109,7 @@ public final class ScorecardBuilder {
 
     /** The plan; rejects an environment that one of the protocols cannot run in. */
     public ScorecardPlan build() {
+        protocols.values().forEach(this::requireOperations);
         List<String> notes = new ArrayList<>(unusedParts());
         OpenLoop load = load(notes);
         List<Contender> contenders =
@@ -128,6 +124,14 @@ public final class ScorecardBuilder {
                 sizes,
                 isReal,
                 notes.stream().distinct().toList());
+    }
+
+    private void requireOperations(Protocol<?> protocol) {
+        Set<OperationKind> operations = OperationKinds.declared(protocol, options(protocol.name()));
+        require(
+                operations == null || !operations.isEmpty(),
+                "protocol " + protocol.name() + " has no client operations with these options, so it has no throughput,"
+                        + " availability or consistency to compare; the key-value store of the gossip family is 'gossip'");
     }
 
     private Contender contender(String protocol, OpenLoop load) {
@@ -179,7 +183,7 @@ public final class ScorecardBuilder {
     private OpenLoop supportedByAll(OpenLoop load, List<String> notes) {
         Set<OperationKind> common = EnumSet.allOf(OperationKind.class);
         for (Protocol<?> protocol : protocols.values()) {
-            Set<OperationKind> supported = OperationKinds.supported(protocol, load);
+            Set<OperationKind> supported = OperationKinds.supported(protocol, options(protocol.name()), load);
             if (!supported.containsAll(OperationKinds.usedBy(load))) {
                 notes.add(protocol.name()
                         + " does not support all operations of the workload, so no protocol gets those");

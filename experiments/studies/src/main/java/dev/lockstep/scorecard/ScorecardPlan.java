@@ -52,7 +52,10 @@ public record ScorecardPlan(
     /** Whether every protocol supports an operation; those that declare none are taken to support get and put. */
     boolean allSupport(OperationKind kind) {
         return contenders.stream()
-                .allMatch(contender -> OperationKinds.supported(Protocols.named(contender.name()), OpenLoop.defaults())
+                .allMatch(contender -> OperationKinds.supported(
+                                Protocols.named(contender.name()),
+                                contender.scenario().options(),
+                                OpenLoop.defaults())
                         .contains(kind));
     }
 }

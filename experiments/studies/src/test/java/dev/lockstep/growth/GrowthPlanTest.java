@@ -28,6 +28,14 @@ class GrowthPlanTest {
     }
 
     @Test
+    void optionsThatEnableOperationsGetALoad() {
+        List<String> set = List.of("duration=4s", "options.extensions.userEvents.enabled=true");
+        Scenario base = GrowthPlan.of(Protocols.named("swim"), 4, 1, set).base();
+        assertThat(Runner.run(base, 1).operations().succeeded()).isPositive();
+        assertThat(base.notes()).isEmpty();
+    }
+
+    @Test
     void anOverloadBuildsABacklogWithoutClients() {
         Usage calm = measure(Condition.CALM, 0);
         assertThat(measure(Condition.OVERLOADED, calm.utilization()).backlog()).isGreaterThan(3 * calm.backlog());
