@@ -1,6 +1,7 @@
 package dev.lockstep.preset;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.DurationText;
@@ -9,7 +10,9 @@ import dev.lockstep.data.Suggestions;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.Topology;
 import java.time.Duration;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 
 /** Replaces the fields {@code preset}, {@code settings} and {@code rtt} of a scenario with the general fields that they stand for. */
 public final class Presets {
@@ -47,17 +50,58 @@ public final class Presets {
         }
         Preset preset = named(scenario.path(PRESET));
         Settings settings = settingsOf(scenario.path(SETTINGS), preset);
-        ObjectNode fields =
-                preset.fields(settings, Math.max(1, scenario.path("nodes").asInt(defaultNodes)));
+        int nodes = nodesOf(scenario, defaultNodes);
+        ObjectNode fields = preset.fields(settings, nodes);
         requireProtocol(preset, fields.path(PROTOCOL).asText(), scenario.path(PROTOCOL));
         if (scenario.hasNonNull(RTT)) {
             fields.withObjectProperty("network").set("topology", topologyOf(scenario));
         }
-        for (String name : settings.unread()) {
+        ObjectNode own = scenario.deepCopy().remove(List.of(PRESET, SETTINGS, RTT));
+        Set<String> ignored = new LinkedHashSet<>(settings.unread());
+        ignored.addAll(new SettingOverrides(preset, scenario.path(SETTINGS), nodes).expandIn(own));
+        for (String name : ignored) {
             fields.withArrayProperty("ignoredSettings").add(describeIgnored(name, preset, settings));
         }
-        merge(fields, scenario.deepCopy().remove(List.of(PRESET, SETTINGS, RTT)));
+        merge(fields, own);
         return fields;
+    }
+
+    /**
+     * The value of a setting in a scenario that is not yet expanded, or its default, in each notation that the preset accepts.
+     *
+     * @throws IllegalArgumentException if the scenario has no preset, or the preset does not model the setting
+     */
+    public static List<String> setting(JsonNode scenario, String name, int defaultNodes) {
+        Preset preset = named(scenario.path(PRESET));
+        Settings settings = settingsOf(scenario.path(SETTINGS), preset);
+        preset.fields(settings, nodesOf(scenario, defaultNodes));
+        List<String> notations = settings.valueOf(name);
+        if (notations.isEmpty()) {
+            throw new IllegalArgumentException("settings." + name + " must be a setting that preset=" + preset.name()
+                    + " models: " + String.join(", ", settings.known()));
+        }
+        return notations;
+    }
+
+    /** Prepares an assignment to the path: if that is a setting, removes it in whichever spelling the scenario has. */
+    public static void unset(JsonNode scenario, List<String> path) {
+        String owner = "/" + String.join("/", path.subList(0, path.size() - 1));
+        if (owner.matches("(/overrides/\\d+)?/" + SETTINGS) && scenario.at(owner) instanceof ObjectNode settings) {
+            ALL.stream()
+                    .filter(preset -> Suggestions.isSameName(
+                            preset.name(), scenario.path(PRESET).asText()))
+                    .forEach(preset -> remove(settings, path.get(path.size() - 1), preset));
+        }
+    }
+
+    /** Removes a setting in any spelling. */
+    static void remove(ObjectNode settings, String name, Preset preset) {
+        Settings spellings = settingsOf(MissingNode.getInstance(), preset);
+        settings.properties().removeIf(setting -> spellings.isSameName(setting.getKey(), name));
+    }
+
+    private static int nodesOf(JsonNode scenario, int defaultNodes) {
+        return Math.max(1, scenario.path("nodes").asInt(defaultNodes));
     }
 
     private static Preset named(JsonNode name) {
@@ -72,7 +116,7 @@ public final class Presets {
                         () -> new IllegalArgumentException("preset=" + Suggestions.unknown(name.asText(), names())));
     }
 
-    private static Settings settingsOf(JsonNode settings, Preset preset) {
+    static Settings settingsOf(JsonNode settings, Preset preset) {
         if (!settings.isObject() && !settings.isMissingNode() && !settings.isNull()) {
             throw new IllegalArgumentException("settings=" + settings + " must be an object of names and values");
         }
@@ -123,7 +167,7 @@ public final class Presets {
                         .orElse("");
     }
 
-    private static void merge(ObjectNode base, ObjectNode changes) {
+    static void merge(ObjectNode base, ObjectNode changes) {
         changes.properties().forEach(field -> {
             if (base.get(field.getKey()) instanceof ObjectNode before
                     && field.getValue() instanceof ObjectNode after

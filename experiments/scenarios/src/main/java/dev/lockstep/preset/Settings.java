@@ -5,7 +5,6 @@ import com.google.common.primitives.Ints;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.Suggestions;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -18,8 +17,10 @@ import org.jspecify.annotations.Nullable;
 final class Settings {
     private final Map<String, JsonNode> unread = new LinkedHashMap<>();
     private final Map<String, JsonNode> given = new LinkedHashMap<>();
-    private final List<String> known = new ArrayList<>();
     private final String environmentPrefix;
+
+    /** The values in effect of the settings that were read, each in all of its notations. */
+    private final Map<String, List<String>> effective = new LinkedHashMap<>();
 
     Settings(JsonNode settings, String environmentPrefix) {
         this.environmentPrefix = environmentPrefix;
@@ -34,6 +35,13 @@ final class Settings {
 
     /** A duration with a unit, or a bare number of milliseconds if the system takes that. */
     Duration duration(String name, Duration byDefault, boolean allowsBareMillis) {
+        Duration duration = parseDuration(name, byDefault, allowsBareMillis);
+        String text = DurationText.format(duration);
+        effective.put(name, allowsBareMillis ? List.of(Long.toString(duration.toMillis()), text) : List.of(text));
+        return duration;
+    }
+
+    private Duration parseDuration(String name, Duration byDefault, boolean allowsBareMillis) {
         JsonNode value = read(name);
         if (value == null) {
             return byDefault;
@@ -54,14 +62,16 @@ final class Settings {
     /** An integer of at least {@code min}. */
     int integer(String name, int byDefault, int min) {
         JsonNode value = read(name);
-        if (value == null) {
-            return byDefault;
+        int result = byDefault;
+        if (value != null) {
+            Integer number = Ints.tryParse(value.asText().strip());
+            if (number == null || number < min) {
+                throw invalid(name, value, "an integer of at least " + min);
+            }
+            result = number;
         }
-        Integer number = Ints.tryParse(value.asText().strip());
-        if (number == null || number < min) {
-            throw invalid(name, value, "an integer of at least " + min);
-        }
-        return number;
+        effective.put(name, List.of(Integer.toString(result)));
+        return result;
     }
 
     boolean flag(String name, boolean byDefault) {
@@ -69,17 +79,26 @@ final class Settings {
         if (value != null && !value.asText().matches("(?i)true|false")) {
             throw invalid(name, value, "true or false");
         }
-        if (value != null) {
-            return Boolean.parseBoolean(value.asText());
-        }
         // as on a command line, --flag without a value means true
         String spelling = spellingOf(name);
-        return byDefault || (spelling != null && spelling.startsWith("-"));
+        boolean result = value == null
+                ? byDefault || (spelling != null && spelling.startsWith("-"))
+                : Boolean.parseBoolean(value.asText());
+        effective.put(name, List.of(Boolean.toString(result)));
+        return result;
     }
 
     /** The names that were read, whether or not the user gave them. */
     List<String> known() {
-        return List.copyOf(known);
+        return List.copyOf(effective.keySet());
+    }
+
+    /** The notations of the value in effect; empty if the setting was not read. */
+    List<String> valueOf(String name) {
+        return effective.entrySet().stream()
+                .filter(setting -> isSameName(setting.getKey(), name))
+                .flatMap(setting -> setting.getValue().stream())
+                .toList();
     }
 
     /** The user's settings that were not read, in the user's spelling. */
@@ -99,7 +118,6 @@ final class Settings {
     }
 
     private @Nullable JsonNode read(String name) {
-        known.add(name);
         String spelling = spellingOf(name);
         if (spelling == null) {
             return null;

@@ -2,8 +2,14 @@ package dev.lockstep.scenario;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableMap;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.NodeFault;
+import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.node.NodeFactory;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -44,6 +50,41 @@ record ReplicaSettings(NavigableMap<Long, Deployment<?>> deployments, CostModel 
     static boolean differInOptions(Scenario scenario) {
         List<NodeOverride> overrides = scenario.overrides();
         return overrides != null && overrides.stream().anyMatch(override -> override.options() != null);
+    }
+
+    /** Names the overrides that wait for a restart which cannot happen. */
+    static List<String> notes(Scenario scenario) {
+        List<String> notes = new ArrayList<>();
+        for (NodeOverride override : Objects.requireNonNullElse(scenario.overrides(), List.<NodeOverride>of())) {
+            Duration from = override.from();
+            if (from != null && !from.isZero()) {
+                List<Integer> unchanged = override.nodes().stream()
+                        .filter(node -> !mayRestart(scenario, node, from))
+                        .toList();
+                if (!unchanged.isEmpty()) {
+                    notes.add(
+                            "the override from " + DurationText.format(from) + " has no effect on nodes " + unchanged
+                                    + ": options change at a restart, and none of the scenario's faults restarts them from then on");
+                }
+            }
+        }
+        return notes;
+    }
+
+    private static boolean mayRestart(Scenario scenario, int node, Duration from) {
+        return scenario.randomFaults() != null
+                || scenario.checks().restartFailedAfter() != null
+                || scenario.faults().faults().stream()
+                        .filter(fault -> fault.at()
+                                        .plus(Objects.requireNonNullElse(fault.window(), Duration.ZERO))
+                                        .compareTo(from)
+                                >= 0)
+                        .anyMatch(fault -> fault instanceof Fault.Heal
+                                || (fault instanceof NodeFault onNode && mayHit(onNode.node(), node)));
+    }
+
+    private static boolean mayHit(NodeTarget target, int node) {
+        return target.isRole() || target.equals(NodeTarget.node(node));
     }
 
     private ReplicaSettings with(NodeOverride override) {

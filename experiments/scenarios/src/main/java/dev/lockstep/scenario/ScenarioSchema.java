@@ -50,6 +50,11 @@ public final class ScenarioSchema {
             choices.add(optionsOf(protocol, types));
         }
         FaultSchemas.widen(types);
+        types.definitions()
+                .withObjectProperty(NodeOverride.class.getSimpleName())
+                .withObjectProperty("properties")
+                .putObject(Presets.SETTINGS)
+                .put("type", "object");
         schema.set("$defs", types.definitions());
         return schema;
     }

@@ -79,7 +79,9 @@ public final class ScenarioTree {
             MeasuredParts.FIELDS.stream()
                     .filter(field -> assignment.startsWith(field + "."))
                     .forEach(field -> MeasuredParts.resolve(changed, field, file));
-            FieldAssignment.parse(assignment).applyTo(changed);
+            FieldAssignment field = FieldAssignment.parse(assignment);
+            Presets.unset(changed, field.path());
+            field.applyTo(changed);
             if (!Suggestions.isSameName(changed.path(PROTOCOL).asText(), before.asText())) {
                 // the options and actions of one protocol mean nothing to another
                 changed.remove(OPTIONS);
@@ -121,6 +123,33 @@ public final class ScenarioTree {
     @Internal
     public ScenarioTree expanded() {
         return new ScenarioTree(Presets.expand(root, ScenarioBuilder.DEFAULT_NODES), file);
+    }
+
+    /**
+     * The value of a field, defaults included, in each notation that it can have; empty if it has none. Paths are those that
+     * {@link #with} takes, so they refer to presets and faults as they are written.
+     *
+     * @throws InvalidInputException if the scenario is invalid, or the path is a setting that its preset does not model
+     */
+    @Internal
+    public List<JsonNode> valueOf(String path) {
+        JsonNode bound = of(bind()).root;
+        String prefix = Presets.SETTINGS + ".";
+        if (path.startsWith(prefix)) {
+            try {
+                return Presets.setting(root, path.substring(prefix.length()), ScenarioBuilder.DEFAULT_NODES).stream()
+                        .map(LockstepMapper.yaml()::readTree)
+                        .toList();
+            } catch (IllegalArgumentException e) {
+                throw new InvalidInputException(String.valueOf(e.getMessage()), e);
+            }
+        }
+        String pointer = "/" + path.replace('.', '/');
+        String field = path.replaceFirst("[.].*", "");
+        boolean isRenumbered = root.path(field).isArray()
+                && root.path(field).size() != bound.path(field).size();
+        JsonNode value = isRenumbered || bound.at(pointer).isMissingNode() ? root.at(pointer) : bound.at(pointer);
+        return value.isMissingNode() ? List.of() : List.of(value);
     }
 
     private Scenario bindExpanded() {

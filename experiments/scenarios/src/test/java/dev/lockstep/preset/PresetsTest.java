@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.network.Topology;
 import dev.lockstep.raft.RaftOptions;
+import dev.lockstep.scenario.NodeOverride;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.List;
@@ -32,6 +33,55 @@ class PresetsTest {
 
         assertThat(options.elections().stickiness()).isFalse();
         assertThat(options.elections().preVote()).isTrue();
+    }
+
+    @Test
+    void anAssignmentReplacesASettingInAnySpelling() {
+        Scenario scenario = ScenarioTree.parse("{preset: etcd, settings: {ETCD_PRE_VOTE: false}}")
+                .with(List.of("settings.pre-vote=true"))
+                .bind();
+
+        assertThat(scenario).isEqualTo(Scenario.fromYaml("{preset: etcd, settings: {ETCD_PRE_VOTE: true}}"));
+        assertThat(((RaftOptions) scenario.options()).elections().preVote()).isTrue();
+    }
+
+    @Test
+    void settingsInOverridesBecomeTheOptionsThatTheyChangeOnEachNode() {
+        Scenario scenario = Scenario.fromYaml("""
+            preset: etcd
+            overrides:
+              - {nodes: [0], settings: {pre-vote: true, max-wals: 3}}
+              - {nodes: [0, 1], settings: {PreVote: false}, options: {retryTimeout: 1s}}
+            """);
+
+        assertThat(scenario.overrides())
+                .containsExactly(
+                        NodeOverride.of(List.of(0), "options.elections.preVote=true"),
+                        NodeOverride.of(List.of(0), "options.elections.preVote=false", "options.retryTimeout=1s"),
+                        NodeOverride.of(List.of(1), "options.retryTimeout=1s"));
+        assertThat(scenario.notes()).containsExactly("ignored, because the preset does not model them: max-wals");
+    }
+
+    @Test
+    void invalidSettingsInAnOverrideAreRejected() {
+        assertThatThrownBy(() -> Scenario.fromYaml(
+                        "{preset: etcd, overrides: [{nodes: [1], settings: {election-timeout: 200}}]}"))
+                .hasMessageContaining("overrides[0].settings.election-timeout=200 must be at least 5 times");
+    }
+
+    @Test
+    void anOverrideThatNoRestartAppliesIsNoted() {
+        Scenario scenario = Scenario.fromYaml("""
+            preset: etcd
+            nodes: 3
+            overrides: [{nodes: [0, 1, 2], from: 4s, settings: {pre-vote: true}}]
+            faults: [{rollingRestart: {at: 1s, downtime: 1s, gap: 1s}}]
+            """);
+
+        assertThat(scenario.notes())
+                .singleElement()
+                .asString()
+                .startsWith("the override from 4s has no effect on nodes [0]:");
     }
 
     @Test

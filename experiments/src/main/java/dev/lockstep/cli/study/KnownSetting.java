@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 record KnownSetting(Setting setting, long runs, double mean) {
 
     /** Looks for it; null if the scenario as it is, or nothing, is the best that is known. */
-    static @Nullable KnownSetting find(HistoryStore store, TuningPlan plan) {
+    static @Nullable KnownSetting find(HistoryStore store, TuningPlan plan, ScenarioTree source) {
         ThresholdMeasure measure = plan.goal().measure();
         if (measure == null) {
             return null; // rates at saturation are no figures of runs
@@ -35,7 +35,7 @@ record KnownSetting(Setting setting, long runs, double mean) {
         JsonNode wanted = ScenarioTree.of(plan.scenario()).toJson();
         KnownSetting best = null;
         for (ScenarioMean known : store.means(plan.scenario().name(), measure.figure())) {
-            Map<String, String> changes = changes(known.scenario(), wanted, plan);
+            Map<String, String> changes = changes(known.scenario(), wanted, plan, source);
             boolean isBetter =
                     best == null || (plan.goal().isMaximized() ? known.mean() > best.mean : known.mean() < best.mean);
             if (changes != null && isBetter) {
@@ -46,7 +46,8 @@ record KnownSetting(Setting setting, long runs, double mean) {
     }
 
     /** The tuned fields in which a scenario differs from that of the plan; null if it differs in others, too. */
-    private static @Nullable Map<String, String> changes(JsonNode stored, JsonNode wanted, TuningPlan plan) {
+    private static @Nullable Map<String, String> changes(
+            JsonNode stored, JsonNode wanted, TuningPlan plan, ScenarioTree source) {
         try {
             Scenario known = ScenarioTree.of(stored).bind();
             JsonNode fields = ScenarioTree.of(known).toJson();
@@ -58,9 +59,7 @@ record KnownSetting(Setting setting, long runs, double mean) {
                     changes.put(parameter.path(), value.isValueNode() ? value.asText() : value.toString());
                 }
             }
-            Scenario changed = ScenarioTree.of(plan.scenario())
-                    .with(new Setting(changes).assignments())
-                    .bind();
+            Scenario changed = source.with(new Setting(changes).assignments()).bind();
             return changed.equals(known) ? changes : null;
         } catch (InvalidInputException e) {
             return null; // of another version, whose values are refused today

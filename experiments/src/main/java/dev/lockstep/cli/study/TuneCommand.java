@@ -4,6 +4,7 @@ import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.ProgressDisplay;
+import dev.lockstep.cli.ScenarioSource;
 import dev.lockstep.cli.SetOption;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
@@ -13,8 +14,10 @@ import dev.lockstep.history.HistoryStore;
 import dev.lockstep.report.TuningPage;
 import dev.lockstep.report.TuningReport;
 import dev.lockstep.report.UndecidedRuns;
+import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.tuning.Parameter;
@@ -105,17 +108,20 @@ public final class TuneCommand extends Subcommand {
 
     @Override
     protected int execute() {
-        TuningPlan plan = plan();
+        CatalogEntry entry = ScenarioSource.find(scenario);
+        Scenario changed = ScenarioSource.changed(entry, changes.assignments());
+        ScenarioTree source = ScenarioSource.tree(entry).with(changes.assignments());
+        TuningPlan plan = plan(changed, source);
         int runsAtOnce = workers.count();
         session.status("tune   scenario " + plan.scenario().name() + "   seeds "
                 + plan.seeds().text());
         session.notes(List.of(plan.scenario()));
-        Setting known = known(plan);
+        Setting known = known(plan, source);
         UndecidedRuns undecided =
                 new UndecidedRuns(session.startRecording(plan.scenario().name(), null));
         Tuning tuning;
         try (ProgressDisplay progress = ProgressDisplay.ofSweep(session)) {
-            Tuner tuner = new Tuner(plan, runsAtOnce, progress, undecided).tryingFirst(known);
+            Tuner tuner = new Tuner(plan, source, runsAtOnce, progress, undecided).tryingFirst(known);
             session.onInterrupt(tuner::stop);
             tuning = tuner.run();
         }
@@ -123,10 +129,10 @@ public final class TuneCommand extends Subcommand {
     }
 
     /** The best setting that the history has of this scenario; one that cannot be opened keeps nobody from searching. */
-    private Setting known(TuningPlan plan) {
+    private Setting known(TuningPlan plan, ScenarioTree source) {
         if (session.hasHistory()) {
             try (HistoryStore store = session.openHistory()) {
-                KnownSetting known = KnownSetting.find(store, plan);
+                KnownSetting known = KnownSetting.find(store, plan, source);
                 if (known != null) {
                     session.messages().println(known.text(plan));
                     return known.setting();
@@ -138,14 +144,13 @@ public final class TuneCommand extends Subcommand {
         return new Setting(Map.of());
     }
 
-    private TuningPlan plan() {
-        Scenario changed = changes.changed(scenario);
+    private TuningPlan plan(Scenario changed, ScenarioTree source) {
         List<String> parameters = over.isEmpty() ? usual(changed) : over;
         return new TuningPlan(
                 changed,
                 goal.of(changed),
                 bounds,
-                parameters.stream().map(text -> Parameter.parse(text, changed)).toList(),
+                parameters.stream().map(text -> Parameter.parse(text, source)).toList(),
                 Seeds.parse(seeds),
                 OptionValues.fraction("--gain", gain),
                 OptionValues.duration("--budget", budget));

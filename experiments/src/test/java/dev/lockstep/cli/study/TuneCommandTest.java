@@ -67,6 +67,33 @@ class TuneCommandTest {
         assertThat(execute(others).out).as("only fields that may change are").doesNotContain("known ");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "settings.ELECTION_TIMEOUT=500..4000, 4000 -> ",
+        "settings.election-timeout=500ms..4s, 4s -> ",
+        "'settings.pre-vote=false,true', false -> true",
+        "'rtt=1ms,20ms', 20ms -> 1ms",
+        "'faults.1.pause.at=1s,2s', 2s -> 1s"
+    })
+    void presetsAndFaultsAreTunedAsTheyAreWritten(String over, String step) throws IOException {
+        Files.writeString(file, """
+            {preset: etcd, nodes: 3, rtt: 20ms, settings: {election-timeout: 4000}, duration: 10s,
+             workload: {openLoop: {rate: 5}},
+             faults: [{slow: {node: all, at: 1s, cpuFactor: 2}}, {pause: {node: 0, at: 2s, lasts: 10ms}}]}
+            """);
+        Output output = run("tune", "--minimize", "firstCommitSeconds", "--over=" + over, "--seeds=1..2");
+        assertThat(output.exitCode).as(output.err).isZero();
+        assertThat(output.out).contains(step);
+    }
+
+    @Test
+    void aSettingThatThePresetIgnoresCannotBeTuned() throws IOException {
+        Files.writeString(file, "preset: etcd");
+        Output output = run("tune", "--minimize", "latency.p99", "--over=settings.max-wals=1..5");
+        assertThat(output.exitCode).isEqualTo(ExitCode.BAD_INPUT);
+        assertThat(output.err).contains("settings.max-wals must be a setting that preset=etcd models: heartbeat");
+    }
+
     @Test
     void theJournalTheSettingAndItsVerificationAreTold() throws IOException {
         Path report = folder.resolve("tune.md");

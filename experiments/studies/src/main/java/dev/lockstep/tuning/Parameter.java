@@ -2,6 +2,7 @@ package dev.lockstep.tuning;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Axis;
@@ -29,12 +30,17 @@ public record Parameter(String path, String start, String values) {
      * @throws InvalidInputException if the scenario has no such field, or it cannot take any of the values
      */
     public static Parameter parse(String text, Scenario scenario) {
+        return parse(text, ScenarioTree.of(scenario));
+    }
+
+    /** The same for a scenario as it is written, which may have a preset. */
+    @Internal
+    public static Parameter parse(String text, ScenarioTree tree) {
         int equals = text.indexOf('=');
         if (equals < 1 || text.substring(equals + 1).isBlank()) {
             throw refused(text, "must have the form path=low..high or path=value,value, such as nodes=3..9");
         }
         String path = text.substring(0, equals).trim();
-        ScenarioTree tree = ScenarioTree.of(scenario);
         String values = text.substring(equals + 1).trim();
         JsonNode start = find(text, new Parameter(path, "", values), tree);
         Parameter parameter = new Parameter(path, start.isValueNode() ? start.asText() : start.toString(), values);
@@ -128,12 +134,12 @@ public record Parameter(String path, String start, String values) {
 
     /** The field in the whole scenario, defaults included. */
     private static JsonNode find(String text, Parameter parameter, ScenarioTree tree) {
-        JsonNode node = tree.toJson();
-        for (String field : parameter.path().split("\\.", -1)) {
-            node = node.isArray() && field.matches("\\d{1,9}") ? node.path(Integer.parseInt(field)) : node.path(field);
-        }
-        if (!node.isMissingNode()) {
-            return node;
+        List<JsonNode> notations = tree.valueOf(parameter.path());
+        if (!notations.isEmpty()) {
+            return notations.stream()
+                    .filter(value -> parameter.hasNotationOf(value.asText()))
+                    .findFirst()
+                    .orElse(notations.get(0));
         }
         String sample = parameter.domain().samples().get(0);
         try {
@@ -145,6 +151,13 @@ public record Parameter(String path, String start, String values) {
                 text,
                 "must be preceded by --set " + parameter.path()
                         + "=..., because the scenario has no initial value for it");
+    }
+
+    private boolean hasNotationOf(String value) {
+        Domain domain = domain();
+        return domain instanceof Domain.Range range
+                ? range.scale().parse(value).isPresent()
+                : domain.samples().contains(value);
     }
 
     private static InvalidInputException refused(String text, String rule) {

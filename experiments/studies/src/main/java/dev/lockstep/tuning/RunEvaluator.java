@@ -3,6 +3,7 @@ package dev.lockstep.tuning;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Arms;
 import dev.lockstep.sweep.Seeds;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class RunEvaluator implements Evaluator {
 
     private final TuningPlan plan;
+    private final ScenarioTree source;
     private final ThresholdMeasure measure;
     private final int workers;
     private final Stopping stopping;
@@ -33,8 +35,15 @@ final class RunEvaluator implements Evaluator {
      * @param workers how many runs take place at the same time, at least 1
      * @param sink is told of each run
      */
-    RunEvaluator(TuningPlan plan, ThresholdMeasure measure, int workers, Stopping stopping, SweepSink sink) {
+    RunEvaluator(
+            TuningPlan plan,
+            ScenarioTree source,
+            ThresholdMeasure measure,
+            int workers,
+            Stopping stopping,
+            SweepSink sink) {
         this.plan = plan;
+        this.source = source;
         this.measure = measure;
         this.workers = workers;
         this.stopping = stopping;
@@ -43,7 +52,7 @@ final class RunEvaluator implements Evaluator {
 
     @Override
     public @Nullable Evaluation evaluate(Setting setting, Seeds seeds) {
-        Scenario scenario = plan.at(setting);
+        Scenario scenario = setting.applyTo(source);
         SweepExecution execution = new Arms().add(setting.text(), scenario).prepare(seeds, workers);
         Tally tally = new Tally(scenario);
         boolean isComplete;

@@ -5,6 +5,7 @@ import dev.lockstep.saturation.SaturationPlan;
 import dev.lockstep.saturation.SaturationSearch;
 import dev.lockstep.saturation.SeedSaturation;
 import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepSink;
 import java.util.ArrayList;
@@ -16,13 +17,15 @@ import org.jspecify.annotations.Nullable;
 final class SaturationEvaluator implements Evaluator {
 
     private final TuningPlan plan;
+    private final ScenarioTree source;
     private final int workers;
     private final Stopping stopping;
     private final SweepSink sink;
 
     /** An evaluator, with so many runs at the same time. */
-    SaturationEvaluator(TuningPlan plan, int workers, Stopping stopping, SweepSink sink) {
+    SaturationEvaluator(TuningPlan plan, ScenarioTree source, int workers, Stopping stopping, SweepSink sink) {
         this.plan = plan;
+        this.source = source;
         this.workers = workers;
         this.stopping = stopping;
         this.sink = sink;
@@ -30,7 +33,7 @@ final class SaturationEvaluator implements Evaluator {
 
     @Override
     public @Nullable Evaluation evaluate(Setting setting, Seeds seeds) {
-        SaturationPlan saturation = plan.saturation(plan.at(setting), seeds);
+        SaturationPlan saturation = plan.saturation(setting.applyTo(source), seeds);
         List<Double> rates = new ArrayList<>();
         try (Stopping.Watched watched = stopping.watch(() -> {})) {
             ProgressListener progress = (runs, guess, events) -> {

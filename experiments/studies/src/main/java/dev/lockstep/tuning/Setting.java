@@ -1,6 +1,7 @@
 package dev.lockstep.tuning;
 
 import com.google.common.collect.ImmutableMap;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,6 +42,11 @@ public record Setting(Map<String, String> changes) {
     /** The setting in one line. */
     String text() {
         return changes.isEmpty() ? "the original scenario" : String.join(" ", assignments());
+    }
+
+    /** The scenario with these changes. */
+    Scenario applyTo(ScenarioTree source) {
+        return source.with(assignments()).bind();
     }
 
     /** The changes as {@code --set} takes them. */

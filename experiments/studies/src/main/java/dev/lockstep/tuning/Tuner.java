@@ -2,7 +2,9 @@ package dev.lockstep.tuning;
 
 import dev.lockstep.comparison.Difference;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Seeds;
@@ -30,12 +32,18 @@ public final class Tuner {
      * @param sink is told of each run, of one after the other; any thread may tell it
      */
     public Tuner(TuningPlan plan, int workers, ProgressListener progress, SweepSink sink) {
+        this(plan, ScenarioTree.of(plan.scenario()), workers, progress, sink);
+    }
+
+    /** A tuner that applies its changes to {@code source}, the plan's scenario as it is written, as {@code --set} does. */
+    @Internal
+    public Tuner(TuningPlan plan, ScenarioTree source, int workers, ProgressListener progress, SweepSink sink) {
         this.plan = plan;
         this.stopping = new Stopping(plan.budget(), System::nanoTime, progress);
         ThresholdMeasure measure = plan.goal().measure();
         this.evaluator = measure == null
-                ? new SaturationEvaluator(plan, workers, stopping, sink)
-                : new RunEvaluator(plan, measure, workers, stopping, sink);
+                ? new SaturationEvaluator(plan, source, workers, stopping, sink)
+                : new RunEvaluator(plan, source, measure, workers, stopping, sink);
     }
 
     /**

@@ -5,7 +5,6 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.saturation.SaturationPlan;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.threshold.Thresholds;
 import java.time.Duration;
@@ -79,10 +78,5 @@ public record TuningPlan(
     /** The search for the highest rate of a scenario at which the bounds are kept. */
     SaturationPlan saturation(Scenario changed, Seeds seeds) {
         return new SaturationPlan(changed, seeds, SaturationPlan.withSuccess(bounds), PRECISION, MOST_RATE);
-    }
-
-    /** The scenario with a setting. */
-    Scenario at(Setting setting) {
-        return ScenarioTree.of(scenario).with(setting.assignments()).bind();
     }
 }

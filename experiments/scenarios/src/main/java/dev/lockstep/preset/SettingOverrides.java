@@ -1,0 +1,105 @@
+package dev.lockstep.preset;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** Replaces {@code settings} in the entries of {@code overrides} with the options that they change. */
+final class SettingOverrides {
+
+    private static final String OVERRIDES = "overrides";
+    private static final String OPTIONS = "options";
+    private static final String NODES = "nodes";
+
+    private final Preset preset;
+    private final ObjectNode common;
+    private final int nodes;
+
+    /** Each node's settings after the entries so far. One option can depend on several settings. */
+    private final Map<String, ObjectNode> settingsByNode = new LinkedHashMap<>();
+
+    private final List<String> ignored = new ArrayList<>();
+
+    SettingOverrides(Preset preset, JsonNode settings, int nodes) {
+        this.preset = preset;
+        this.common = settings instanceof ObjectNode object ? object : JsonNodeFactory.instance.objectNode();
+        this.nodes = nodes;
+    }
+
+    /** Changes the scenario, and returns the settings that the preset does not model. */
+    List<String> expandIn(ObjectNode scenario) {
+        if (scenario.get(OVERRIDES) instanceof ArrayNode entries) {
+            ArrayNode expanded = scenario.putArray(OVERRIDES);
+            for (int i = 0; i < entries.size(); i++) {
+                try {
+                    expanded.addAll(expand(entries.get(i)));
+                } catch (IllegalArgumentException e) {
+                    throw new IllegalArgumentException(OVERRIDES + "[" + i + "]." + e.getMessage(), e);
+                }
+            }
+        }
+        return ignored;
+    }
+
+    /** Splits the entry if its nodes need different options. */
+    private List<JsonNode> expand(JsonNode entry) {
+        if (!(entry instanceof ObjectNode fields) || !entry.has(Presets.SETTINGS)) {
+            return List.of(entry);
+        }
+        JsonNode changes = fields.remove(Presets.SETTINGS);
+        // rejects anything but an object of distinct names
+        Presets.settingsOf(changes, preset);
+        if (!entry.path(NODES).isArray() || entry.path(NODES).isEmpty()) {
+            throw new IllegalArgumentException(NODES + " must be a list of replicas, such as [0, 1]");
+        }
+        Map<ObjectNode, ArrayNode> nodesByOptions = new LinkedHashMap<>();
+        for (JsonNode node : entry.path(NODES)) {
+            nodesByOptions
+                    .computeIfAbsent(apply(changes, node.asText()), options -> fields.arrayNode())
+                    .add(node);
+        }
+        List<JsonNode> parts = new ArrayList<>();
+        nodesByOptions.forEach((options, ids) -> {
+            ObjectNode part = fields.objectNode().set(OPTIONS, options.deepCopy());
+            Presets.merge(part, fields.deepCopy());
+            parts.add(part.set(NODES, ids));
+        });
+        return parts;
+    }
+
+    /** Changes the settings of a node, and returns the options that change with them. */
+    private ObjectNode apply(JsonNode changes, String node) {
+        ObjectNode before = settingsByNode.getOrDefault(node, common);
+        ObjectNode after = before.deepCopy();
+        changes.properties().forEach(change -> {
+            Presets.remove(after, change.getKey(), preset);
+            after.set(change.getKey(), change.getValue());
+        });
+        settingsByNode.put(node, after);
+        return difference(optionsOf(before), optionsOf(after));
+    }
+
+    private JsonNode optionsOf(ObjectNode given) {
+        Settings settings = Presets.settingsOf(given, preset);
+        JsonNode options = preset.fields(settings, nodes).path(OPTIONS);
+        ignored.addAll(settings.unread());
+        return options;
+    }
+
+    private static ObjectNode difference(JsonNode before, JsonNode after) {
+        ObjectNode changed = JsonNodeFactory.instance.objectNode();
+        after.properties().forEach(field -> {
+            JsonNode old = before.path(field.getKey());
+            JsonNode value = field.getValue();
+            if (!value.equals(old)) {
+                changed.set(field.getKey(), value.isObject() ? difference(old, value) : value);
+            }
+        });
+        return changed;
+    }
+}
