@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import dev.lockstep.check.History;
 import dev.lockstep.check.History.Entry;
+import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.Outcome;
@@ -38,7 +39,7 @@ public final class HistoryFiles {
      * @return why there are none, in plain words; null if they are written, or if the run has no operations on keys
      * @throws dev.lockstep.data.InvalidInputException if a file cannot be written
      */
-    public static @Nullable String write(Path folder, History<Operation, Outcome> history) {
+    public static @Nullable String write(Path folder, History<Operation, Outcome> history, InitialRecords records) {
         List<Entry<Operation, Outcome>> entries = history.entries();
         if (entries.isEmpty() || !(entries.get(0).operation() instanceof KeyValueOperation)) {
             return null;
@@ -48,10 +49,10 @@ public final class HistoryFiles {
             return "the operation history was not saved: the values read by clients total " + characters
                     + " characters, and the limit is " + MOST_CHARACTERS;
         }
-        write(folder.resolve(JSON_LINES), history, HistoryFiles::json);
+        write(folder.resolve(JSON_LINES), new HistoryLines(history, records), HistoryFiles::json);
         write(
                 folder.resolve(EDN),
-                history,
+                new HistoryLines(history, records),
                 writer -> (index, timeNanos, process, ended, operation) ->
                         edn(writer, index, timeNanos, process, ended, operation));
         return null;
@@ -62,11 +63,11 @@ public final class HistoryFiles {
         HistoryLines.Sink on(Writer writer) throws IOException;
     }
 
-    private static void write(Path file, History<Operation, Outcome> history, Form form) {
+    private static void write(Path file, HistoryLines lines, Form form) {
         AtomicFiles.write(file, channel -> {
             Writer writer = new BufferedWriter(Channels.newWriter(channel, StandardCharsets.UTF_8), 1 << 16);
             try {
-                new HistoryLines(history).writeTo(form.on(writer));
+                lines.writeTo(form.on(writer));
             } catch (UncheckedIOException e) {
                 throw e.getCause();
             }

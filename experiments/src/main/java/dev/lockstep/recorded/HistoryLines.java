@@ -3,6 +3,7 @@ package dev.lockstep.recorded;
 import dev.lockstep.check.History;
 import dev.lockstep.check.History.Completion;
 import dev.lockstep.check.History.Entry;
+import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.KeyValueOperation.Append;
 import dev.lockstep.protocol.KeyValueOperation.CompareAndSet;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -38,15 +40,34 @@ final class HistoryLines {
         void line(long index, long timeNanos, int process, boolean ended, Entry<Operation, Outcome> operation);
     }
 
+    private static final int NO_CLIENT = -1;
+
     private final List<Entry<Operation, Outcome>> entries;
     private final Map<Integer, Deque<Integer>> idle = new TreeMap<>();
     private final int[] processes;
     private int processCount;
     private long index;
 
-    HistoryLines(History<Operation, Outcome> history) {
-        entries = history.entries();
+    HistoryLines(History<Operation, Outcome> history, InitialRecords records) {
+        entries = initialWrites(history, records);
+        entries.addAll(history.entries());
         processes = new int[entries.size()];
+    }
+
+    /** Sequential writes before time 0 that give the keys in use their initial values, as {@code check --initial} does. */
+    private static List<Entry<Operation, Outcome>> initialWrites(
+            History<Operation, Outcome> history, InitialRecords records) {
+        Map<String, Value> initial = new LinkedHashMap<>();
+        for (Entry<Operation, Outcome> entry : history.entries()) {
+            initial.computeIfAbsent(key(entry.operation()), records::valueOf);
+        }
+        List<Entry<Operation, Outcome>> writes = new ArrayList<>();
+        initial.forEach((key, value) -> {
+            long nanos = 2L * (writes.size() - initial.size());
+            writes.add(
+                    new Entry<>(nanos, NO_CLIENT, new Put(key, value), nanos, Completion.OK, Outcome.DONE, nanos + 1));
+        });
+        return writes;
     }
 
     void writeTo(Sink sink) {

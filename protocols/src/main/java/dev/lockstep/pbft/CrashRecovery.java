@@ -24,6 +24,7 @@ public final class CrashRecovery {
     static final String TRANSFERRED = "transferred";
 
     private static final String PRESENCE = "presence";
+    private static final String PRELOADED = "preloaded";
 
     private final Replica replica;
     private final Journal journal;
@@ -81,6 +82,15 @@ public final class CrashRecovery {
         boolean wasHere = storage.get(PRESENCE, Boolean.class) != null;
         storage.put(PRESENCE, Boolean.TRUE, 0);
         return wasHere;
+    }
+
+    /** Marks a disk as holding the initial records. */
+    static void preload(Storage storage) {
+        storage.put(PRELOADED, Boolean.TRUE, 0);
+    }
+
+    static boolean isPreloaded(Storage storage) {
+        return storage.get(PRELOADED, Boolean.class) != null;
     }
 
     /** The stable checkpoint that the disk has, or null. */

@@ -59,7 +59,7 @@ final class PbftNode implements Node {
         amnesiac = CrashRecovery.isAmnesiac(context, options.persistence());
         replica = new Replica(context, cluster, options, incarnations);
         replica.log.limitTo(bound);
-        KeyValueStore machine = new KeyValueStore();
+        KeyValueStore machine = new KeyValueStore(cluster.initialRecords());
         table = new ClientTable(replica.lanes);
         pool = new RequestPool(replica.lanes);
         early = new EarlyMessages(cluster.replicas(), options.log().watermarkDistance());
@@ -72,7 +72,9 @@ final class PbftNode implements Node {
         ServiceState genesis = execution.state();
         checkpoints = new Checkpoints(replica, journal, execution, genesis);
         source = new StateSource(replica, checkpoints);
-        transfer = new StateTransfer(replica, checkpoints, execution);
+        boolean lacksRecords =
+                !cluster.initialRecords().isEmpty() && (amnesiac || !CrashRecovery.isPreloaded(context.storage()));
+        transfer = new StateTransfer(replica, checkpoints, execution, lacksRecords);
         timer = new ViewTimer(replica, pool);
         viewChanges =
                 new ViewChanges(context, replica, journal, checkpoints, ordering, execution, timer, this::enteredView);
@@ -270,8 +272,13 @@ final class PbftNode implements Node {
         CrashRecovery recovery = new CrashRecovery(replica, journal, ordering);
         StableState stable = recovery.stableState(context.storage());
         if (stable != null) {
-            execution.restore(stable.state());
-            checkpoints.recover(stable.state(), stable.proof());
+            // no digest vouches for a stored store at sequence number 0
+            ServiceState state = stable.state().sequence() == 0
+                    ? new ServiceState(
+                            0, execution.state().machine(), stable.state().answered())
+                    : stable.state();
+            execution.restore(state);
+            checkpoints.recover(state, stable.proof());
             replica.log.advanceTo(stable.state().sequence());
         }
         recovery.restoreTaken(context.storage(), checkpoints, execution);

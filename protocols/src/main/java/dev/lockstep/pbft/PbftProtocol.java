@@ -3,6 +3,7 @@ package dev.lockstep.pbft;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.Storage;
 import dev.lockstep.pbft.byzantine.PbftBehaviours;
 import dev.lockstep.pbft.invariants.ParticipantsKeepUp;
 import dev.lockstep.pbft.invariants.PatienceDoubles;
@@ -92,6 +93,16 @@ public final class PbftProtocol implements Protocol<PbftOptions> {
                 PbftInvariants.forCluster(options, cluster),
                 new PatienceDoubles(options, cluster),
                 new ReadsAreUpToDate(options.quorums(cluster.replicas())));
+    }
+
+    @Override
+    public boolean supportsPreload() {
+        return true;
+    }
+
+    @Override
+    public void preload(PbftOptions options, Cluster cluster, int replica, Storage storage) {
+        CrashRecovery.preload(storage);
     }
 
     @Override

@@ -23,9 +23,9 @@ public record ServiceState(long sequence, KeyValueState machine, AnsweredRequest
     @Internal
     public static final long GENESIS_DIGEST = digest(0, 0, 0);
 
-    /** Digest of all of it. */
+    /** Digest of all of it. The store before the first batch is given by the initial records, and never transferred. */
     public long digest() {
-        return mixed(sequence, machine.hash(), answered.hash());
+        return mixed(sequence, sequence == 0 ? KeyValueState.hash(0) : machine.hash(), answered.hash());
     }
 
     /** The same from the digests of the two partitions of the root. */

@@ -23,12 +23,15 @@ final class StateTransfer {
     private final Execution execution;
     private @Nullable Target target;
     private @Nullable PartFetcher fetcher;
+    /** Whether this replica has lost the initial records, so that its first transfer cannot build on them. */
+    private final boolean lacksRecords;
     /** How many parts had come when this replica last made no step for an interval. */
     private int partsWhenStuck;
     /** How many parts had come when the timer of the view last expired. */
     private int partsWhenExpired;
 
-    StateTransfer(Replica replica, Checkpoints checkpoints, Execution execution) {
+    StateTransfer(Replica replica, Checkpoints checkpoints, Execution execution, boolean lacksRecords) {
+        this.lacksRecords = lacksRecords;
         this.replica = replica;
         this.checkpoints = checkpoints;
         this.execution = execution;
@@ -130,7 +133,8 @@ final class StateTransfer {
         }
         PartFetcher current = fetcher;
         if (current == null) {
-            current = new PartFetcher(replica, execution.state());
+            ServiceState own = execution.state();
+            current = new PartFetcher(replica, lacksRecords && replica.executed == 0 ? own.emptied() : own);
             fetcher = current;
         }
         current.aimAt(context, next.checkpoint);

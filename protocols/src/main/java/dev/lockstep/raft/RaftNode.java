@@ -61,8 +61,9 @@ final class RaftNode implements Node {
      */
     RaftNode(RaftOptions options, Cluster cluster, ReplicatedMachine replicated, NodeContext context) {
         ReplicatedMachine machine = options.isWitness(context.id()) ? Witnesses.emptyMachine() : replicated;
-        isNew = TermAndVote.initialize(context, options.initialState());
-        leadsFromTheBeginning = isNew && options.initialState().isLedBy(context.id());
+        InitialState initial = Preloading.initialState(options, cluster, context.storage());
+        isNew = TermAndVote.initialize(context, initial);
+        leadsFromTheBeginning = isNew && initial.isLedBy(context.id());
         TermAndVote termAndVote = TermAndVote.recover(context);
         Snapshot snapshot = Compaction.recover(context.storage());
         RaftLog log = RaftLog.recover(
@@ -108,7 +109,7 @@ final class RaftNode implements Node {
             log.force(context.storage());
         }
         Snapshot snapshot = compaction.latest();
-        if (snapshot != null) {
+        if (snapshot != null && !isNew) { // a preloaded server is already running when the run begins
             context.charge(CpuWork.SNAPSHOT_KIB, snapshot.kibibytes());
         }
         context.emit(new RaftEvent.Recovered(

@@ -4,6 +4,7 @@ import dev.lockstep.check.Invariant;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
+import dev.lockstep.node.Storage;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExecutionOrder;
@@ -104,8 +105,11 @@ public final class RaftProtocol implements Protocol<RaftOptions> {
     /** All execute the same log, so the first one does it for the others. */
     @Override
     public NodeFactory replicasOfOneRun(RaftOptions options, Cluster cluster) {
-        SharedExecution shared =
-                new SharedExecution(KeyValueStore::new, options.sessions().capacity(), SessionOptions.TICKS);
+        SharedExecution shared = new SharedExecution(
+                KeyValueStore::new,
+                options.sessions().capacity(),
+                SessionOptions.TICKS,
+                Preloading.state(options, cluster));
         return context -> new RaftNode(options, cluster, new ReplicatedMachine(shared), context);
     }
 
@@ -140,6 +144,16 @@ public final class RaftProtocol implements Protocol<RaftOptions> {
     @Override
     public boolean allowsDeferredObservers() {
         return true;
+    }
+
+    @Override
+    public boolean supportsPreload() {
+        return true;
+    }
+
+    @Override
+    public void preload(RaftOptions options, Cluster cluster, int replica, Storage storage) {
+        Preloading.write(options, cluster, replica, storage);
     }
 
     @Override

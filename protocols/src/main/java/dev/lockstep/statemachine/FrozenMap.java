@@ -46,7 +46,7 @@ final class FrozenMap<V> {
         Object node = root;
         for (int depth = 0; depth < level && node != null; depth++) {
             int slot = slot(level, index, depth);
-            if (node instanceof Branch branch) {
+            if (PartitionNode.open(node) instanceof Branch branch) {
                 node = branch.children[slot];
             } else {
                 Leaf<V> leaf = PartitionNode.leaf(node);
@@ -80,7 +80,7 @@ final class FrozenMap<V> {
 
     /** A branch with what is below a node at this depth. */
     private static <V> Branch expanded(@Nullable Object node, int depth, Weight<V> weight) {
-        if (node instanceof Branch branch) {
+        if (PartitionNode.open(node) instanceof Branch branch) {
             return new Branch(FROZEN, branch);
         }
         Branch branch = new Branch(FROZEN);

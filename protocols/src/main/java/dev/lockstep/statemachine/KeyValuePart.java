@@ -46,13 +46,13 @@ public final class KeyValuePart {
 
     /** Whether its entries are in several partitions, of this level or of one below; not so for a single entry. */
     public boolean isDivisible() {
-        return node instanceof Branch;
+        return node instanceof Branch || node instanceof ComputedPartition;
     }
 
     /** Digests of the partitions that it is divided into, by their number; the index of each is 16 times its own and that. */
     public long[] childDigests() {
         long[] digests = new long[CHILDREN];
-        if (node instanceof Branch branch) {
+        if (PartitionNode.open(node) instanceof Branch branch) {
             for (int slot = 0; slot < CHILDREN; slot++) {
                 digests[slot] = PartitionNode.hash(branch.children[slot], KeyValueWeight.INSTANCE);
             }

@@ -1,5 +1,6 @@
 package dev.lockstep.statemachine;
 
+import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.Outcome;
@@ -18,6 +19,13 @@ public final class KeyValueStore implements StateMachine {
 
     /** An empty store. */
     public KeyValueStore() {}
+
+    /** A store that begins with these records. Stores with the same records share their memory. */
+    public KeyValueStore(InitialRecords records) {
+        if (!records.isEmpty()) {
+            values.restore(PreloadedStates.SHARED.of(records).values());
+        }
+    }
 
     @Override
     public Outcome apply(Operation operation) {

@@ -68,7 +68,7 @@ final class PartitionNode {
             }
             for (Object child : children) {
                 if (child != null) {
-                    return child instanceof Branch ? this : child;
+                    return child instanceof Leaf ? child : this;
                 }
             }
             return null;
@@ -89,10 +89,17 @@ final class PartitionNode {
         return (hash >>> (depth * BITS)) & (WIDTH - 1);
     }
 
+    /** A node as a branch, a leaf or null: a computed partition becomes the branch that it stands for. */
+    static @Nullable Object open(@Nullable Object node) {
+        return node instanceof ComputedPartition computed ? computed.expand() : node;
+    }
+
     /** Sum of the hashes of the entries below a node. */
     static <V> long hash(@Nullable Object node, Weight<V> weight) {
         if (node instanceof Branch branch) {
             return branch.hash;
+        } else if (node instanceof ComputedPartition computed) {
+            return computed.hash;
         }
         long sum = 0;
         for (Leaf<V> leaf = leaf(node); leaf != null; leaf = leaf.next) {
@@ -105,6 +112,8 @@ final class PartitionNode {
     static <V> long sizeBytes(@Nullable Object node, Weight<V> weight) {
         if (node instanceof Branch branch) {
             return branch.sizeBytes;
+        } else if (node instanceof ComputedPartition computed) {
+            return computed.sizeBytes;
         }
         long sum = 0;
         for (Leaf<V> leaf = leaf(node); leaf != null; leaf = leaf.next) {
@@ -121,6 +130,8 @@ final class PartitionNode {
                 count += entries(child);
             }
             return count;
+        } else if (node instanceof ComputedPartition computed) {
+            return computed.count();
         }
         for (Leaf<?> leaf = leaf(node); leaf != null; leaf = leaf.next) {
             count++;

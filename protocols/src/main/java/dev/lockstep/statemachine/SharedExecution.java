@@ -43,10 +43,22 @@ public final class SharedExecution {
      * @param sessionTicks as those of a {@link ReplicatedMachine}
      */
     public SharedExecution(Supplier<? extends StateMachine> machines, int sessionCapacity, int sessionTicks) {
+        this(machines, sessionCapacity, sessionTicks, null);
+    }
+
+    /** As above, for replicas that restore this state before their first entry; null if they restore none. */
+    public SharedExecution(
+            Supplier<? extends StateMachine> machines,
+            int sessionCapacity,
+            int sessionTicks,
+            @Nullable ReplicatedState start) {
         this.machines = machines;
         this.sessionCapacity = sessionCapacity;
         this.sessionTicks = sessionTicks;
         this.front = newExecution();
+        if (start != null) {
+            front.restore(start);
+        }
         this.last = new Stretch(UNKNOWN, front.snapshot());
         stretches.add(last);
     }

@@ -43,6 +43,7 @@ final class VersionedMap<V> {
 
     /** The value of a key, or null. */
     @Nullable
+    @SuppressWarnings("unchecked") // only maps of values have computed partitions
     V get(String key) {
         int hash = spread(key);
         Object node = root;
@@ -50,6 +51,9 @@ final class VersionedMap<V> {
         while (node instanceof Branch branch) {
             node = branch.children[PartitionNode.slot(hash, depth)];
             depth++;
+        }
+        if (node instanceof ComputedPartition computed) {
+            return (V) computed.get(key);
         }
         Leaf<V> leaf = find(PartitionNode.leaf(node), key);
         return leaf == null ? null : leaf.value();
@@ -100,7 +104,7 @@ final class VersionedMap<V> {
         if (node == null) {
             return added;
         }
-        if (node instanceof Branch branch) {
+        if (PartitionNode.open(node) instanceof Branch branch) {
             Branch own = owned(branch);
             int slot = added.slot(depth);
             own.set(slot, put(own.children[slot], depth + 1, added));
@@ -119,7 +123,7 @@ final class VersionedMap<V> {
 
     /** Removes a key that is there. */
     private @Nullable Object remove(@Nullable Object node, int depth, String key, int hash) {
-        if (!(node instanceof Branch branch)) {
+        if (!(PartitionNode.open(node) instanceof Branch branch)) {
             return without(PartitionNode.leaf(node), key);
         }
         Branch own = owned(branch);
@@ -158,7 +162,7 @@ final class VersionedMap<V> {
     }
 
     /** Texts that differ at their end only differ in the low bits of their hash. */
-    private static int spread(String key) {
+    static int spread(String key) {
         int hash = key.hashCode();
         return hash ^ (hash >>> 16);
     }

@@ -10,6 +10,7 @@ import dev.lockstep.check.Linearizability;
 import dev.lockstep.check.PartJudgement;
 import dev.lockstep.model.KeyValueModel.Cell;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.Outcome;
 import java.util.ArrayList;
@@ -31,14 +32,14 @@ public final class IncrementalLinearizability {
     /** A key that could not be decided is tried again when it has grown by this factor. */
     private static final int BACKOFF = 4;
 
-    private final KeyValueModel model = new KeyValueModel();
+    private final KeyValueModel model;
     private final History<Operation, Outcome> history;
     private final Linearizability<Operation, Outcome, Cell> checker;
     /** In the order of first use. Empty until the first compaction. */
     private final Map<Object, Key> keys = new LinkedHashMap<>();
 
     private static final class Key {
-        private final VerifiedPrefix prefix = new VerifiedPrefix();
+        private final VerifiedPrefix prefix;
         /** The retained operations, while they are being checked. */
         private List<Entry<Operation, Outcome>> entries = List.of();
 
@@ -46,10 +47,16 @@ public final class IncrementalLinearizability {
         private @Nullable Open open;
         private boolean isAmbiguous;
         private long retryAtSize;
+
+        Key(Cell initial) {
+            prefix = new VerifiedPrefix(initial);
+        }
     }
 
     /** A check of this history, with a {@linkplain Linearizability#Linearizability search limit} for each key and batch. */
-    public IncrementalLinearizability(History<Operation, Outcome> history, int configurationLimit) {
+    public IncrementalLinearizability(
+            History<Operation, Outcome> history, InitialRecords records, int configurationLimit) {
+        this.model = new KeyValueModel(records);
         this.history = history;
         this.checker = new Linearizability<>(model, configurationLimit);
     }
@@ -169,7 +176,7 @@ public final class IncrementalLinearizability {
     }
 
     private Key key(Object name) {
-        return keys.computeIfAbsent(name, unseen -> new Key());
+        return keys.computeIfAbsent(name, unseen -> new Key(model.initial(name)));
     }
 
     private static boolean namesPending(

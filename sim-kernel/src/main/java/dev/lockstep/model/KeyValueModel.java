@@ -2,6 +2,7 @@ package dev.lockstep.model;
 
 import dev.lockstep.check.SequentialModel;
 import dev.lockstep.check.ValueModel;
+import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.Outcome;
@@ -25,8 +26,17 @@ public final class KeyValueModel implements ValueModel<Operation, Outcome, KeyVa
      */
     public record Cell(@Nullable Value value) {}
 
+    private final InitialRecords records;
+
     /** A map without any key at the beginning. */
-    public KeyValueModel() {}
+    public KeyValueModel() {
+        this(InitialRecords.NONE);
+    }
+
+    /** A map that begins with these records. */
+    public KeyValueModel(InitialRecords records) {
+        this.records = records;
+    }
 
     @Override
     public Object part(Operation operation) {
@@ -35,7 +45,8 @@ public final class KeyValueModel implements ValueModel<Operation, Outcome, KeyVa
 
     @Override
     public Cell initial(Object part) {
-        return NOTHING;
+        Value value = part instanceof String key ? records.valueOf(key) : null;
+        return value == null ? NOTHING : new Cell(value);
     }
 
     @Override
@@ -77,7 +88,7 @@ public final class KeyValueModel implements ValueModel<Operation, Outcome, KeyVa
 
     @Override
     public Object initialValue(Object part) {
-        return NOTHING;
+        return initial(part);
     }
 
     @Override
@@ -107,6 +118,10 @@ public final class KeyValueModel implements ValueModel<Operation, Outcome, KeyVa
     @Override
     public boolean mayRecur(List<Operation> writes) {
         List<String> texts = new ArrayList<>();
+        Value initial = initialOf(writes);
+        if (initial != null) {
+            texts.add(initial.text());
+        }
         for (Operation write : writes) {
             Value value = valueOf(write);
             if (value != null) {
@@ -118,6 +133,9 @@ public final class KeyValueModel implements ValueModel<Operation, Outcome, KeyVa
 
     @Override
     public int @Nullable [] forcedOrder(List<Operation> writes, List<Outcome> answers) {
+        if (initialOf(writes) != null) {
+            return null;
+        }
         List<String> pieces = new ArrayList<>();
         for (Operation write : writes) {
             if (!(write instanceof KeyValueOperation.Append append)) {
@@ -134,6 +152,12 @@ public final class KeyValueModel implements ValueModel<Operation, Outcome, KeyVa
             longest = value != null && value.length() > longest.length() ? value : longest;
         }
         return new TextPieces(pieces).parse(longest.text());
+    }
+
+    /** The initial value of the one key that these operations are about. It counts as a put before all of them. */
+    @Nullable
+    Value initialOf(List<Operation> operations) {
+        return operations.isEmpty() ? null : initial(part(operations.get(0))).value();
     }
 
     static @Nullable Value valueOf(Operation write) {

@@ -48,6 +48,10 @@ final class ShownValues implements SequentialModel<Operation, Outcome, Cell> {
         List<Value> pieces = new ArrayList<>();
         List<Value> shown = new ArrayList<>();
         List<Value> compared = new ArrayList<>();
+        Value initial = model.initialOf(operations);
+        if (initial != null) {
+            pieces.add(initial);
+        }
         for (int i = 0; i < results.size(); i++) {
             Value written = KeyValueModel.valueOf(operations.get(i));
             if (written != null) {

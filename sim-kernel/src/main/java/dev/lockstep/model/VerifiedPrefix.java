@@ -47,7 +47,8 @@ final class VerifiedPrefix {
     private static final long BEFORE_ALL_NANOS = Long.MIN_VALUE + 1;
 
     private @Nullable Entry<Operation, Outcome> anchor;
-    private Cell state = new Cell(null);
+    private final Cell initial;
+    private Cell state;
     /** Ids of the retained operations that the chosen linearization puts before the anchor. */
     private final Set<Long> placed = new TreeSet<>();
     /** Those of them that were still pending, so that their results were not verified. */
@@ -56,6 +57,11 @@ final class VerifiedPrefix {
     private final Map<Long, Long> deadlinesNanos = new TreeMap<>();
 
     private boolean isInvalid;
+
+    VerifiedPrefix(Cell initial) {
+        this.initial = initial;
+        this.state = initial;
+    }
 
     OptionalLong anchorId() {
         return anchor == null ? OptionalLong.empty() : OptionalLong.of(anchor.id());
@@ -188,9 +194,9 @@ final class VerifiedPrefix {
     }
 
     /** Drops the indeterminate writes that no response depends on: they remain free to take effect later. */
-    private static List<Entry<Operation, Outcome>> withoutUnobserved(List<Entry<Operation, Outcome>> order) {
+    private List<Entry<Operation, Outcome>> withoutUnobserved(List<Entry<Operation, Outcome>> order) {
         List<Entry<Operation, Outcome>> effective = new ArrayList<>();
-        Cell cell = new Cell(null);
+        Cell cell = initial;
         for (Entry<Operation, Outcome> entry : order) {
             Cell before = cell;
             cell = step(cell, entry);

@@ -1,13 +1,22 @@
 package dev.lockstep.protocol;
 
+import dev.lockstep.node.Internal;
+
 /**
  * The nodes of a run: replicas have the ids 0 to {@code replicas - 1}, clients follow.
  *
  * @param replicas number of replicas, at least 1
  * @param clients number of client nodes, at least 0
  * @param places where replicas are, for protocols that turn to near ones
+ * @param initialRecords what the store holds when the run begins; empty unless the protocol {@linkplain
+ *     Protocol#supportsPreload supports preloading}
  */
-public record Cluster(int replicas, int clients, Places places) {
+public record Cluster(int replicas, int clients, Places places, InitialRecords initialRecords) {
+
+    /** Nodes whose store begins empty. */
+    public Cluster(int replicas, int clients, Places places) {
+        this(replicas, clients, places, InitialRecords.NONE);
+    }
 
     /** Nodes of which none is nearer to another than the rest. */
     public Cluster(int replicas, int clients) {
@@ -15,6 +24,7 @@ public record Cluster(int replicas, int clients, Places places) {
     }
 
     /** Checks the numbers. */
+    @Internal
     public Cluster {
         if (replicas < 1) {
             throw new IllegalArgumentException("replicas=" + replicas + " must be at least 1");
@@ -22,6 +32,11 @@ public record Cluster(int replicas, int clients, Places places) {
         if (clients < 0) {
             throw new IllegalArgumentException("clients=" + clients + " must be at least 0");
         }
+    }
+
+    /** The same nodes with a store that begins with these records. */
+    public Cluster withInitialRecords(InitialRecords records) {
+        return new Cluster(replicas, clients, places, records);
     }
 
     /** Number of nodes of both kinds. */

@@ -4,6 +4,7 @@ import dev.lockstep.check.Invariant;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
+import dev.lockstep.node.Storage;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -271,6 +272,21 @@ public interface Protocol<O extends Record> {
     default boolean allowsDeferredObservers() {
         return false;
     }
+
+    /**
+     * Whether its replicas begin with {@link Cluster#initialRecords()}. If not, a scenario with {@code preload} is rejected, and
+     * a preloaded workload runs on an empty store with a warning.
+     */
+    default boolean supportsPreload() {
+        return false;
+    }
+
+    /**
+     * Writes {@link Cluster#initialRecords()} to the disk of a replica. If there are any, it is called once per replica, before
+     * the first boot; it is not called again when the replica loses its disk. A protocol without storage can instead read the
+     * records in {@link #replica}.
+     */
+    default void preload(O options, Cluster cluster, int replica, Storage storage) {}
 
     /** Whether its replicas handle {@link Shutdown}. If not, a {@code stop} fault ends their process at once. */
     default boolean stopsGracefully() {

@@ -32,6 +32,11 @@ public record GroupIds(int groups, Cluster all, Cluster one) {
         return new GroupIds(groups, all, new Cluster(all.replicas() / groups, all.clients() / groups));
     }
 
+    /** The nodes of a group, with its part of the initial records. */
+    Cluster one(int group) {
+        return one.withInitialRecords(all.initialRecords().ofGroup(group, groups));
+    }
+
     /** The group of a node of the run. */
     public int groupOf(int node) {
         return all.isReplica(node) ? node / one.replicas() : (node - all.replicas()) % groups;

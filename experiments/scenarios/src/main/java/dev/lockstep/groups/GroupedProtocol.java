@@ -6,6 +6,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
+import dev.lockstep.node.Storage;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExecutionOrder;
 import dev.lockstep.protocol.KeyedDraw;
@@ -23,9 +24,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,26 +103,26 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     @Override
     public Node replica(O options, Cluster cluster, NodeContext context) {
         GroupIds ids = ids(cluster);
-        return new GroupNode(ids, own -> protocol.replica(options, ids.one(), own), context);
+        return new GroupNode(ids, own -> protocol.replica(options, ids.one(ids.groupOf(context.id())), own), context);
     }
 
     @Override
     public NodeFactory replicasOfOneRun(O options, Cluster cluster) {
         GroupIds ids = ids(cluster);
-        List<NodeFactory> factories = ofEach(() -> protocol.replicasOfOneRun(options, ids.one()));
+        List<NodeFactory> factories = ofEach(group -> protocol.replicasOfOneRun(options, ids.one(group)));
         return context -> new GroupNode(ids, factories.get(ids.groupOf(context.id())), context);
     }
 
     @Override
     public Node client(O options, Cluster cluster, NodeContext context) {
         GroupIds ids = ids(cluster);
-        return new GroupNode(ids, own -> protocol.client(options, ids.one(), own), context);
+        return new GroupNode(ids, own -> protocol.client(options, ids.one(ids.groupOf(context.id())), own), context);
     }
 
     @Override
     public List<Invariant> invariants(O options, Cluster cluster) {
         GroupIds ids = ids(cluster);
-        return together(ids, () -> protocol.invariants(options, ids.one()), GroupObservers.OfInvariant::new);
+        return together(ids, group -> protocol.invariants(options, ids.one(group)), GroupObservers.OfInvariant::new);
     }
 
     @Override
@@ -130,7 +130,7 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
         GroupIds ids = ids(cluster);
         return together(
                 ids,
-                () -> protocol.measures(options, ids.one()),
+                group -> protocol.measures(options, ids.one(group)),
                 (all, parts) -> new GroupedMeasure(all, parts, metrics()));
     }
 
@@ -143,25 +143,28 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     public List<Invariant> convergence(O options, Cluster cluster, Synchrony synchrony) {
         GroupIds ids = ids(cluster);
         return together(
-                ids, () -> protocol.convergence(options, ids.one(), synchrony), GroupObservers.OfInvariant::new);
+                ids,
+                group -> protocol.convergence(options, ids.one(group), synchrony),
+                GroupObservers.OfInvariant::new);
     }
 
     @Override
     public @Nullable Milestones milestones(O options, Cluster cluster) {
         GroupIds ids = ids(cluster);
-        return first(together(ids, () -> listOf(protocol.milestones(options, ids.one())), GroupedMilestones::new));
+        return first(
+                together(ids, group -> listOf(protocol.milestones(options, ids.one(group))), GroupedMilestones::new));
     }
 
     @Override
     public @Nullable ExecutionOrder executionOrder(O options, Cluster cluster) {
         GroupIds ids = ids(cluster);
-        return first(
-                together(ids, () -> listOf(protocol.executionOrder(options, ids.one())), GroupObservers.OfOrder::new));
+        return first(together(
+                ids, group -> listOf(protocol.executionOrder(options, ids.one(group))), GroupObservers.OfOrder::new));
     }
 
     /** Makes one observer of those that stand at the same place in the lists of all groups. */
     private <T extends Observer> List<T> together(
-            GroupIds ids, Supplier<List<T>> ofGroup, BiFunction<GroupIds, List<T>, T> together) {
+            GroupIds ids, IntFunction<List<T>> ofGroup, BiFunction<GroupIds, List<T>, T> together) {
         List<List<T>> byGroup = ofEach(ofGroup);
         return IntStream.range(0, byGroup.get(0).size())
                 .mapToObj(place -> together.apply(
@@ -169,8 +172,8 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
                 .toList();
     }
 
-    private <T> List<T> ofEach(Supplier<T> ofGroup) {
-        return Stream.generate(ofGroup).limit(groups).toList();
+    private <T> List<T> ofEach(IntFunction<T> ofGroup) {
+        return IntStream.range(0, groups).mapToObj(ofGroup).toList();
     }
 
     private static <T> List<T> listOf(@Nullable T observer) {
@@ -262,6 +265,17 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     @Override
     public boolean allowsDeferredObservers() {
         return protocol.allowsDeferredObservers();
+    }
+
+    @Override
+    public boolean supportsPreload() {
+        return protocol.supportsPreload();
+    }
+
+    @Override
+    public void preload(O options, Cluster cluster, int replica, Storage storage) {
+        GroupIds ids = ids(cluster);
+        protocol.preload(options, ids.one(ids.groupOf(replica)), ids.within(replica), storage);
     }
 
     @Override

@@ -42,7 +42,7 @@ public final class LinearizableClients implements Invariant {
 
     private final HistoryRecorder recorder = new HistoryRecorder();
     private final History<Operation, Outcome> history = recorder.history();
-    private final IncrementalLinearizability checker = new IncrementalLinearizability(history, CONFIGURATION_LIMIT);
+    private final IncrementalLinearizability checker;
     /** By client that has crashed: the operations that it invoked before this time are lost. */
     private final Map<Integer, Long> lostBeforeNanos = new TreeMap<>();
 
@@ -75,6 +75,7 @@ public final class LinearizableClients implements Invariant {
     LinearizableClients(Cluster cluster, @Nullable ExecutionOrder order, int batchOperations) {
         this.cluster = cluster;
         this.order = order;
+        this.checker = new IncrementalLinearizability(history, cluster.initialRecords(), CONFIGURATION_LIMIT);
         this.batchOperations = batchOperations;
         this.nextBatch = order == null || order.isIncremental() ? batchOperations : Long.MAX_VALUE;
     }

@@ -3,6 +3,7 @@ package dev.lockstep.measure;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Outcome;
@@ -36,6 +37,9 @@ public final class StaleReads implements Measure {
 
     private static final long NEVER = Long.MAX_VALUE;
 
+    /** A preloaded record supersedes its absence at the start of the run. */
+    private static final long PRELOADED_NANOS = 0;
+
     /** One value of one key. It may be written more than once, as the absent value is by deletes. */
     private static final class Version {
         final Key key;
@@ -62,8 +66,13 @@ public final class StaleReads implements Measure {
 
         boolean isAppended;
 
-        Key() {
-            acknowledged.add(new Timed(write(null), Long.MIN_VALUE));
+        Key(@Nullable Value initial) {
+            acknowledged.add(new Timed(write(initial), Long.MIN_VALUE));
+            if (initial != null) {
+                Version absent = new Version(this, null);
+                absent.supersededNanos = PRELOADED_NANOS;
+                versions.put(null, absent);
+            }
         }
 
         Version write(@Nullable Value value) {
@@ -90,8 +99,12 @@ public final class StaleReads implements Measure {
     private final Histogram stalenessNanos = new Histogram(3);
     private long reads;
 
-    /** A measure for one run. */
-    public StaleReads() {}
+    private final InitialRecords records;
+
+    /** A measure for one run that begins with these records. */
+    public StaleReads(InitialRecords records) {
+        this.records = records;
+    }
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
@@ -115,7 +128,7 @@ public final class StaleReads implements Measure {
     private void invoke(long id, KeyValueOperation operation, long timeNanos) {
         Version written = null;
         if (!operation.isReadOnly()) {
-            Key key = keys.computeIfAbsent(operation.key(), unseen -> new Key());
+            Key key = keys.computeIfAbsent(operation.key(), unseen -> new Key(records.valueOf(unseen)));
             key.isAppended |= operation instanceof KeyValueOperation.Append;
             if (key.isAppended) {
                 return;
@@ -156,7 +169,12 @@ public final class StaleReads implements Measure {
             return;
         }
         reads++;
-        long sinceNanos = key == null ? NEVER : key.supersededNanos(value);
+        long sinceNanos;
+        if (key != null) {
+            sinceNanos = key.supersededNanos(value);
+        } else {
+            sinceNanos = value == null && records.valueOf(read.key) != null ? PRELOADED_NANOS : NEVER;
+        }
         if (sinceNanos < read.invokedNanos) {
             stalenessNanos.recordValue(read.invokedNanos - sinceNanos);
         }

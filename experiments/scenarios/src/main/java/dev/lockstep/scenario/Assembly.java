@@ -107,7 +107,7 @@ final class Assembly {
         this.isStepped = isStepped;
         this.scenario = scenario;
         this.seed = seed;
-        this.cluster = scenario.cluster();
+        this.cluster = scenario.cluster().withInitialRecords(scenario.initialRecords());
         this.deployment = scenario.deployment();
         this.roles = deployment.roles();
         this.succession = new Succession(roles);
@@ -153,7 +153,7 @@ final class Assembly {
         // first, so that a protocol that reports one of these names keeps its own value
         all.add(0, availability);
         if (mayReadStale()) {
-            all.add(1, new StaleReads());
+            all.add(1, new StaleReads(cluster.initialRecords()));
         }
         List<Peak> peaks = Peak.of(scenario.workload(), scenario.duration());
         if (!peaks.isEmpty() && cluster.clients() > 0) {
@@ -320,8 +320,9 @@ final class Assembly {
         BitSet culprits = plannedFaults.nodesNeeding(FaultType.Wrapper.BYZANTINE, cluster);
         for (int replica = 0; replica < cluster.replicas(); replica++) {
             ReplicaSettings own = overridden.get(replica);
-            NodeFactory factory = asPlanned(
-                    culprits.get(replica), innermost.apply(replica, own == null ? replicaFactory : own.factory()));
+            NodeFactory plain = own == null ? replicaFactory : own.factory();
+            NodeFactory factory =
+                    asPlanned(culprits.get(replica), innermost.apply(replica, deployment.preloading(plain)));
             replicas.add(
                     hindrances.over(replica, factory),
                     own == null ? scenario.costs() : own.costs(),

@@ -19,6 +19,7 @@ import dev.lockstep.protocol.Roles;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
 /** A protocol with options of its own type, on a cluster. */
@@ -125,6 +126,20 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
     /** Builds the replicas of one run on one thread, which may share what comes out the same on all of them. */
     NodeFactory replicasOfOneRun() {
         return protocol.replicasOfOneRun(options, cluster);
+    }
+
+    /** Builds one replica of one run, with the initial records on its disk before its first boot. */
+    NodeFactory preloading(NodeFactory replica) {
+        if (cluster.initialRecords().isEmpty()) {
+            return replica;
+        }
+        AtomicBoolean hasBooted = new AtomicBoolean();
+        return context -> {
+            if (!hasBooted.getAndSet(true) && !context.isResumedRun()) {
+                protocol.preload(options, cluster, context.id(), context.storage());
+            }
+            return replica.create(context);
+        };
     }
 
     NodeFactory client() {

@@ -15,8 +15,10 @@ import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.Topology;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.workload.OperationKinds;
+import dev.lockstep.workload.Preload;
 import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -54,6 +56,7 @@ import org.jspecify.annotations.Nullable;
  *     order of simultaneous events, and so the fingerprint
  * @param overrides settings in which some replicas differ; null for none
  * @param ignoredSettings the settings of a preset that have no effect; null for none
+ * @param preload the records that the cluster holds at the start; null for those that the workload expects, if any
  */
 public record Scenario(
         String name,
@@ -79,7 +82,8 @@ public record Scenario(
         @Nullable Pauses pauses,
         @Nullable Integer logicalProcesses,
         @Nullable List<NodeOverride> overrides,
-        @Nullable List<String> ignoredSettings) {
+        @Nullable List<String> ignoredSettings,
+        @Nullable Preload preload) {
 
     private static final int MOST_NODES = 1_000_000;
     private static final int MAX_LOGICAL_PROCESSES = 256;
@@ -159,6 +163,7 @@ public record Scenario(
                 checks,
                 process,
                 pauses,
+                null,
                 null,
                 null,
                 null);
@@ -294,6 +299,11 @@ public record Scenario(
         if (clients > 0) {
             OperationKinds.warning(Protocols.named(protocol), options, workload).ifPresent(notes::add);
         }
+        InitialRecords expected = Preload.expectedBy(workload, groups);
+        if (preload == null && !expected.isEmpty() && !Protocols.named(protocol).supportsPreload()) {
+            notes.add("protocol " + protocol
+                    + " does not support preloading: the store begins empty, without the workload's " + expected);
+        }
         if (ignoredSettings != null) {
             notes.add("ignored, because the preset does not model them: " + String.join(", ", ignoredSettings));
         }
@@ -308,6 +318,12 @@ public record Scenario(
         NodeTarget leader = NodeTarget.role(CommonRoles.LEADER);
         return faults.faults().stream().anyMatch(fault -> fault.targets().contains(leader))
                 && deployment().roles().leaderRole() == null;
+    }
+
+    /** The records that the store holds when a run begins: those of {@code preload}, or else of a preloaded workload. */
+    public InitialRecords initialRecords() {
+        InitialRecords records = preload == null ? Preload.expectedBy(workload, groups) : preload.initialRecords();
+        return records.isEmpty() || Protocols.named(protocol).supportsPreload() ? records : InitialRecords.NONE;
     }
 
     /** The nodes of this scenario. */
@@ -361,12 +377,12 @@ public record Scenario(
     /** The protocol on the nodes of this scenario, which are told which of them are near to each other. */
     @Internal
     public Deployment<?> deployment() {
-        Cluster cluster = cluster();
+        Cluster cluster = cluster().withInitialRecords(initialRecords());
         return groups == 1
                 ? Deployment.of(
                         protocol,
                         options,
-                        new Cluster(nodes, clients, network.topology().places(cluster)))
+                        new Cluster(nodes, clients, network.topology().places(cluster), cluster.initialRecords()))
                 : Deployment.of(new GroupedProtocol<>(Protocols.named(protocol), groups), options, cluster);
     }
 

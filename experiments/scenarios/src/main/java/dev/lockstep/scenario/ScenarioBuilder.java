@@ -9,6 +9,7 @@ import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.workload.OpenLoop;
+import dev.lockstep.workload.Preload;
 import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -48,6 +49,7 @@ public final class ScenarioBuilder {
     private @Nullable Integer logicalProcesses;
     private @Nullable List<NodeOverride> overrides;
     private @Nullable List<String> ignoredSettings;
+    private @Nullable Preload preload;
     private Checks checks = Checks.defaults();
     private @Nullable SharedProcess process;
     private @Nullable Pauses pauses;
@@ -79,6 +81,7 @@ public final class ScenarioBuilder {
         logicalProcesses = from.logicalProcesses();
         overrides = from.overrides();
         ignoredSettings = from.ignoredSettings();
+        preload = from.preload();
         checks = from.checks();
         process = from.process();
         pauses = from.pauses();
@@ -154,6 +157,12 @@ public final class ScenarioBuilder {
     /** What clients ask for, and when. */
     public ScenarioBuilder workload(Workload workload) {
         this.workload = workload;
+        return this;
+    }
+
+    /** The records that the cluster holds at the start; null for those that the workload expects, if any. */
+    public ScenarioBuilder preload(@Nullable Preload value) {
+        preload = value;
         return this;
     }
 
@@ -278,6 +287,7 @@ public final class ScenarioBuilder {
                 pauses,
                 logicalProcesses,
                 overrides,
-                ignoredSettings);
+                ignoredSettings,
+                preload);
     }
 }

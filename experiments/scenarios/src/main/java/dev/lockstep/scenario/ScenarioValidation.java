@@ -9,6 +9,7 @@ import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Synchrony;
+import dev.lockstep.workload.Preload;
 import java.time.Duration;
 import java.util.List;
 
@@ -37,8 +38,19 @@ final class ScenarioValidation {
         checkSynchrony(scenario, deployment);
         checkWorkloadTimes(scenario);
         checkGroups(scenario);
+        checkPreload(scenario, deployment);
         checkAdministration(scenario, deployment);
         checkRandomAdministration(scenario);
+    }
+
+    private static void checkPreload(Scenario scenario, Deployment<?> deployment) {
+        Preload preload = scenario.preload();
+        if (preload != null
+                && !preload.initialRecords().isEmpty()
+                && !deployment.protocol().supportsPreload()) {
+            throw new IllegalArgumentException("preload must not be set with protocol=" + scenario.protocol()
+                    + ", which does not support preloading");
+        }
     }
 
     private static void checkGroups(Scenario scenario) {

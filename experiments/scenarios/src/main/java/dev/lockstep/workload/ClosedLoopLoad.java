@@ -31,7 +31,7 @@ final class ClosedLoopLoad implements ClientLoad {
         this.joinNanos = workload.joinOver() == null ? 0 : workload.joinOver().toNanos();
         this.window = window;
         this.invoker = invoker;
-        this.source = new OperationSource(seed, workload.operations(), groups);
+        this.source = new OperationSource(seed, workload.operations(), groups, invoker.initialRecords());
         this.seed = seed;
         this.loops = new Loop[clients];
         for (int client = 0; client < clients; client++) {

@@ -3,6 +3,7 @@ package dev.lockstep.workload;
 import dev.lockstep.host.Host;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.Operation;
 import java.util.Arrays;
@@ -27,6 +28,10 @@ final class Invoker {
         this.invoked = new long[groups];
         this.cluster = cluster;
         this.nextIndex = new long[cluster.clients()];
+    }
+
+    InitialRecords initialRecords() {
+        return cluster.initialRecords();
     }
 
     /** Invokes the next operation of a client, unless the client is down; says whether it did. */

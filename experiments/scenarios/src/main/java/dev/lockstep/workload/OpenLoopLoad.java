@@ -29,7 +29,7 @@ final class OpenLoopLoad implements ClientLoad {
         this.arrivals = workload.arrivals();
         this.window = window;
         this.invoker = invoker;
-        this.source = new OperationSource(seed, workload.operations(), groups);
+        this.source = new OperationSource(seed, workload.operations(), groups, invoker.initialRecords());
         this.seed = seed;
         this.clients = clients;
         this.curve = new RateCurve(workload.rate(), clients);

@@ -86,7 +86,7 @@ public final class OperationKinds {
 
     private static OperationMix restrict(OperationMix mix, Set<OperationKind> allowed) {
         if (allowed.equals(EnumSet.of(OperationKind.GET))) {
-            return new OperationMix(mix.keys(), 1, mix.writes(), mix.valueSize());
+            return new OperationMix(mix.keys(), 1, mix.writes(), mix.valueSize(), mix.preloaded());
         }
         boolean anyLeft = allowed.stream().anyMatch(kind -> weight(mix.writes(), kind) > 0);
         WriteMix weights = anyLeft ? mix.writes() : new WriteMix(1, 1, 1, 1);
@@ -97,7 +97,11 @@ public final class OperationKinds {
                 allowed.contains(OperationKind.DELETE) ? weights.delete() : 0,
                 allowed.contains(OperationKind.PUT) ? weights.insert() : 0);
         return new OperationMix(
-                mix.keys(), allowed.contains(OperationKind.GET) ? mix.readShare() : 0, writes, mix.valueSize());
+                mix.keys(),
+                allowed.contains(OperationKind.GET) ? mix.readShare() : 0,
+                writes,
+                mix.valueSize(),
+                mix.preloaded());
     }
 
     private static Set<OperationKind> usedBy(OperationMix mix) {

@@ -3,7 +3,9 @@ package dev.lockstep.workload;
 import dev.lockstep.data.ByteSize;
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.data.Share;
+import dev.lockstep.node.Internal;
 import java.util.SortedMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What clients ask for. In text it may also be the name of one of the {@link #presets()}, such as {@code YCSB_A}.
@@ -12,8 +14,20 @@ import java.util.SortedMap;
  * @param readShare share of operations that read, from 0 to 1
  * @param writes the kinds of the other operations
  * @param valueSize size of a written value, where its text does not need more
+ * @param preloaded true if each key has a record of {@code valueSize} when the run begins, unless the scenario has its own
+ *     {@link Preload}; otherwise null
  */
-public record OperationMix(Keys keys, @Share double readShare, WriteMix writes, ValueSize valueSize) {
+public record OperationMix(
+        Keys keys,
+        @Share double readShare,
+        WriteMix writes,
+        ValueSize valueSize,
+        @Nullable Boolean preloaded) {
+
+    /** Operations that expect no preloaded records. */
+    public OperationMix(Keys keys, double readShare, WriteMix writes, ValueSize valueSize) {
+        this(keys, readShare, writes, valueSize, null);
+    }
 
     /** Half reads, half puts of 100 bytes. */
     public static OperationMix defaults() {
@@ -25,8 +39,21 @@ public record OperationMix(Keys keys, @Share double readShare, WriteMix writes, 
         return Ycsb.mixes();
     }
 
-    /** Checks the share of reads. */
+    /** Checks the fraction of reads, and that the keys can be preloaded. */
+    @Internal
     public OperationMix {
+        preloaded = Boolean.TRUE.equals(preloaded) ? preloaded : null;
+        if (preloaded != null) {
+            if (!(valueSize instanceof ValueSize.Fixed fixed)) {
+                throw new IllegalArgumentException(
+                        "preloaded=true must not be set with a distribution as valueSize; use the scenario's preload field");
+            }
+            if (fixed.size().bytes() * keys.count() > Preload.MOST_BYTES) {
+                throw new IllegalArgumentException(
+                        "preloaded=true must not be set with more than 1024GiB of values: keys.count=" + keys.count()
+                                + ", valueSize=" + fixed.size());
+            }
+        }
         if (!(readShare >= 0 && readShare <= 1)) {
             throw new IllegalArgumentException("readShare=" + readShare + " must be between 0 and 1");
         }
@@ -46,7 +73,12 @@ public record OperationMix(Keys keys, @Share double readShare, WriteMix writes, 
 
     /** A copy in which this fraction of the operations are reads. */
     public OperationMix withReadShare(double fraction) {
-        return new OperationMix(keys, fraction, writes, valueSize);
+        return new OperationMix(keys, fraction, writes, valueSize, preloaded);
+    }
+
+    /** A copy whose keys do or do not have records when the run begins. */
+    public OperationMix withPreloaded(boolean isPreloaded) {
+        return new OperationMix(keys, readShare, writes, valueSize, isPreloaded);
     }
 
     /** A copy without reads. */
@@ -56,7 +88,7 @@ public record OperationMix(Keys keys, @Share double readShare, WriteMix writes, 
 
     /** A copy that writes values of this size. */
     public OperationMix withValueBytes(long bytes) {
-        return new OperationMix(keys, readShare, writes, new ValueSize.Fixed(new ByteSize(bytes)));
+        return new OperationMix(keys, readShare, writes, new ValueSize.Fixed(new ByteSize(bytes)), preloaded);
     }
 
     /** A copy with this relative weight of puts among the writes. Default: 1. */
@@ -85,6 +117,6 @@ public record OperationMix(Keys keys, @Share double readShare, WriteMix writes, 
     }
 
     private OperationMix withWeight(String kind, double weight) {
-        return new OperationMix(keys, readShare, RecordCopy.with(writes, kind, weight), valueSize);
+        return new OperationMix(keys, readShare, RecordCopy.with(writes, kind, weight), valueSize, preloaded);
     }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.workload;
 
 import dev.lockstep.node.ContentHash;
+import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.KeyValueOperation.Append;
 import dev.lockstep.protocol.KeyValueOperation.CompareAndSet;
@@ -27,7 +28,11 @@ final class OperationSource {
     private static final long KEY = ContentHash.hash("workload key");
     private static final long SIZE = ContentHash.hash("workload value size");
 
+    /** Stands for the last write of a key that was deleted. */
+    private static final Value DELETED = Value.of("");
+
     private final long seed;
+    private final InitialRecords records;
     private final OperationMix mix;
     private final KeyPicker picker;
     private final int groups;
@@ -38,12 +43,12 @@ final class OperationSource {
     private final @Nullable SortedMap<String, Value> lastTraced;
 
     OperationSource(long seed, OperationMix mix) {
-        this(seed, mix, false, 1);
+        this(seed, mix, false, 1, InitialRecords.NONE);
     }
 
     /** Makes operations of several groups: of each run of so many keys one belongs to each. */
-    OperationSource(long seed, OperationMix mix, int groups) {
-        this(seed, mix, false, groups);
+    OperationSource(long seed, OperationMix mix, int groups, InitialRecords records) {
+        this(seed, mix, false, groups, records);
     }
 
     /**
@@ -51,11 +56,12 @@ final class OperationSource {
      *
      * @param compares whether lines ask for a compare-and-set
      */
-    OperationSource(long seed, OperationMix mix, boolean compares) {
-        this(seed, mix, compares, 1);
+    OperationSource(long seed, OperationMix mix, boolean compares, InitialRecords records) {
+        this(seed, mix, compares, 1, records);
     }
 
-    private OperationSource(long seed, OperationMix mix, boolean compares, int groups) {
+    private OperationSource(long seed, OperationMix mix, boolean compares, int groups, InitialRecords records) {
+        this.records = records;
         this.groups = groups;
         this.seed = seed;
         this.mix = mix;
@@ -95,16 +101,22 @@ final class OperationSource {
             case PUT -> new Put(key, trace(key, value(client, index, row)));
             case APPEND -> new Append(key, value(client, index, row));
             case DELETE -> {
-                if (lastTraced != null) {
-                    lastTraced.remove(key);
-                }
+                trace(key, DELETED);
                 yield new Delete(key);
             }
             case CAS -> {
-                Value expected = lastTraced == null ? null : lastTraced.get(key);
+                Value expected = expected(key, lastTraced == null ? null : lastTraced.get(key));
                 yield new CompareAndSet(key, expected, trace(key, value(client, index, row)));
             }
         };
+    }
+
+    /** What a compare-and-set expects after this last write, or after none. */
+    private @Nullable Value expected(String key, @Nullable Value written) {
+        if (written == null) {
+            return records.valueOf(key);
+        }
+        return written.equals(DELETED) ? null : written;
     }
 
     private Value trace(String key, Value value) {
@@ -127,7 +139,7 @@ final class OperationSource {
         }
         int key = pick(client, index);
         if (write >= deleteFrom && writes.delete() > 0) {
-            remember(key, null);
+            remember(key, DELETED);
             return new Delete(name(key));
         }
         Value value = value(client, index, row);
@@ -137,7 +149,7 @@ final class OperationSource {
         } else if (write < compareFrom) {
             return new Append(name(key), value);
         }
-        Value expected = key < lastWritten.length ? lastWritten[key] : null;
+        Value expected = expected(name(key), key < lastWritten.length ? lastWritten[key] : null);
         remember(key, value);
         return new CompareAndSet(name(key), expected, value);
     }
@@ -171,7 +183,7 @@ final class OperationSource {
         return name;
     }
 
-    private void remember(int key, @Nullable Value value) {
+    private void remember(int key, Value value) {
         if (!remembers) {
             return;
         }

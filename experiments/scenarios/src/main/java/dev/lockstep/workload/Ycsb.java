@@ -7,7 +7,7 @@ import java.util.TreeMap;
 
 /**
  * The core workloads of YCSB (Cooper et al., "Benchmarking cloud serving systems with YCSB", SoCC 2010, table 2): 1,000
- * records of ten fields of 100 bytes.
+ * records of ten fields of 100 bytes, all preloaded.
  *
  * <p>Two of them use what operations on single keys do not have. Workload E scans up to a hundred records: here a scan
  * reads one key, so E has the mix of E and not its weight. Workload F reads a record, changes it and writes it back: here
@@ -36,17 +36,17 @@ final class Ycsb {
         return mixes;
     }
 
-    /** A warning if a workload reads records that YCSB would have loaded first. */
+    /** A warning if the operations are those of a preset without its records. */
     static List<String> notes(OperationMix operations) {
         return mixes().entrySet().stream()
-                .filter(preset -> preset.getValue().equals(operations))
-                .map(preset -> preset.getKey()
-                        + " has no load phase here: the store begins empty, so reads find no record until"
-                        + " its key is written")
+                .filter(preset -> preset.getValue().withPreloaded(false).equals(operations))
+                .map(preset -> "the operations are those of " + preset.getKey()
+                        + " without preloaded: true, so the store begins empty unless the scenario sets preload")
                 .toList();
     }
 
     private static OperationMix mix(KeyChoice choice, double readShare, WriteMix writes) {
-        return new OperationMix(new Keys(RECORDS, choice, SKEW), readShare, writes, new ValueSize.Fixed(RECORD_SIZE));
+        return new OperationMix(
+                new Keys(RECORDS, choice, SKEW), readShare, writes, new ValueSize.Fixed(RECORD_SIZE), true);
     }
 }

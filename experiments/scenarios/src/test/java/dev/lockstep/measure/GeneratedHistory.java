@@ -9,6 +9,7 @@ import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExecutedRequests;
 import dev.lockstep.protocol.ExecutionOrder;
+import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.KeyValueOperation.Append;
 import dev.lockstep.protocol.KeyValueOperation.CompareAndSet;
@@ -53,10 +54,32 @@ final class GeneratedHistory {
             int faultPercent,
             boolean repeatsValues,
             Defect defect,
-            int defectFrom) {
+            int defectFrom,
+            InitialRecords records) {
+
+        Shape(
+                int operations,
+                int clients,
+                int keys,
+                String kinds,
+                int faultPercent,
+                boolean repeatsValues,
+                Defect defect,
+                int defectFrom) {
+            this(
+                    operations,
+                    clients,
+                    keys,
+                    kinds,
+                    faultPercent,
+                    repeatsValues,
+                    defect,
+                    defectFrom,
+                    InitialRecords.NONE);
+        }
 
         Cluster cluster() {
-            return new Cluster(1, clients);
+            return new Cluster(1, clients).withInitialRecords(records);
         }
     }
 
@@ -184,7 +207,9 @@ final class GeneratedHistory {
 
     private Cell version(String key, int age) {
         List<Cell> all = versions.getOrDefault(key, List.of());
-        return age < all.size() ? all.get(all.size() - 1 - age) : new Cell(null);
+        return age < all.size()
+                ? all.get(all.size() - 1 - age)
+                : new Cell(shape.records().valueOf(key));
     }
 
     private boolean strikes(Defect defect) {

@@ -11,6 +11,7 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExecutionOrder;
+import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.KeyValueOperation.Get;
 import dev.lockstep.protocol.KeyValueOperation.Put;
@@ -147,11 +148,16 @@ class IncrementalCheckTest {
                 random.nextBoolean() ? 5 : 0,
                 repeatsValues,
                 Defect.values()[random.nextInt(Defect.values().length)],
-                random.nextInt(95));
+                random.nextInt(95),
+                InitialRecords.of(seed % 3, 0));
         GeneratedHistory history = new GeneratedHistory(shape, seed);
         boolean hasOrder = random.nextBoolean();
+        Verdict whole = verdict(history, new LinearizableClients(shape.cluster(), order(hasOrder), WHOLE));
+        assertThat(shape.defect() == Defect.NONE && whole == Verdict.FAILED)
+                .as("false alarm, seed %d", seed)
+                .isFalse();
         return new Verdicts(
-                verdict(history, new LinearizableClients(shape.cluster(), order(hasOrder), WHOLE)),
+                whole,
                 verdict(history, new LinearizableClients(shape.cluster(), order(hasOrder), random.nextInt(2, 32))));
     }
 

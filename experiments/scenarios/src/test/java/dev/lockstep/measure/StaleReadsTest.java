@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.KeyValueOperation.Get;
 import dev.lockstep.protocol.KeyValueOperation.Put;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 
 class StaleReadsTest {
 
-    private final StaleReads measure = new StaleReads();
+    private final StaleReads measure = new StaleReads(InitialRecords.NONE);
     private long nextId;
 
     @Test
@@ -74,6 +75,18 @@ class StaleReadsTest {
         get(null, 4, 5);
         get("a", 6, 7);
         assertThat(metrics().get(StaleReads.SHARE)).isEqualTo(0.5);
+    }
+
+    @Test
+    void missingAPreloadedRecordIsStaleAndReadingItIsNot() {
+        InitialRecords records = InitialRecords.of(1, 10);
+        StaleReads preloaded = new StaleReads(records);
+        preloaded.observe(5, 0, new ClientEvent.Invoked(0, new Get("k0")));
+        preloaded.observe(6, 0, new ClientEvent.Succeeded(0, new Outcome(true, records.value(0))));
+        assertThat(preloaded.staleness().count()).isZero();
+        preloaded.observe(7, 0, new ClientEvent.Invoked(1, new Get("k0")));
+        preloaded.observe(8, 0, new ClientEvent.Succeeded(1, Outcome.DONE));
+        assertThat(preloaded.staleness().count()).isOne();
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.KeyValueOperation.CompareAndSet;
 import dev.lockstep.protocol.KeyValueOperation.Put;
@@ -95,7 +96,7 @@ class TraceFormsTest {
     void aCompareAndSetExpectsWhatTheTraceWroteLast() {
         List<TraceRow> rows = trace("at_s,kind,key|0,cas,a|1,put,a|2,cas,a|3,delete,a|4,cas,a|")
                 .rows();
-        OperationSource source = new OperationSource(1, OperationMix.defaults(), true);
+        OperationSource source = new OperationSource(1, OperationMix.defaults(), true, InitialRecords.NONE);
         KeyValueOperation[] made = new KeyValueOperation[rows.size()];
         for (int i = 0; i < made.length; i++) {
             made[i] = source.operation(0, i, rows.get(i));

@@ -82,7 +82,10 @@ final class RunKeeper {
     void keepMain(Run run, RunResult result) {
         if (folder != null) {
             RunFile.of(run, result).write(folder);
-            String refusal = operations == null ? null : HistoryFiles.write(folder, operations.history());
+            String refusal = operations == null
+                    ? null
+                    : HistoryFiles.write(
+                            folder, operations.history(), run.scenario().initialRecords());
             if (refusal != null) {
                 notes.println("lockstep: " + refusal);
             }

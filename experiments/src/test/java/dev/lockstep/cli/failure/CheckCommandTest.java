@@ -12,6 +12,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CheckCommandTest {
 
@@ -35,8 +37,9 @@ class CheckCommandTest {
     @TempDir
     private Path folder;
 
-    @Test
-    void bothHistoriesOfARunHaveTheVerdictOfTheRun() throws IOException {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void bothHistoriesOfARunHaveTheVerdictOfTheRun(int records) throws IOException {
         String scenario = Files.writeString(folder.resolve("stale.yaml"), STALE).toString();
         for (String mode : new String[] {"LOCAL_STALE", "READ_INDEX"}) {
             int expected = mode.equals("LOCAL_STALE") ? ExitCode.FAILED : ExitCode.HELD;
@@ -45,6 +48,8 @@ class CheckCommandTest {
                     scenario,
                     "--set",
                     "options.reads.mode=" + mode,
+                    "--set",
+                    "preload.records=" + records,
                     "--history",
                     "none",
                     "--out",

@@ -141,14 +141,20 @@ final class FaultExperiment {
     private Trace auditedLoad() {
         StringBuilder csv = new StringBuilder("at_us,kind,key\n");
         int keys = 0;
+        // the audit needs keys that have no value yet
+        int firstKey = trial.scenario("audit")
+                .workload(plan.load())
+                .build()
+                .initialRecords()
+                .count();
         for (int i = 0; i < rate * schedule.loadSeconds(); i++) {
             boolean isPut = keys == 0 || Draws.happens(Mix.key(trial.seed, KIND, i, 0, 0), 0.5);
             long key = isPut ? keys++ : Draws.below(Mix.key(trial.seed, KEY, i, 0, 0), keys);
-            addRow(csv, i / rate, isPut ? "put" : "get", key);
+            addRow(csv, i / rate, isPut ? "put" : "get", firstKey + key);
         }
         double readBackSeconds = schedule.readBack().minus(schedule.loadStart()).toMillis() / 1e3;
         for (int key = 0; key < keys; key++) {
-            addRow(csv, readBackSeconds + key / rate, "get", key);
+            addRow(csv, readBackSeconds + key / rate, "get", firstKey + key);
         }
         return Workloads.trace(csv.toString())
                 .withOperations(plan.load().operations())

@@ -13,6 +13,7 @@ import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.OperationMix;
 import dev.lockstep.workload.Phases;
+import dev.lockstep.workload.Preload;
 import dev.lockstep.workload.Rate;
 import dev.lockstep.workload.Trace;
 import dev.lockstep.workload.Workload;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** Collects the settings of a scorecard, and derives its plan from them. */
 public final class ScorecardBuilder {
@@ -148,6 +150,7 @@ public final class ScorecardBuilder {
                 .pauses(environment.pauses())
                 .shuffleTies(environment.shuffleTies())
                 .eventLimit(environment.eventLimit())
+                .preload(preloadOfOneGroup())
                 .workload(load);
         try {
             return tolerated == 0 ? new Contender(scenario.build()) : Contender.tolerating(tolerated, scenario);
@@ -192,6 +195,15 @@ public final class ScorecardBuilder {
         }
         require(!common.isEmpty(), "the protocols have no client operation in common");
         return (OpenLoop) OperationKinds.restrict(load, common);
+    }
+
+    private @Nullable Preload preloadOfOneGroup() {
+        Preload all = environment.preload();
+        return all == null
+                ? null
+                : Preload.ofRecords(
+                        all.initialRecords().ofGroup(0, environment.groups()).count(),
+                        all.valueSize().bytes());
     }
 
     private List<String> unusedParts() {

@@ -40,7 +40,7 @@ final class SteadyExperiment {
                         trial.scenario("steady"), plan, plan.schedule().steadyLength())
                 .checks(trial.contender.checks())
                 .build();
-        StaleReads staleReads = new StaleReads();
+        StaleReads staleReads = new StaleReads(scenario.initialRecords());
         Run run = Runner.prepare(scenario, trial.seed, List.of(staleReads));
         RunResult result = trial.run(run);
         if (!result.held() || result.operations().succeeded() == 0) {

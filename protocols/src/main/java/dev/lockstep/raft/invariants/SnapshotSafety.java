@@ -35,6 +35,8 @@ final class SnapshotSafety extends RaftInvariant {
         this.options = options;
         lastApplied = new long[cluster.replicas()];
         compactedTo = new long[cluster.replicas()];
+        // initial records are a snapshot of the first entry
+        highestApplied = cluster.initialRecords().isEmpty() ? 0 : 1;
     }
 
     @Override

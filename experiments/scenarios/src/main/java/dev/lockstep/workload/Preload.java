@@ -1,0 +1,86 @@
+package dev.lockstep.workload;
+
+import dev.lockstep.data.ByteSize;
+import dev.lockstep.data.Default;
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.InitialRecords;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records that a cluster holds when a run begins, under the keys {@code k0}, {@code k1} and so on.
+ *
+ * @param records number of records, from 0 to 10,000,000; null if {@code size} is given
+ * @param size total size of the values, rounded up to whole records; null if {@code records} is given
+ * @param valueSize size of each value, from 1 byte to 1 GiB
+ */
+public record Preload(
+        @Nullable Integer records,
+        @Nullable ByteSize size,
+        @Default("1kB") ByteSize valueSize) {
+
+    private static final int MOST_RECORDS = 10_000_000;
+    private static final long MOST_VALUE_BYTES = 1L << 30;
+    static final long MOST_BYTES = 1L << 40;
+
+    /** Checks that the amount is given in one way, and is within the limits. */
+    public Preload {
+        if ((records == null) == (size == null)) {
+            throw new IllegalArgumentException("records or size must be given, but not both");
+        }
+        if (valueSize.bytes() < 1 || valueSize.bytes() > MOST_VALUE_BYTES) {
+            throw new IllegalArgumentException("valueSize=" + valueSize + " must be between 1B and 1GiB");
+        }
+        long most = Math.min(MOST_RECORDS, MOST_BYTES / valueSize.bytes());
+        if (records != null && (records < 0 || records > most)) {
+            throw new IllegalArgumentException(
+                    "records=" + records + " must be between 0 and " + most + " with valueSize=" + valueSize);
+        }
+        if (size != null && size.bytes() > most * valueSize.bytes()) {
+            throw new IllegalArgumentException(
+                    "size=" + size + " must be at most " + new ByteSize(most * valueSize.bytes()) + ", which is " + most
+                            + " records of valueSize=" + valueSize);
+        }
+    }
+
+    /** This many records with values of this size. */
+    public static Preload ofRecords(int records, long valueBytes) {
+        return new Preload(records, null, new ByteSize(valueBytes));
+    }
+
+    /** As many records with values of {@code valueBytes} as make up {@code totalBytes}. */
+    public static Preload ofSize(long totalBytes, long valueBytes) {
+        return new Preload(null, new ByteSize(totalBytes), new ByteSize(valueBytes));
+    }
+
+    /** The records themselves. */
+    @Internal
+    public InitialRecords initialRecords() {
+        long bytes = valueSize.bytes();
+        long count = records != null ? records : (Objects.requireNonNull(size).bytes() + bytes - 1) / bytes;
+        return InitialRecords.of((int) count, (int) bytes);
+    }
+
+    /** The records that a workload expects: all keys of its {@linkplain OperationMix#preloaded preloaded} mix with the most. */
+    @Internal
+    public static InitialRecords expectedBy(Workload workload, int groups) {
+        InitialRecords most = InitialRecords.NONE;
+        for (Workload phase : workload instanceof Phases phases ? phases.phases() : List.of(workload)) {
+            OperationMix mix = operations(phase);
+            // groups use the same number of keys each
+            int count = (mix.keys().count() + groups - 1) / groups * groups;
+            if (mix.preloaded() != null && mix.valueSize() instanceof ValueSize.Fixed fixed && count > most.count()) {
+                most = InitialRecords.of(count, (int) fixed.size().bytes());
+            }
+        }
+        return most;
+    }
+
+    private static OperationMix operations(Workload phase) {
+        if (phase instanceof OpenLoop open) {
+            return open.operations();
+        }
+        return phase instanceof ClosedLoop closed ? closed.operations() : ((Trace) phase).operations();
+    }
+}

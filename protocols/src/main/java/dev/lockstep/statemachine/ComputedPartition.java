@@ -1,0 +1,120 @@
+package dev.lockstep.statemachine;
+
+import dev.lockstep.protocol.InitialRecords;
+import dev.lockstep.protocol.Value;
+import dev.lockstep.statemachine.PartitionNode.Branch;
+import dev.lockstep.statemachine.PartitionNode.Leaf;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A small partition of unchanged {@link InitialRecords}, stored as their numbers. It stands for a {@link Branch}, which is built
+ * when a write or a state transfer descends into it. Immutable.
+ */
+final class ComputedPartition {
+
+    /** Bounds the work of the first write to a partition. */
+    private static final int MOST_RECORDS = 128;
+
+    /** Belongs to no map, so that no map changes its nodes. */
+    private static final Object FROZEN = new Object();
+
+    final long hash;
+    final long sizeBytes;
+
+    private final InitialRecords records;
+    private final int[] numbers;
+    private final int depth;
+
+    private ComputedPartition(InitialRecords records, int[] numbers, int depth) {
+        this.records = records;
+        this.numbers = numbers;
+        this.depth = depth;
+        long hashes = 0;
+        long bytes = 0;
+        for (int number : numbers) {
+            String key = records.key(number);
+            Value value = records.value(number);
+            hashes += KeyValueWeight.INSTANCE.hash(key, value);
+            bytes += KeyValueWeight.INSTANCE.sizeBytes(key, value);
+        }
+        this.hash = hashes;
+        this.sizeBytes = bytes;
+    }
+
+    /** The root of a tree that behaves like one into which each record was put. */
+    static @Nullable Object tree(InitialRecords records) {
+        return node(records, entries(records, records.numbers().toArray()), 0);
+    }
+
+    int count() {
+        return numbers.length;
+    }
+
+    /** The value of a key whose path leads here, or null. */
+    @Nullable
+    Value get(String key) {
+        return records.valueOf(key);
+    }
+
+    Branch expand() {
+        return branch(records, entries(records, numbers), depth);
+    }
+
+    /** Each record as the hash of its key in the high half and its number in the low half. */
+    private static long[] entries(InitialRecords records, int[] numbers) {
+        long[] entries = new long[numbers.length];
+        Arrays.setAll(entries, i -> ((long) VersionedMap.spread(records.key(numbers[i])) << Integer.SIZE) | numbers[i]);
+        return entries;
+    }
+
+    private static int keyHash(long entry) {
+        return (int) (entry >> Integer.SIZE);
+    }
+
+    private static @Nullable Object node(InitialRecords records, long[] entries, int depth) {
+        if (haveOneHash(entries)) {
+            Leaf<Value> chain = null;
+            for (long entry : entries) {
+                chain = new Leaf<>(records.key((int) entry), records.value((int) entry), keyHash(entry), chain);
+            }
+            return chain;
+        }
+        if (entries.length > MOST_RECORDS) {
+            return branch(records, entries, depth);
+        }
+        int[] numbers = new int[entries.length];
+        Arrays.setAll(numbers, i -> (int) entries[i]);
+        return new ComputedPartition(records, numbers, depth);
+    }
+
+    private static boolean haveOneHash(long[] entries) {
+        for (long entry : entries) {
+            if (keyHash(entry) != keyHash(entries[0])) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private static Branch branch(InitialRecords records, long[] entries, int depth) {
+        int[] counts = new int[PartitionNode.WIDTH];
+        for (long entry : entries) {
+            counts[PartitionNode.slot(keyHash(entry), depth)]++;
+        }
+        long[][] bySlot = new long[PartitionNode.WIDTH][];
+        Arrays.setAll(bySlot, slot -> new long[counts[slot]]);
+        for (long entry : entries) {
+            int slot = PartitionNode.slot(keyHash(entry), depth);
+            bySlot[slot][--counts[slot]] = entry;
+        }
+        Branch branch = new Branch(FROZEN);
+        for (int slot = 0; slot < PartitionNode.WIDTH; slot++) {
+            Object child = node(records, bySlot[slot], depth + 1);
+            branch.set(slot, child);
+            branch.hash += PartitionNode.hash(child, KeyValueWeight.INSTANCE);
+            branch.sizeBytes += PartitionNode.sizeBytes(child, KeyValueWeight.INSTANCE);
+        }
+        return branch;
+    }
+}

@@ -1,0 +1,110 @@
+package dev.lockstep.protocol;
+
+import dev.lockstep.node.Internal;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records that a key-value store holds when a run begins. Record {@code n} has the key {@code "k" + n} and a value that no
+ * other record has. Records are computed on demand, so this object is small however many there are. Immutable.
+ */
+public final class InitialRecords {
+
+    /** An empty store. */
+    public static final InitialRecords NONE = new InitialRecords(0, 1, 0, 0);
+
+    // the record numbers are first, first + step, ... below end
+    private final int first;
+    private final int step;
+    private final int end;
+    private final int valueBytes;
+
+    private InitialRecords(int first, int step, int end, int valueBytes) {
+        this.first = first;
+        this.step = step;
+        this.end = end;
+        this.valueBytes = valueBytes;
+    }
+
+    /**
+     * The records 0 to {@code count - 1}.
+     *
+     * @param valueBytes size of each value, unless its text needs more
+     * @throws IllegalArgumentException if an argument is negative
+     */
+    public static InitialRecords of(int count, int valueBytes) {
+        if (count < 0 || valueBytes < 0) {
+            throw new IllegalArgumentException(
+                    "count=" + count + " and valueBytes=" + valueBytes + " must be at least 0");
+        }
+        return count == 0 ? NONE : new InitialRecords(0, 1, count, valueBytes);
+    }
+
+    /** The records of one group, when they are assigned to the groups round-robin. */
+    @Internal
+    public InitialRecords ofGroup(int group, int groups) {
+        return isEmpty() ? NONE : new InitialRecords(first + group * step, step * groups, end, valueBytes);
+    }
+
+    /** Whether there is no record. */
+    public boolean isEmpty() {
+        return first >= end;
+    }
+
+    /** Number of records. */
+    public int count() {
+        return isEmpty() ? 0 : (end - first - 1) / step + 1;
+    }
+
+    /** The numbers of the records, ascending. */
+    public IntStream numbers() {
+        return IntStream.range(0, count()).map(i -> first + i * step);
+    }
+
+    /** The key of a record. */
+    public String key(int number) {
+        return "k" + number;
+    }
+
+    /** The value of a record. */
+    public Value value(int number) {
+        String text = "r" + number + ";";
+        return new Value(text, Math.max(text.length(), valueBytes));
+    }
+
+    /** The initial value of a key, or null if it has none. */
+    public @Nullable Value valueOf(String key) {
+        int length = key.length();
+        if (isEmpty() || length < 2 || key.charAt(0) != 'k' || (length > 2 && key.charAt(1) == '0')) {
+            return null;
+        }
+        long number = 0;
+        for (int i = 1; i < length; i++) {
+            int digit = key.charAt(i) - '0';
+            number = 10 * number + digit;
+            if (digit < 0 || digit > 9 || number >= end) {
+                return null;
+            }
+        }
+        return number >= first && (number - first) % step == 0 ? value((int) number) : null;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object object) {
+        return object instanceof InitialRecords other
+                && first == other.first
+                && step == other.step
+                && end == other.end
+                && valueBytes == other.valueBytes;
+    }
+
+    @Override
+    public int hashCode() {
+        return ((first * 31 + step) * 31 + end) * 31 + valueBytes;
+    }
+
+    @Override
+    public String toString() {
+        return count() + " records of " + valueBytes + " bytes";
+    }
+}
