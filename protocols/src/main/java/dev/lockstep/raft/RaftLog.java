@@ -44,6 +44,10 @@ final class RaftLog {
         long base = snapshot == null ? 0 : snapshot.lastIndex();
         long baseTerm = snapshot == null ? 0 : snapshot.lastTerm();
         RaftLog log = new RaftLog(persistence, snapshot == null ? initial : snapshot.configuration(), base, baseTerm);
+        if (base < storage.firstPosition()) {
+            throw new IllegalStateException("the stored log begins after entry " + storage.firstPosition() + ", but "
+                    + (snapshot == null ? "there is no snapshot" : "the snapshot ends at entry " + base));
+        }
         if (!keepsWhatFollows(storage, base, baseTerm)) {
             replaceStored(storage, base);
         }

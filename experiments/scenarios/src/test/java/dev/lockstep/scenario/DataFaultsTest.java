@@ -72,6 +72,15 @@ class DataFaultsTest {
     }
 
     @Test
+    void aServerThatLostItsSnapshotSaysWhyItCannotStart() {
+        RunResult result = run(
+                "options.snapshots={everyEntries: 10, trailingEntries: 2, timesLastSnapshot: 0}",
+                "faults=[{corruptDisk: {node: 1, at: 3s, cell: snapshot, recovery: TRUNCATE}}]");
+
+        assertThat(result.violations().get(0).detail()).contains("but there is no snapshot", OUTSIDE);
+    }
+
+    @Test
     void aNodeThatRefusesToStartLosesNothingAndWaitsForTheHeal() {
         RunResult result =
                 run("faults=[{corruptDisk: {node: 1, at: 1s}}, {restart: {node: 1, at: 2s}}, {heal: {at: 3s}}]");
