@@ -12,13 +12,16 @@ import dev.lockstep.recording.SessionPlan;
 import dev.lockstep.report.Origin;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.store.DirectoryLock;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -53,6 +56,7 @@ public final class CommandSession {
     private final ReportOption report = new ReportOption();
     private CommandSpec command = CommandSpec.create();
 
+    private final Map<Path, DirectoryLock> outputLocks = new LinkedHashMap<>();
     private Recorder recorder = Recorder.none();
     private @Nullable String fingerprint;
 
@@ -163,6 +167,21 @@ public final class CommandSession {
     /** Reports an internal error and returns its exit code. */
     public int defect(Throwable failure) {
         return Failures.defect(failure, terminal);
+    }
+
+    /** Creates and locks the directory of {@code --out}, if the option was given. */
+    public void claimOutput(@Nullable Path directory) {
+        if (directory != null) {
+            outputLock(directory);
+        }
+    }
+
+    /** The lock of an output directory, which is acquired on first use and held until the command ends. */
+    public DirectoryLock outputLock(Path directory) {
+        return outputLocks.computeIfAbsent(directory, first -> {
+            OptionValues.createOutputDirectory(directory);
+            return DirectoryLock.acquire(directory, this::warn);
+        });
     }
 
     /** Adds a file to those of {@code --report}. */
@@ -297,13 +316,14 @@ public final class CommandSession {
     /** Records the exit code and returns it. After an internal error the session stays incomplete in the database. */
     int finish(int exitCode) {
         if (exitCode != ExitCode.DEFECT) {
-            recorder.ended(exitCode, fingerprint);
+            recorder.ended(StandardOutput.exitCode(exitCode, out()), fingerprint);
         }
         return exitCode;
     }
 
     /** Flushes all output, then lets an interrupted process exit. */
     void close() {
+        outputLocks.values().forEach(DirectoryLock::close);
         recorder.close();
         out().flush();
         err().flush();

@@ -74,18 +74,19 @@ public final class Lockstep {
         String noColor = Objects.requireNonNullElse(System.getenv("NO_COLOR"), "");
         boolean isInteractive = Terminal.isStandardOutputTerminal();
         boolean isColored = VerdictColors.areWanted(isInteractive, noColor);
-        OutputStream shown = isColored ? new VerdictColors(System.out) : System.out;
+        StandardOutput stdout = StandardOutput.ofProcess();
+        OutputStream shown = isColored ? new VerdictColors(stdout) : stdout;
         PrintStream out = new PrintStream(shown, false, StandardCharsets.UTF_8);
         PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
         Thread.setDefaultUncaughtExceptionHandler(new LostRuns(new Terminal(out, err)));
-        int exitCode = execute(args, new Terminal(out, err, isInteractive));
-        out.flush();
-        System.exit(exitCode);
+        Terminal terminal = new Terminal(out, err, isInteractive);
+        System.exit(StandardOutput.finish(execute(args, terminal), terminal, stdout::failure));
     }
 
     /** Runs a command, printing to these streams, and returns its exit code. */
     public static int execute(String[] args, PrintStream out, PrintStream err) {
-        return execute(args, new Terminal(out, err));
+        Terminal terminal = new Terminal(out, err);
+        return StandardOutput.finish(execute(args, terminal), terminal, () -> null);
     }
 
     static int execute(String[] args, Terminal terminal) {

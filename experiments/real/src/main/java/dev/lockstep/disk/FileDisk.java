@@ -4,6 +4,7 @@ import dev.lockstep.coding.ObjectCoder;
 import dev.lockstep.realtime.DiskWrite;
 import dev.lockstep.realtime.Disks.Disk;
 import dev.lockstep.realtime.MachineLimitException;
+import dev.lockstep.store.AtomicFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -167,11 +168,8 @@ final class FileDisk implements Disk {
     /** Or the new name of the file might not be durable. */
     private void syncFolder() throws IOException {
         Path folder = file.toAbsolutePath().getParent();
-        if (folder != null) {
-            try (FileChannel names = FileChannel.open(folder, StandardOpenOption.READ)) {
-                names.force(true);
-                fsyncs.incrementAndGet();
-            }
+        if (folder != null && AtomicFiles.syncDirectory(folder)) {
+            fsyncs.incrementAndGet();
         }
     }
 

@@ -1,13 +1,10 @@
 package dev.lockstep.disk;
 
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.realtime.Disks;
+import dev.lockstep.store.DirectoryLock;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
@@ -21,14 +18,14 @@ public final class FileDisks implements Disks {
 
     private final Path folder;
     private final FolderOwner owner;
-    private final FileChannel lock;
+    private final DirectoryLock lock;
     private final int earlierRuns;
     private final AtomicInteger threads = new AtomicInteger();
     private final ExecutorService writers =
             Executors.newCachedThreadPool(task -> new Thread(task, "lockstep-disk-" + threads.incrementAndGet()));
     private final List<FileDisk> disks = new ArrayList<>();
 
-    private FileDisks(Path folder, FolderOwner owner, FileChannel lock) {
+    private FileDisks(Path folder, FolderOwner owner, DirectoryLock lock) {
         this.lock = lock;
         this.folder = folder;
         this.owner = owner;
@@ -45,31 +42,24 @@ public final class FileDisks implements Disks {
      *     be taken for those of that run, or is in use
      */
     public static FileDisks in(Path folder, String owner, long seed) {
+        DirectoryLock lock = lock(folder);
         try {
-            Files.createDirectories(folder);
-            FileChannel lock =
-                    FileChannel.open(folder.resolve("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
-            try {
-                if (!take(lock)) {
-                    throw new IllegalArgumentException(
-                            folder + " is in use by another run: wait for it to finish or use another directory");
-                }
-                return new FileDisks(folder, new FolderOwner(folder, owner, seed), lock);
-            } catch (IOException | RuntimeException e) {
-                lock.close();
-                throw e;
-            }
+            return new FileDisks(folder, new FolderOwner(folder, owner, seed), lock);
         } catch (IOException e) {
+            lock.close();
             throw new IllegalArgumentException("cannot write to " + folder + ": " + e, e);
+        } catch (RuntimeException e) {
+            lock.close();
+            throw e;
         }
     }
 
-    /** Two runs would replace each other's files. The system lets go when a process ends, however it does. */
-    private static boolean take(FileChannel lock) throws IOException {
+    /** Storage has its own lock file, so that a run can save its results in the same directory. */
+    private static DirectoryLock lock(Path folder) {
         try {
-            return lock.tryLock() != null;
-        } catch (OverlappingFileLockException heldInThisProcess) {
-            return false;
+            return DirectoryLock.acquire(folder, "lock");
+        } catch (InvalidInputException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
         }
     }
 
@@ -101,8 +91,6 @@ public final class FileDisks implements Disks {
         try (lock) {
             disks.forEach(FileDisk::close);
             writers.shutdown();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 

@@ -37,8 +37,12 @@ public final class MeasuredParts {
         }
         String file = find(file(name), document);
         try {
-            JsonNode part =
-                    LockstepMapper.yaml().readTree(TextFiles.read("file", file)).path(field);
+            JsonNode tree = LockstepMapper.yaml().readTree(TextFiles.read("file", file));
+            // users may add one kind of measurement to a file of the other kind
+            boolean isPauses = tree.path("format").asText().equals(FormatHeader.PAUSES.name());
+            JsonNode part = (isPauses ? FormatHeader.PAUSES : FormatHeader.COSTS)
+                    .removeFrom(file, tree)
+                    .path(field);
             if (!part.isObject()) {
                 throw new InvalidInputException(file + " has no " + field);
             }

@@ -3,6 +3,7 @@ package dev.lockstep.store;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.scenario.FormatHeader;
 import java.nio.file.Path;
 
 /**
@@ -57,20 +58,6 @@ public record FileFormat(String name, int version) {
     }
 
     private void requireKnown(String place, JsonNode tree) {
-        String found = tree.path("format").asText();
-        if (!found.equals(name)) {
-            throw new InvalidInputException(place + " must be a " + name + ", but "
-                    + (found.isEmpty() ? "declares no format" : "is a " + found));
-        }
-        int foundVersion = tree.path("formatVersion").asInt();
-        if (foundVersion > version) {
-            throw new InvalidInputException(place + " has formatVersion=" + foundVersion + ", written by lockstep "
-                    + tree.path("lockstepVersion").asText() + "; this release, " + LockstepVersion.current()
-                    + ", supports versions up to " + version);
-        }
-        if (tree.path("formatVersion").isInt() && foundVersion < 1) {
-            throw new InvalidInputException(
-                    place + " is a corrupted " + name + ": formatVersion=" + foundVersion + " must be at least 1");
-        }
+        new FormatHeader(name, version).require(place, tree, "this release, " + LockstepVersion.current() + ",");
     }
 }

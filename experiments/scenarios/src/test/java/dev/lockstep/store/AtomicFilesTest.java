@@ -40,13 +40,19 @@ class AtomicFilesTest {
     }
 
     @Test
-    void whatAKilledProcessLeftBehindIsWrittenOver() throws IOException {
+    void overlappingWritesOfOneFileDoNotShareATemporaryFile() throws IOException {
         Path file = folder.resolve("run.json");
-        long pid = ProcessHandle.current().pid();
-        Files.writeString(folder.resolve(".run.json." + pid + ".tmp"), "a longer text, cut of");
-        AtomicFiles.write(file, "whole");
-        assertThat(file).hasContent("whole");
+        AtomicFiles.write(file, channel -> {
+            channel.write(ByteBuffer.wrap(new byte[] {'a'}));
+            AtomicFiles.write(file, "a longer text");
+        });
+        assertThat(file).hasContent("a");
         assertThat(names()).containsExactly("run.json");
+    }
+
+    @Test
+    void aDirectoryThatCannotBeOpenedIsNotSyncedAndIsNoError() throws IOException {
+        assertThat(AtomicFiles.syncDirectory(folder.resolve("absent"))).isFalse();
     }
 
     @Test

@@ -116,7 +116,7 @@ public final class ExploreCommand extends Subcommand {
     @Override
     protected int execute() {
         HuntPlan plan = plan();
-        OptionValues.createOutputDirectory(out);
+        session.claimOutput(out);
         HuntKeeper keeper = new HuntKeeper(plan, out);
         PrintStream messages = session.messages();
         messages.println("explore   scenario " + plan.scenario().name() + "   strategy "

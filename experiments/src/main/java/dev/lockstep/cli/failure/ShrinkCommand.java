@@ -71,6 +71,7 @@ public final class ShrinkCommand extends Subcommand {
             throw new InvalidInputException("file=" + file
                     + " must record a failed check, but records a test assertion, which only that test can evaluate");
         }
+        session.claimOutput(out);
         Path folder = out != null ? out : Objects.requireNonNullElse(file.getParent(), Path.of(""));
         return new ShrinkSession(session, limits, session.isJson()).shrink(file, capsule, folder);
     }

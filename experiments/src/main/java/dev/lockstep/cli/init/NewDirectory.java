@@ -1,6 +1,7 @@
 package dev.lockstep.cli.init;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.store.DirectoryLock;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
@@ -48,6 +49,7 @@ final class NewDirectory {
     private static void requireEmpty(Path directory) throws IOException {
         try (Stream<Path> entries = Files.list(directory)) {
             List<String> names = entries.map(entry -> entry.getFileName().toString())
+                    .filter(name -> !name.equals(DirectoryLock.FILE))
                     .sorted()
                     .toList();
             if (!names.isEmpty()) {

@@ -13,12 +13,14 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.report.CalibrationReport;
+import dev.lockstep.scenario.FormatHeader;
 import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.MeasuredParts;
 import dev.lockstep.scenario.RunFailedException;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.AtomicFiles;
+import dev.lockstep.store.LockstepVersion;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -102,7 +104,9 @@ public final class CalibrateCommand extends Subcommand {
             throw RealSession.explained(e);
         }
         session.print(() -> calibration, out -> out.println(CalibrationReport.of(calibration) + "\n"));
-        AtomicFiles.write(file, LockstepMapper.yaml().write(calibration));
+        AtomicFiles.write(
+                file,
+                LockstepMapper.yaml().write(FormatHeader.COSTS.prependTo(calibration, LockstepVersion.current())));
         PrintStream messages = session.messages();
         messages.println("model        " + file + "; use it in a scenario with 'costs: " + model + "'");
         if (calibration.isDisturbed()) {

@@ -3,7 +3,6 @@ package dev.lockstep.cli.run;
 import com.google.common.base.Throwables;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
@@ -16,6 +15,7 @@ import dev.lockstep.realtime.MachineLimitException;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.report.ResourceLines;
 import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.FormatHeader;
 import dev.lockstep.scenario.Instruments;
 import dev.lockstep.scenario.Prediction;
 import dev.lockstep.scenario.ProgressListener;
@@ -25,6 +25,7 @@ import dev.lockstep.scenario.RunFailedException;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.WarmUp;
 import dev.lockstep.store.AtomicFiles;
+import dev.lockstep.store.LockstepVersion;
 import dev.lockstep.threshold.Thresholds;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -84,7 +85,7 @@ final class RealSession {
         bounds = Thresholds.parse(options.thresholds.texts(), MetricRegistry.of(onThreads));
         unmeasured = options.times.unmeasured(onThreads);
         instruments = options.watch.instruments();
-        OptionValues.createOutputDirectory(options.out);
+        session.claimOutput(options.out);
         try {
             run = new RealRun(
                     onThreads, seed, options.machinery.forRun(onThreads, seed, session.err()), unmeasured, instruments);
@@ -212,18 +213,26 @@ final class RealSession {
         });
         Path out = options.out;
         if (out != null) {
-            AtomicFiles.write(out.resolve("run.json"), LockstepMapper.json().write(renderer.json(comparison)));
+            String version = LockstepVersion.current();
+            AtomicFiles.write(
+                    out.resolve("run.json"),
+                    LockstepMapper.json().write(FormatHeader.REAL.prependTo(renderer.json(comparison), version)));
             AtomicFiles.write(
                     out.resolve("resources.csv"),
                     String.join("\n", ResourceLines.of(comparison.real().samples())) + "\n");
             AtomicFiles.write(
                     out.resolve("pauses.yaml"),
                     run.pauses()
-                            .map(pauses -> LockstepMapper.yaml().write(Map.of("pauses", pauses)))
-                            .orElse("pauses: null # none was recorded\n"));
+                            .map(pauses -> pausesText(Map.of("pauses", pauses)))
+                            .orElseGet(() ->
+                                    pausesText(Map.of()).stripTrailing() + "\npauses: null # none was recorded\n"));
         }
         session.writeReport(command -> renderer.page(simulated, comparison, bounds, command));
         options.watch.write(onThreads.name(), instruments, session.messages());
+    }
+
+    private static String pausesText(Map<String, ?> fields) {
+        return LockstepMapper.yaml().write(FormatHeader.PAUSES.prependTo(fields, LockstepVersion.current()));
     }
 
     private int exitCode(Comparison comparison) {

@@ -106,7 +106,7 @@ public final class RunCommand extends Subcommand {
         }
         Thresholds bounds = Thresholds.parse(thresholds.texts(), MetricRegistry.of(changed));
         picture.requireRoom();
-        OptionValues.createOutputDirectory(out);
+        session.claimOutput(out);
         RunKeeper keeper =
                 new RunKeeper(out, session.startRecording(changed.name(), count), assignments, session.err());
         TerminalSession experiment =

@@ -3,7 +3,6 @@ package dev.lockstep.cli.study;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
-import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.ScenarioSource;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
@@ -154,7 +153,7 @@ public final class CompareCommand extends Subcommand {
         SweepMeasures.requireShared(measures, execution.plan().cells());
         if (out != null) {
             SweepFolder.requireFree(out);
-            OptionValues.createOutputDirectory(out);
+            session.claimOutput(out);
         }
 
         ComparisonOutput output = new ComparisonOutput(execution, measures, size);

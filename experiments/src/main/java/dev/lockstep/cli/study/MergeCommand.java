@@ -1,7 +1,6 @@
 package dev.lockstep.cli.study;
 
 import dev.lockstep.cli.CommandSession.SharedOption;
-import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.ThresholdOption;
@@ -68,7 +67,7 @@ public final class MergeCommand extends Subcommand {
             }
             Thresholds bounds =
                     Thresholds.parse(thresholds.texts(), execution.plan().metrics());
-            OptionValues.createOutputDirectory(out);
+            session.claimOutput(out);
             return new SweepSession(session, execution, new GridOutput(execution, measures), bounds, out)
                     .run(execution.plan().name());
         }

@@ -149,6 +149,7 @@ final class ScorecardOptions {
     static int run(ScorecardPlan plan, int workers, @Nullable Path out, CommandSession session) {
         Path directory = out == null ? DEFAULT_DIRECTORY : out;
         boolean needsPage = out != null || (session.reportFiles().isEmpty() && !session.isJson());
+        session.claimOutput(out);
         if (needsPage) {
             OptionValues.createOutputDirectory(directory);
             session.addReport(directory.resolve("scorecard.html"));

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cli.AddedProtocols;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession.SharedOption;
-import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.ScenarioSource;
 import dev.lockstep.cli.ShrinkSession;
 import dev.lockstep.cli.Subcommand;
@@ -140,7 +139,7 @@ public final class SweepCommand extends Subcommand {
     @Override
     protected int execute() {
         SweepExecution here = prepare();
-        OptionValues.createOutputDirectory(out);
+        session.claimOutput(out);
         try (RunPlace elsewhere =
                 master == null ? null : RunPlaces.of(master).open(master, AddedProtocols.filesInUse())) {
             return run(elsewhere == null ? here : here.on(elsewhere));

@@ -101,9 +101,7 @@ final class SweepSession {
             if (folder == null) {
                 return run(run -> follow(run, recorder, progress), progress);
             }
-            try (SweepFolder files = isResumed
-                    ? SweepFolder.resume(folder, execution.plan())
-                    : SweepFolder.create(folder, execution.plan())) {
+            try (SweepFolder files = SweepFolder.open(session.outputLock(folder), execution.plan(), isResumed)) {
                 if (isResumed) {
                     execution.goingOnFrom(files.kept());
                     session.status("resumed      after " + files.kept().count() + " runs saved in " + folder);

@@ -1,10 +1,12 @@
 package dev.lockstep.calibration;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.TextFiles;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.scenario.Disk;
+import dev.lockstep.scenario.FormatHeader;
 import dev.lockstep.scenario.MeasuredParts;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.SharedProcess;
@@ -41,7 +43,9 @@ public record Calibration(
         String file = MeasuredParts.file(name);
         String text = TextFiles.read("costs", file);
         try {
-            return LockstepMapper.yaml().read(text, Calibration.class);
+            JsonNode tree = FormatHeader.COSTS.removeFrom(
+                    "the file", LockstepMapper.yaml().readTree(text));
+            return LockstepMapper.yaml().bind(tree, Calibration.class);
         } catch (InvalidInputException e) {
             throw new InvalidInputException(file + ": " + e.getMessage(), e);
         }

@@ -49,6 +49,15 @@ final class RowFile implements AutoCloseable {
         }
     }
 
+    /** Makes the lines of a file durable. */
+    static void sync(Path file) {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
+            channel.force(false);
+        } catch (IOException e) {
+            throw failed(file, e);
+        }
+    }
+
     /** Writes a line with its end. */
     static void writeFully(FileChannel channel, String line) throws IOException {
         ByteBuffer bytes = ByteBuffer.wrap((line + "\n").getBytes(StandardCharsets.UTF_8));

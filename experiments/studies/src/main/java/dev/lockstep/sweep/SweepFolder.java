@@ -5,6 +5,7 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.store.AtomicFiles;
+import dev.lockstep.store.DirectoryLock;
 import dev.lockstep.store.LockstepVersion;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -13,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a sweep in a folder. All files but {@code timing.csv} have the same bytes whenever and with however many workers
@@ -59,6 +61,9 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
     private final int timingKept;
     private int rows;
 
+    /** Null if the caller holds the lock. */
+    private @Nullable DirectoryLock ownLock;
+
     private SweepFolder(Path folder, SweepPlan plan) {
         this.folder = folder;
 
@@ -96,23 +101,40 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
     }
 
     /**
-     * Begins a sweep in a folder that is there.
+     * Begins a sweep in a directory, which stays locked until {@link #close}.
      *
-     * @throws InvalidInputException if the folder has another sweep, or cannot be written to
+     * @throws InvalidInputException if the folder has another sweep, is in use, or cannot be written to
      */
     public static SweepFolder create(Path folder, SweepPlan plan) {
-        requireFree(folder);
-        return new SweepFolder(folder, plan);
+        return lockAndOpen(folder, plan, false);
     }
 
     /**
      * Goes on with the sweep in a folder, whatever has ended it, or begins one if there is none.
      *
-     * @throws InvalidInputException if the folder has another sweep, with what has changed
+     * @throws InvalidInputException if the folder is in use, or has another sweep, with what has changed
      */
     public static SweepFolder resume(Path folder, SweepPlan plan) {
-        requireSame(folder, plan);
-        return new SweepFolder(folder, plan);
+        return lockAndOpen(folder, plan, true);
+    }
+
+    private static SweepFolder lockAndOpen(Path folder, SweepPlan plan, boolean isResumed) {
+        DirectoryLock lock = DirectoryLock.acquire(folder);
+        try {
+            SweepFolder files = open(lock, plan, isResumed);
+            files.ownLock = lock;
+            return files;
+        } catch (RuntimeException e) {
+            lock.close();
+            throw e;
+        }
+    }
+
+    /** Begins or resumes a sweep in a directory that the caller has locked and will release. */
+    @Internal
+    public static SweepFolder open(DirectoryLock lock, SweepPlan plan, boolean isResumed) {
+        Path folder = lock.directory();
+        return new SweepFolder(isResumed ? requireSame(folder, plan) : requireFree(folder), plan);
     }
 
     /**
@@ -216,17 +238,25 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
     public void finish(SweepResult result, CellColumns more) {
         List<String> lines = CellRows.of(result, more);
         AtomicFiles.write(folder.resolve(CELLS_CSV), String.join("\n", lines) + "\n");
+        // after a power failure, a sweep that is marked complete must have all its rows
+        List.of(RUNS_JSONL, RUNS_CSV, TIMING_CSV).forEach(name -> RowFile.sync(folder.resolve(name)));
         ahead.finish(result.isComplete());
         writePlan(result.isComplete());
     }
 
     @Override
     public void close() {
-        objects.close();
-        runs.close();
-        timing.close();
-        ahead.close();
-        kept.close();
+        try {
+            objects.close();
+            runs.close();
+            timing.close();
+            ahead.close();
+            kept.close();
+        } finally {
+            if (ownLock != null) {
+                ownLock.close();
+            }
+        }
     }
 
     private void writePlan(boolean isComplete) {

@@ -1,0 +1,95 @@
+package dev.lockstep.cli;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.ByteBuffer;
+import java.nio.channels.Pipe;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Standard output that reports failed writes, which {@link System#out} hides. A closed pipe is not a failure: its reader, such
+ * as {@code head}, has what it needs.
+ */
+final class StandardOutput extends OutputStream {
+
+    private final OutputStream target;
+    private boolean isPipeClosed;
+    private volatile @Nullable IOException failure;
+
+    StandardOutput(OutputStream target) {
+        this.target = target;
+    }
+
+    /** The standard output of this process. */
+    static StandardOutput ofProcess() {
+        return new StandardOutput(new FileOutputStream(FileDescriptor.out));
+    }
+
+    @Override
+    public void write(int value) throws IOException {
+        write(new byte[] {(byte) value}, 0, 1);
+    }
+
+    @Override
+    public synchronized void write(byte[] bytes, int offset, int length) throws IOException {
+        if (isPipeClosed) {
+            return;
+        }
+        try {
+            target.write(bytes, offset, length);
+        } catch (IOException e) {
+            isPipeClosed = isClosedPipe(e);
+            if (!isPipeClosed) {
+                failure = e;
+                throw e;
+            }
+        }
+    }
+
+    /** Why a write failed; null if none has. */
+    @Nullable
+    IOException failure() {
+        return failure;
+    }
+
+    /** The exit code of a command, given that it printed its result to {@code out}. */
+    static int exitCode(int exitCode, PrintStream out) {
+        boolean hasVerdict = exitCode == ExitCode.HELD || exitCode == ExitCode.FAILED;
+        return hasVerdict && out.checkError() ? ExitCode.BAD_INPUT : exitCode;
+    }
+
+    /** Flushes the output of a finished command, reports if any of it was lost, and returns the final exit code. */
+    static int finish(int exitCode, Terminal terminal, Supplier<@Nullable IOException> failure) {
+        if (terminal.out().checkError()) {
+            IOException cause = failure.get();
+            terminal.err()
+                    .println("lockstep: standard output cannot be written"
+                            + (cause == null ? "" : ": " + cause.getMessage()));
+        }
+        return exitCode(exitCode, terminal.out());
+    }
+
+    private static boolean isClosedPipe(IOException e) {
+        String message = String.valueOf(e.getMessage());
+        // Windows: "The pipe is being closed" or "The pipe has been ended"
+        return message.contains("pipe") || message.equals(closedPipeMessage());
+    }
+
+    /** Java reports EPIPE only as text in the user's language, so this provokes one for comparison. */
+    private static @Nullable String closedPipeMessage() {
+        try {
+            Pipe pipe = Pipe.open();
+            try (Pipe.SinkChannel sink = pipe.sink()) {
+                pipe.source().close();
+                sink.write(ByteBuffer.allocate(1));
+            }
+            return null;
+        } catch (IOException e) {
+            return e.getMessage();
+        }
+    }
+}
