@@ -1,6 +1,7 @@
 package dev.lockstep.history;
 
 import dev.lockstep.data.InvalidInputException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -8,6 +9,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.ResultSetMetaData;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
@@ -18,8 +20,11 @@ import org.jspecify.annotations.Nullable;
 /** A connection to the file of a store, with SQL exceptions turned into those of input that cannot be used. */
 final class Database implements AutoCloseable {
 
+    private static final String CATALOG = "history";
+
     private final Path file;
     private final Connection connection;
+    private @Nullable WorkingCopy copy;
 
     private Database(Path file, Connection connection) {
         this.file = file;
@@ -49,13 +54,14 @@ final class Database implements AutoCloseable {
 
     /** What adds rows to a table of the store fast, in the transaction that has begun. */
     DuckDBAppender appender(String table) throws SQLException {
-        return connection.unwrap(DuckDBConnection.class).createAppender("stored", table);
+        return connection.unwrap(DuckDBConnection.class).createAppender(CATALOG, "stored", table);
     }
 
     /** Executes a statement. */
     void execute(String sql, @Nullable Object... values) {
         try (PreparedStatement statement = prepare(sql, values)) {
             statement.execute();
+            saveCopy();
         } catch (SQLException e) {
             throw failed(e);
         }
@@ -110,6 +116,7 @@ final class Database implements AutoCloseable {
             work.run();
             connection.commit();
             connection.setAutoCommit(true);
+            saveCopy();
         } catch (SQLException e) {
             rollBack(e);
             throw failed(e);
@@ -139,6 +146,35 @@ final class Database implements AutoCloseable {
             connection.close();
         } catch (SQLException e) {
             throw failed(e);
+        } finally {
+            if (copy != null) {
+                copy.close();
+            }
+        }
+    }
+
+    /** Saves after every commit, because callers then delete the spool files that it imported. */
+    private void saveCopy() throws SQLException {
+        WorkingCopy changed = copy;
+        if (changed != null && connection.getAutoCommit()) {
+            try (Statement statement = connection.createStatement()) {
+                statement.execute("CHECKPOINT");
+            }
+            changed.save();
+        }
+    }
+
+    /** Attaches the file under a fixed name. DuckDB would derive one from the file, and it could clash with a schema. */
+    private void attach(boolean isReadOnly) throws SQLException, IOException {
+        if (!isReadOnly && !DuckDbPaths.supportsLog(file)) {
+            copy = WorkingCopy.of(file);
+        }
+        Path attached = copy == null ? file : copy.file();
+        try (Statement statement = connection.createStatement()) {
+            statement.execute("SET temp_directory = " + DuckDbPaths.literal(Path.of(attached + ".tmp")));
+            statement.execute("ATTACH " + DuckDbPaths.literal(attached) + " AS " + CATALOG + " (TYPE duckdb"
+                    + (isReadOnly ? ", READ_ONLY)" : ")"));
+            statement.execute("USE " + CATALOG);
         }
     }
 
@@ -150,13 +186,16 @@ final class Database implements AutoCloseable {
         properties.setProperty("storage_compatibility_version", "v1.2.0");
         properties.setProperty("autoinstall_known_extensions", "false");
         properties.setProperty("autoload_known_extensions", "false");
-        if (isReadOnly) {
-            properties.setProperty("access_mode", "READ_ONLY");
-        }
         try {
-            Connection connection = DriverManager.getConnection("jdbc:duckdb:" + file.toAbsolutePath(), properties);
-            return new Database(file, connection);
-        } catch (SQLException e) {
+            Database database = new Database(file, DriverManager.getConnection("jdbc:duckdb:", properties));
+            try {
+                database.attach(isReadOnly);
+                return database;
+            } catch (SQLException | IOException e) {
+                database.close();
+                throw e;
+            }
+        } catch (SQLException | IOException e) {
             throw new InvalidInputException("history=" + file + " cannot be opened: " + reason(e), e);
         }
     }
@@ -179,7 +218,7 @@ final class Database implements AutoCloseable {
     }
 
     /** What DuckDB says, without the excerpt of the statement. */
-    private static String reason(SQLException e) {
+    private static String reason(Exception e) {
         return String.valueOf(e.getMessage()).split("\\R\\R", 2)[0].replaceAll("\\R", " ");
     }
 

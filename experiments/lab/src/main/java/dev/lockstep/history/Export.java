@@ -47,8 +47,7 @@ final class Export {
                 Path parquet = Files.createTempFile("lockstep-export", ".parquet");
                 try {
                     database.execute(
-                            "COPY (" + wide(true) + ") TO '"
-                                    + parquet.toString().replace("'", "''") + "' (FORMAT parquet)",
+                            "COPY (" + wide(true) + ") TO " + DuckDbPaths.literal(parquet) + " (FORMAT parquet)",
                             condition.values());
                     Files.copy(parquet, Channels.newOutputStream(channel));
                 } finally {

@@ -3,9 +3,11 @@ package dev.lockstep.history;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.store.AtomicFiles;
+import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -29,13 +31,30 @@ public final class ParquetFile {
      * @throws InvalidInputException if it cannot be written, or a value is not of its type
      */
     public static void write(Path csv, Function<String, String> types, Path parquet) {
+        if (!DuckDbPaths.needsGlob(csv)) {
+            convert(csv, types, parquet);
+            return;
+        }
+        try {
+            Path copy = Files.createTempFile("lockstep-sweep", ".csv");
+            try {
+                convert(Files.copy(csv, copy, StandardCopyOption.REPLACE_EXISTING), types, parquet);
+            } finally {
+                Files.deleteIfExists(copy);
+            }
+        } catch (IOException e) {
+            throw new InvalidInputException("file=" + parquet + " cannot be written: " + e.getMessage(), e);
+        }
+    }
+
+    private static void convert(Path csv, Function<String, String> types, Path parquet) {
         Properties properties = new Properties();
         // several threads would mix up the groups of rows
         properties.setProperty("threads", "1");
         properties.setProperty("autoinstall_known_extensions", "false");
         properties.setProperty("autoload_known_extensions", "false");
-        String rows = "read_csv(" + text(csv) + ", header = true, all_varchar = true, delim = ',', quote = '\"',"
-                + " escape = '\"', nullstr = '')";
+        String rows = "read_csv(" + DuckDbPaths.source(csv)
+                + ", header = true, all_varchar = true, delim = ',', quote = '\"'," + " escape = '\"', nullstr = '')";
         AtomicFiles.write(parquet, channel -> {
             Path written = Files.createTempFile("lockstep-sweep", ".parquet");
             try (Connection connection = DriverManager.getConnection("jdbc:duckdb:", properties);
@@ -49,7 +68,7 @@ public final class ParquetFile {
                     }
                 }
                 statement.execute("COPY (SELECT " + String.join(", ", columns) + " FROM " + rows + ") TO "
-                        + text(written) + " (FORMAT parquet)");
+                        + DuckDbPaths.literal(written) + " (FORMAT parquet)");
                 Files.copy(written, Channels.newOutputStream(channel));
             } catch (SQLException e) {
                 throw new InvalidInputException("file=" + parquet + " cannot be written: " + e.getMessage(), e);
@@ -57,9 +76,5 @@ public final class ParquetFile {
                 Files.delete(written);
             }
         });
-    }
-
-    private static String text(Path file) {
-        return "'" + file.toAbsolutePath().toString().replace("'", "''") + "'";
     }
 }

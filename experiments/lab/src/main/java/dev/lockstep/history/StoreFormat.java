@@ -2,6 +2,7 @@ package dev.lockstep.history;
 
 import com.google.common.io.Resources;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.LockstepVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -42,6 +43,7 @@ final class StoreFormat {
                 });
             }
             Files.move(unfinished, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            AtomicFiles.syncDirectory(file.toAbsolutePath().resolveSibling("."));
         } catch (IOException e) {
             throw new InvalidInputException("history=" + file + " cannot be created: " + e, e);
         }
