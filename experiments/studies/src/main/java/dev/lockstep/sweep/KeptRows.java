@@ -36,10 +36,15 @@ final class KeptRows implements KeptRuns {
      * @throws InvalidInputException if the folder cannot be read
      */
     KeptRows(Path folder, SweepPlan plan, int count) {
+        this(folder, plan, count, new KnownHashes(null));
+    }
+
+    /** Begins to read one of several shards, which share what is known about their hashes. */
+    KeptRows(Path folder, SweepPlan plan, int count, KnownHashes known) {
         this.folder = folder;
         this.plan = plan;
         this.text = new RunText(
-                plan, StoredSweep.read(folder).scenario().path("description").asText());
+                plan, StoredSweep.read(folder).scenario().path("description").asText(), known);
         this.count = count;
         Path timing = folder.resolve(SweepFolder.TIMING_CSV);
         try {

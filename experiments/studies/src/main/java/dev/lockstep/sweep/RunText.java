@@ -10,12 +10,11 @@ import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.store.LockstepVersion;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,14 +32,14 @@ final class RunText {
     private final SweepPlan plan;
     private final String storedDescription;
 
-    /** Pairs of a cell and a stored hash that differs from its current one, but was shown to mean the same scenario. */
-    private final Set<List<Object>> verified = ConcurrentHashMap.newKeySet();
+    private final KnownHashes known;
 
     RunText(SweepPlan plan) {
-        this(plan, "");
+        this(plan, "", new KnownHashes(null));
     }
 
-    RunText(SweepPlan plan, String storedDescription) {
+    RunText(SweepPlan plan, String storedDescription, KnownHashes known) {
+        this.known = known;
         this.plan = plan;
         this.storedDescription = storedDescription;
     }
@@ -125,23 +124,29 @@ final class RunText {
         // rows of earlier releases have no list of checks
         result.withArrayProperty("checks");
         RunResult ended = LockstepMapper.json().bind(result, RunResult.class);
-        if (ended.seed() != plan.seedOf(index)
-                || !isSameScenario(index, ended, object.path("scenarioHash").asText())) {
+        if (ended.seed() != plan.seedOf(index) || !isSameScenario(index, ended, object)) {
             throw new InvalidInputException("run " + index + " must be " + cell.text() + " with seed "
-                    + plan.seedOf(index) + ", but was recorded with another scenario or seed");
+                    + plan.seedOf(index) + ", but was recorded with another scenario or seed" + otherRelease(object));
         }
         FaultPlan faults = LockstepMapper.json().bind(object.get("faults"), FaultPlan.class);
         return new SweepRun(index, cell, ended, faults, capsule, worker);
+    }
+
+    private static String otherRelease(JsonNode row) {
+        String version = row.path("lockstepVersion").asText();
+        return version.isEmpty() || version.equals(LockstepVersion.current())
+                ? ""
+                : ", or lockstep " + version + " simulated it differently: use one release for all runs of a sweep";
     }
 
     /**
      * The hash covers the description and every field, so it also changes when the scenario does not. Unless the stored description
      * explains the difference, one run of the cell is repeated and must have the stored fingerprint and verdict.
      */
-    private boolean isSameScenario(int index, RunResult stored, String hash) {
+    private boolean isSameScenario(int index, RunResult stored, JsonNode row) {
         Cell cell = plan.cellOf(index);
-        List<Object> key = List.of(cell.index(), hash);
-        if (hash.equals(cell.scenarioHash()) || verified.contains(key)) {
+        String hash = row.path("scenarioHash").asText();
+        if (hash.equals(cell.scenarioHash()) || known.covers(cell, row)) {
             return true;
         }
         Cell asStored = Cell.of(
@@ -149,9 +154,10 @@ final class RunText {
                 cell.parameters(),
                 cell.scenario().toBuilder().description(storedDescription).build());
         if (hash.equals(asStored.scenarioHash()) || reproduces(index, stored)) {
-            verified.add(key);
+            known.add(cell, hash);
+            return true;
         }
-        return verified.contains(key);
+        return false;
     }
 
     private boolean reproduces(int index, RunResult stored) {

@@ -3,6 +3,7 @@ package dev.lockstep.sweep;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
+import dev.lockstep.store.LockstepVersion;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,11 +21,11 @@ public final class ShardedSweep implements KeptRuns {
 
     private int lastShard;
 
-    private ShardedSweep(SweepPlan plan, Map<Shard, Path> folders) {
+    private ShardedSweep(SweepPlan plan, Map<Shard, Path> folders, KnownHashes known) {
         this.plan = plan;
         folders.forEach((shard, folder) -> {
             SweepPlan part = plan.part(shard);
-            shards.add(new KeptRows(folder, part, part.runs()));
+            shards.add(new KeptRows(folder, part, part.runs(), known));
         });
     }
 
@@ -51,7 +52,25 @@ public final class ShardedSweep implements KeptRuns {
         if (!problems.isEmpty()) {
             throw new InvalidSweepException(problems);
         }
-        return new ShardedSweep(sweeps.values().iterator().next().wholePlan(), byNumber);
+        StoredSweep first = sweeps.values().iterator().next();
+        SweepPlan plan = first.wholePlan();
+        String version = first.lockstepVersion();
+        if (sweeps.values().stream().allMatch(sweep -> sweep.lockstepVersion().equals(version))) {
+            return new ShardedSweep(
+                    plan, byNumber, new KnownHashes(version.equals(LockstepVersion.current()) ? null : version));
+        }
+        return new ShardedSweep(plan, byNumber, verifyMixed(plan, byNumber));
+    }
+
+    /** Shards of different releases must agree with this one. They are read once in advance, so that a mismatch writes nothing. */
+    private static KnownHashes verifyMixed(SweepPlan plan, Map<Shard, Path> folders) {
+        KnownHashes known = new KnownHashes(null);
+        try (ShardedSweep trial = new ShardedSweep(plan, folders, known)) {
+            for (int index = 0; index < trial.count(); index++) {
+                trial.next(index);
+            }
+        }
+        return known;
     }
 
     /** The sweep in one piece, of which all runs have ended. */
@@ -113,7 +132,7 @@ public final class ShardedSweep implements KeptRuns {
                 List<String> changes = PlanChanges.between(common(firstSweep), common(sweep));
                 if (!changes.isEmpty()) {
                     problems.add("directory=" + folder + " must contain a shard of the same sweep as " + first
-                            + ", but differs: " + String.join("; ", changes));
+                            + ", but differs: " + String.join("; ", changes) + releases(sweep, firstSweep));
                 } else if (shard.count() != count) {
                     problems.add("directory=" + folder + " must contain one of " + count + " shards, like " + first
                             + ", but contains shard " + shard.text());
@@ -137,8 +156,18 @@ public final class ShardedSweep implements KeptRuns {
 
         private void requireComplete(Path folder, StoredSweep sweep, Shard shard) {
             if (!sweep.complete()) {
-                problems.add("shard " + shard.text() + " in " + folder + " must be complete: finish it with --resume");
+                problems.add("shard " + shard.text() + " in " + folder + " must be complete: finish it with --resume"
+                        + (sweep.lockstepVersion().equals(LockstepVersion.current())
+                                ? ""
+                                : ", using lockstep " + sweep.lockstepVersion() + ", which started it"));
             }
+        }
+
+        private static String releases(StoredSweep sweep, StoredSweep first) {
+            return sweep.lockstepVersion().equals(first.lockstepVersion())
+                    ? ""
+                    : " (written by lockstep " + sweep.lockstepVersion() + " and " + first.lockstepVersion()
+                            + ": use one release for all shards)";
         }
 
         private static Shard shard(StoredSweep sweep) {

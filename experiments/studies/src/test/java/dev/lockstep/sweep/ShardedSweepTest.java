@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.store.LockstepVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,6 +85,43 @@ class ShardedSweepTest {
         assertThatThrownBy(() -> Shard.parse(text))
                 .isInstanceOf(InvalidInputException.class)
                 .hasMessageStartingWith("--shard " + text + " must ");
+    }
+
+    @Test
+    void shardsOfOneEarlierReleaseMergeEvenIfThisOneSimulatesThemDifferently() throws IOException {
+        try (ShardedSweep merged = ShardedSweep.open(List.of(ofEarlierRelease(1), ofEarlierRelease(2)))) {
+            Path whole = keep(merged.execution(), "merged");
+            assertThat(StoredSweep.read(whole).readRuns(whole)).hasSize(9);
+        }
+    }
+
+    @Test
+    void shardsOfReleasesThatSimulateDifferentlyAreRejected() throws IOException {
+        List<Path> mixed =
+                List.of(ofEarlierRelease(1), keep(sweep().shard(new Shard(2, 2)).prepare(), "new"));
+        assertThatThrownBy(() -> ShardedSweep.open(mixed))
+                .hasMessageContaining("lockstep earlier simulated it differently");
+    }
+
+    private Path ofEarlierRelease(int number) throws IOException {
+        Path shard = keep(sweep().shard(new Shard(number, 2)).prepare(), "earlier-" + number);
+        for (Path file : List.of(shard.resolve("sweep.json"), shard.resolve("runs.jsonl"))) {
+            Files.writeString(
+                    file,
+                    Files.readString(file)
+                            .replace(LockstepVersion.current(), "earlier")
+                            .replaceAll("(\"(scenarioHash|fingerprint)\":\").{8}", "$100000000"));
+        }
+        return shard;
+    }
+
+    @Test
+    void aDirectoryThatIsBeingWrittenCannotBeResumed() {
+        SweepFolder first = SweepFolder.create(folder, sweep().plan());
+        try (first) {
+            assertThatThrownBy(() -> SweepFolder.resume(folder, sweep().plan())).hasMessageContaining("is in use");
+        }
+        SweepFolder.resume(folder, sweep().plan()).close();
     }
 
     private static List<String> problems(Path... folders) {
