@@ -10,7 +10,7 @@ public final class ExitCode {
     public static final int HELD = 0;
     /** A check failed, in a run or in its replay, or two runs differ. */
     public static final int FAILED = 1;
-    /** The input cannot be used. */
+    /** The input cannot be used, or does not fit the heap. */
     public static final int BAD_INPUT = 2;
     /** A defect of Lockstep, or of a protocol that cannot even be set up. */
     public static final int DEFECT = 3;

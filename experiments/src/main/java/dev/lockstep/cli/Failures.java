@@ -13,6 +13,7 @@ import java.util.Optional;
 import picocli.CommandLine;
 import picocli.CommandLine.IExecutionExceptionHandler;
 import picocli.CommandLine.IParameterExceptionHandler;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.UnmatchedArgumentException;
@@ -20,8 +21,6 @@ import picocli.CommandLine.UnmatchedArgumentException;
 /** Reports bad input in one line, and internal errors with a stack trace. */
 @Internal
 public final class Failures implements IExecutionExceptionHandler, IParameterExceptionHandler {
-
-    private static final long BYTES_PER_MEGABYTE = 1_000_000;
 
     private final Terminal terminal;
 
@@ -62,7 +61,7 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
         return text.replaceAll("\\s*\\R\\s*", " ");
     }
 
-    /** Tells of a defect, or of too little memory, and returns the exit code for both. */
+    /** Reports an internal error, or too little memory, and returns the exit code. */
     public static int defect(Throwable failure, Terminal terminal) {
         terminal.out().flush();
         if (Throwables.getRootCause(failure) instanceof LinkageError misfit
@@ -71,15 +70,11 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
             // whoever has opened the places knows what does not fit
             throw misfit;
         }
-        if (Throwables.getRootCause(failure) instanceof OutOfMemoryError) {
-            long megabytes = Runtime.getRuntime().maxMemory() / BYTES_PER_MEGABYTE;
-            terminal.err()
-                    .println("lockstep: out of memory with a maximum heap of " + megabytes
-                            + " MB: reduce the scenario or increase the heap (LOCKSTEP_JAVA_OPTS=-Xmx4g, java -Xmx4g,"
-                            + " or MAVEN_OPTS=-Xmx4g with exec:java)");
-        } else {
-            terminal.err().println("lockstep: internal error in Lockstep or the protocol: " + failure.getMessage());
+        OutOfMemoryError exhausted = FailedCode.outOfMemory(failure);
+        if (exhausted != null) {
+            return new OutOfMemory(terminal, CommandSpec.create()).report(exhausted);
         }
+        terminal.err().println("lockstep: internal error in Lockstep or the protocol: " + failure.getMessage());
         failure.printStackTrace(terminal.err());
         return ExitCode.DEFECT;
     }

@@ -1,22 +1,48 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.check.FailedCode;
+import dev.lockstep.execution.HeapWatch;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.LostRunException;
 import dev.lockstep.store.Capsule;
 import java.nio.file.Path;
+import picocli.CommandLine.Model.CommandSpec;
 
-/** Ends the process when a node keeps a thread for ever, and keeps the capsule of that run. */
+/**
+ * Ends the process when the command cannot: a node never returns its thread, a background thread runs out of memory, or the garbage
+ * collector thrashes. Finished runs are already on disk, and the capsule of a run that hangs is written first.
+ */
 @Internal
 public final class LostRuns implements Thread.UncaughtExceptionHandler {
 
+    /** One more than a job of {@code serve} waits for, so that the job ends and the server survives. */
+    private static final int THRASHING_WINDOWS = 2;
+
     private final Terminal terminal;
+    private volatile OutOfMemory outOfMemory;
 
     public LostRuns(Terminal terminal) {
         this.terminal = terminal;
+        this.outOfMemory = new OutOfMemory(terminal, CommandSpec.create());
+    }
+
+    /** Watches the heap until the process ends, and reports its exhaustion in the words of this command. */
+    void watchHeap(OutOfMemory ofCommand) {
+        outOfMemory = ofCommand;
+        HeapWatch.start(THRASHING_WINDOWS, () -> Runtime.getRuntime().halt(ofCommand.report()));
     }
 
     @Override
     public void uncaughtException(Thread thread, Throwable failure) {
+        OutOfMemoryError exhausted = FailedCode.outOfMemory(failure);
+        if (exhausted != null) {
+            try {
+                outOfMemory.report(exhausted);
+            } finally {
+                // other threads may wait for this one, and hooks need memory
+                Runtime.getRuntime().halt(ExitCode.BAD_INPUT);
+            }
+        }
         if (!(failure instanceof LostRunException lost)) {
             terminal.err().print("Exception in thread \"" + thread.getName() + "\" ");
             failure.printStackTrace(terminal.err());

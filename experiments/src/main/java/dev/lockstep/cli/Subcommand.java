@@ -1,6 +1,8 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.cli.CommandSession.SharedOption;
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.SweepFailedException;
 import java.util.List;
@@ -18,11 +20,13 @@ import picocli.CommandLine.Command;
 public abstract class Subcommand implements Callable<Integer> {
 
     protected final CommandSession session;
+    private final Terminal terminal;
     private final List<SharedOption> options;
 
     /** A command that accepts these options in addition to its own. */
     protected Subcommand(Terminal terminal, SharedOption... options) {
         this.session = new CommandSession(terminal);
+        this.terminal = terminal;
         this.options = List.of(options);
     }
 
@@ -31,9 +35,26 @@ public abstract class Subcommand implements Callable<Integer> {
 
     @Override
     public final Integer call() throws InterruptedException {
+        OutOfMemory outOfMemory = new OutOfMemory(terminal, session.command());
+        if (Thread.getDefaultUncaughtExceptionHandler() instanceof LostRuns process) {
+            process.watchHeap(outOfMemory);
+        }
         try {
             return session.finish(execute());
-        } catch (SweepFailedException e) {
+        } catch (InvalidInputException e) {
+            throw e;
+        } catch (RuntimeException | Error e) {
+            OutOfMemoryError exhausted = FailedCode.outOfMemory(e);
+            if (exhausted != null) {
+                // as after an internal error, the session stays incomplete in the run database
+                return outOfMemory.report(exhausted);
+            }
+            if (!(e instanceof SweepFailedException)) {
+                throw e;
+            }
+            if (e.getCause() instanceof InvalidInputException rejected) {
+                throw rejected;
+            }
             return session.defect(e);
         } finally {
             session.close();

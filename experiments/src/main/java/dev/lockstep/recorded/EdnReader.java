@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class EdnReader {
 
-    private static final int MAX_DEPTH = 200;
+    static final int MAX_DEPTH = 200;
 
     private final String text;
     private int depth;
@@ -39,7 +39,10 @@ final class EdnReader {
                 }
             } else if (text.startsWith("#_", at)) {
                 at += 2;
+                // the discarded value may begin with another #_
+                descend();
                 next();
+                depth--;
             } else if (Character.isWhitespace(c) || c == ',' || c == '\uFEFF' || c == '\0') {
                 line += c == '\n' ? 1 : 0;
                 at++;
@@ -75,12 +78,16 @@ final class EdnReader {
         if (!hasNext()) {
             throw wrong("unexpected end of input inside a value");
         }
-        if (++depth > MAX_DEPTH) {
-            throw wrong("values must not be nested more than " + MAX_DEPTH + " levels deep");
-        }
+        descend();
         Object value = value(text.charAt(at));
         depth--;
         return value;
+    }
+
+    private void descend() {
+        if (++depth > MAX_DEPTH) {
+            throw wrong("values must not be nested more than " + MAX_DEPTH + " levels deep");
+        }
     }
 
     private @Nullable Object value(char c) {

@@ -1,5 +1,6 @@
 package dev.lockstep.recorded;
 
+import dev.lockstep.data.HeapLimit;
 import dev.lockstep.data.InvalidInputException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -21,7 +22,7 @@ final class HistoryBytes {
             throw new InvalidInputException("history=" + file + " must be a file, but is a directory");
         }
         try {
-            byte[] bytes = Files.readAllBytes(file);
+            byte[] bytes = HeapLimit.readAllBytes("history", file);
             if (bytes.length > 2 && (bytes[0] & 0xff) == 0x1f && (bytes[1] & 0xff) == 0x8b) {
                 try (GZIPInputStream packed = new GZIPInputStream(new ByteArrayInputStream(bytes))) {
                     bytes = packed.readAllBytes();

@@ -1,11 +1,14 @@
 package dev.lockstep.recorded;
 
+import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.StreamReadConstraints;
 import com.fasterxml.jackson.core.json.JsonReadFeature;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.MappingIterator;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.TextLimits;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.OffsetDateTime;
@@ -32,11 +35,15 @@ final class HistoryText {
     private static final Pattern EDN_BEGIN = Pattern.compile("[\\s,\\uFEFF\\[(]*([{;]|#[\\w_{])");
 
     /** Lines above a history that belong to none: comments of shells and programs, and the fence of a block of Markdown. */
-    private static final Pattern ABOVE = Pattern.compile("\\A\\uFEFF?(?:[ \\t]*(?:(?:```|//|#[ !]).*)?\\R)+");
+    private static final Pattern ABOVE = Pattern.compile("\\A\\uFEFF?(?:[ \\t]*(?:(?:```|//|#[ !]).*)?\\R)++");
 
     private static final Pattern FENCE_BELOW = Pattern.compile("\\R```\\s*\\z");
 
-    private static final JsonMapper JSON = JsonMapper.builder()
+    private static final JsonMapper JSON = JsonMapper.builder(JsonFactory.builder()
+                    .streamReadConstraints(StreamReadConstraints.builder()
+                            .maxNestingDepth(EdnReader.MAX_DEPTH)
+                            .build())
+                    .build())
             .enable(
                     JsonReadFeature.ALLOW_JAVA_COMMENTS,
                     JsonReadFeature.ALLOW_YAML_COMMENTS,
@@ -120,7 +127,7 @@ final class HistoryText {
             }
         } catch (JsonProcessingException e) {
             int at = e.getLocation() == null ? line : e.getLocation().getLineNr();
-            throw new InvalidInputException("line " + at + ": " + e.getOriginalMessage(), e);
+            throw new InvalidInputException("line " + at + ": " + TextLimits.reason(e), e);
         } catch (IOException e) {
             throw new IllegalStateException("unexpected I/O error while reading a string", e);
         }

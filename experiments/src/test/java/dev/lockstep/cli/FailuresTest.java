@@ -12,19 +12,22 @@ class FailuresTest {
     @Test
     void tooLittleMemoryIsNotCalledADefect() {
         Throwable failure = new IllegalStateException("cell 0, seed 1", new OutOfMemoryError("Java heap space"));
-        assertThat(defect(failure)).startsWith("lockstep: out of memory").doesNotContain("defect");
+        assertThat(report(failure, ExitCode.BAD_INPUT))
+                .startsWith("lockstep: out of memory")
+                .contains("LOCKSTEP_JAVA_OPTS")
+                .hasLineCount(1);
     }
 
     @Test
     void whatElseFailsIsADefect() {
-        assertThat(defect(new IllegalStateException("planted")))
+        assertThat(report(new IllegalStateException("planted"), ExitCode.DEFECT))
                 .startsWith("lockstep: internal error in Lockstep or the protocol: planted");
     }
 
-    private static String defect(Throwable failure) {
+    private static String report(Throwable failure, int exitCode) {
         ByteArrayOutputStream err = new ByteArrayOutputStream();
         PrintStream stream = new PrintStream(err, true, StandardCharsets.UTF_8);
-        assertThat(Failures.defect(failure, new Terminal(stream, stream))).isEqualTo(ExitCode.DEFECT);
+        assertThat(Failures.defect(failure, new Terminal(stream, stream))).isEqualTo(exitCode);
         return err.toString(StandardCharsets.UTF_8);
     }
 }

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Makes violations of what code under test throws, errors included. They say who threw what, and at which place of that code:
@@ -53,6 +54,31 @@ public final class FailedCode {
     }
 
     /**
+     * The {@link OutOfMemoryError} that a failure is or was caused by, or null. It hits whichever code allocates next, and depends on
+     * the heap size, so it is never a violation: {@link #ofNode} and {@link #ofObserver} rethrow it.
+     */
+    @Internal
+    public static @Nullable OutOfMemoryError outOfMemory(Throwable failure) {
+        Throwable cause = failure;
+        for (int depth = 0; depth <= MAX_CAUSES && cause != null; depth++) {
+            if (cause instanceof OutOfMemoryError error) {
+                return error;
+            }
+            cause = cause.getCause();
+        }
+        return null;
+    }
+
+    /** Throws the {@link #outOfMemory} error of a failure, if it has one. */
+    @Internal
+    public static void rethrowOutOfMemory(Throwable failure) {
+        OutOfMemoryError error = outOfMemory(failure);
+        if (error != null) {
+            throw error;
+        }
+    }
+
+    /**
      * The code of a node threw.
      *
      * @param does what the node was doing, such as {@code starting}
@@ -93,6 +119,7 @@ public final class FailedCode {
 
     /** The failure is identified by the class and the throw site of its root cause, as a wrapper is the same for many. */
     private static InvariantViolation thrown(String check, String who, Throwable failure) {
+        rethrowOutOfMemory(failure);
         Throwable root = failure;
         for (int depth = 0; depth < MAX_CAUSES && root.getCause() != null; depth++) {
             root = root.getCause();

@@ -34,7 +34,7 @@ final class NodeWatch {
      */
     void failed(int node, String does, Throwable failure, long nowNanos) {
         observers.breach().surface();
-        if (policy == null) {
+        if (policy == null || FailedCode.outOfMemory(failure) != null) {
             throw observers.breach().end(failure);
         }
         var violation = FailedCode.ofNode(node, does, failure);

@@ -97,7 +97,8 @@ final class Observers implements CheckActivity {
         if (thrown instanceof InvariantViolation violation) {
             return at(violation, nowNanos, node);
         }
-        return observer instanceof Invariant || underTest.contains(observer)
+        boolean isUnderTest = observer instanceof Invariant || underTest.contains(observer);
+        return isUnderTest && FailedCode.outOfMemory(thrown) == null
                 ? at(FailedCode.ofObserver(observer, thrown), nowNanos, node)
                 : thrown;
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.realtime;
 
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.CpuWork;
@@ -134,7 +135,7 @@ final class Actor implements Runnable {
         try {
             unfinished = steps();
         } catch (Throwable failure) {
-            if (!run.survivesFailures()) {
+            if (!run.survivesFailures() || FailedCode.outOfMemory(failure) != null) {
                 run.fail(context.id(), failure);
                 return;
             }

@@ -88,7 +88,8 @@ final class Shared {
 
     /** Ends the run as a callback of a node failed, and wakes who conducts it. */
     void fail(int node, Throwable cause) {
-        ending.failNode(node, clock.nowNanos(), hasViolations() ? violation(node, cause) : cause);
+        boolean isViolation = hasViolations() && FailedCode.outOfMemory(cause) == null;
+        ending.failNode(node, clock.nowNanos(), isViolation ? violation(node, cause) : cause);
         handover.wake();
     }
 

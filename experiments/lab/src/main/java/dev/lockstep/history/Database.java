@@ -179,6 +179,7 @@ final class Database implements AutoCloseable {
     }
 
     private static Database open(Path file, boolean isReadOnly) {
+        DuckDbLibrary.require();
         Properties properties = new Properties();
         // sums depend on the number of threads
         properties.setProperty("threads", "1");

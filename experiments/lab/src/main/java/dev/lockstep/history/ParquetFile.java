@@ -31,6 +31,7 @@ public final class ParquetFile {
      * @throws InvalidInputException if it cannot be written, or a value is not of its type
      */
     public static void write(Path csv, Function<String, String> types, Path parquet) {
+        DuckDbLibrary.require();
         if (!DuckDbPaths.needsGlob(csv)) {
             convert(csv, types, parquet);
             return;

@@ -1,5 +1,9 @@
 package dev.lockstep.serve;
 
+import dev.lockstep.check.FailedCode;
+import dev.lockstep.data.HeapLimit;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.execution.HeapWatch;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
@@ -21,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class Job implements ProgressListener {
 
     private static final int INTERRUPTED = 130;
+    private static final int BAD_INPUT = 2;
     private static final int DEFECT = 3;
 
     private final String id;
@@ -33,6 +38,7 @@ final class Job implements ProgressListener {
     private State state = State.WAITING;
     private @Nullable String session;
     private boolean isStopped;
+    private volatile boolean isThrashing;
     private double progress;
     private long events;
     private List<String> messages = List.of();
@@ -105,11 +111,12 @@ final class Job implements ProgressListener {
     /** Carries the run out, and keeps it. */
     void run(Recorder recorder) {
         try (recorder) {
-            try {
+            HeapWatch watch = HeapWatch.start(1, () -> isThrashing = true);
+            try (watch) {
                 carryOut(recorder);
             } catch (RuntimeException | LinkageError | StackOverflowError | OutOfMemoryError e) {
                 boolean isWanted = isStopped();
-                recorder.ended(isWanted ? INTERRUPTED : DEFECT, null);
+                recorder.ended(isWanted ? INTERRUPTED : FailedCode.outOfMemory(e) == null ? DEFECT : BAD_INPUT, null);
                 end(isWanted ? State.STOPPED : State.FAILED, isWanted ? List.of() : List.of(reason(e)));
             }
         }
@@ -133,11 +140,19 @@ final class Job implements ProgressListener {
     }
 
     private static String reason(Throwable e) {
-        return e instanceof RunFailedException ? String.valueOf(e.getMessage()) : e.toString();
+        if (FailedCode.outOfMemory(e) != null) {
+            return HeapLimit.exhausted(HeapWatch.SCENARIO_CAUSES);
+        }
+        return e instanceof RunFailedException || e instanceof InvalidInputException
+                ? String.valueOf(e.getMessage())
+                : e.toString();
     }
 
     @Override
     public void reached(long nowNanos, long endNanos, long eventsSoFar) {
+        if (isThrashing) {
+            throw new OutOfMemoryError("the garbage collector is thrashing");
+        }
         LiveMeasure.Stretch stretch = live.next(nowNanos);
         synchronized (this) {
             if (isStopped) {

@@ -5,6 +5,7 @@ import com.google.common.io.Resources;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import dev.lockstep.data.HeapLimit;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.TextFiles;
@@ -40,6 +41,7 @@ public final class LabServer implements AutoCloseable {
     private static final int WRONG_METHOD = 405;
     private static final int INVALID = 422;
     private static final int DEFECT = 500;
+    private static final int UNAVAILABLE = 503;
 
     private final HttpServer server;
     private final ExecutorService threads = Executors.newFixedThreadPool(THREADS, task -> {
@@ -124,6 +126,8 @@ public final class LabServer implements AutoCloseable {
                 answer = e.answer();
             } catch (InvalidInputException e) {
                 answer = Answer.refusal(INVALID, String.valueOf(e.getMessage()));
+            } catch (OutOfMemoryError e) {
+                answer = Answer.refusal(UNAVAILABLE, HeapLimit.exhausted("a running job, or the size of this request"));
             } catch (RuntimeException e) {
                 complaints.accept(exchange.getRequestURI().getPath() + " failed: " + e);
                 answer = Answer.refusal(DEFECT, "internal error in Lockstep: " + e);

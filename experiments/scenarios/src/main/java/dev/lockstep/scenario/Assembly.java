@@ -1,5 +1,6 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.data.HeapLimit;
 import dev.lockstep.fault.Adversary;
 import dev.lockstep.fault.CommonRoles;
 import dev.lockstep.fault.FaultInjector;
@@ -53,6 +54,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Assembly {
 
+    /** The kernel's table alone has four longs, a double and four references for each node, whatever the protocol. */
+    private static final long MIN_BYTES_PER_NODE = 5 * Long.BYTES + 4 * Integer.BYTES;
+
     private final Scenario scenario;
     private final long seed;
     private final Cluster cluster;
@@ -104,6 +108,9 @@ final class Assembly {
     }
 
     Assembly(Scenario scenario, long seed, Duration measureFrom, boolean isStepped) {
+        HeapLimit.require(
+                "a run with nodes=" + scenario.nodes() + " and clients=" + scenario.clients(),
+                MIN_BYTES_PER_NODE * scenario.cluster().size());
         this.isStepped = isStepped;
         this.scenario = scenario;
         this.seed = seed;

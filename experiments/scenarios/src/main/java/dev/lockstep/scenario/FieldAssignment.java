@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.NullNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.data.TextLimits;
 import java.util.List;
 
 /**
@@ -27,6 +28,11 @@ record FieldAssignment(List<String> path, JsonNode value, String text) {
         List<String> path = List.of(text.substring(0, equals).trim().split("\\.", -1));
         if (path.contains("")) {
             throw refused(text, "must not have an empty field name in its path");
+        }
+        if (path.size() > TextLimits.DEEPEST) {
+            throw refused(
+                    path.get(0) + "...",
+                    "must have at most " + TextLimits.DEEPEST + " names in its path, but has " + path.size());
         }
         String value = text.substring(equals + 1);
         try {

@@ -215,12 +215,14 @@ public final class Run {
             ledger = checks().completed(kernel().checkActivity(), this::atEnd);
             stopped = ledger.violation() == null ? reason : stopped;
         } catch (InvariantViolation e) {
+            FailedCode.rethrowOutOfMemory(e);
             if (e.getCause() instanceof LinkageError misfit && FailedCode.isMisfit(misfit)) {
                 // classes that do not fit together say nothing about the protocol
                 throw misfit;
             }
             ledger = checks().cutShort(kernel().checkActivity(), e);
         } catch (RuntimeException e) {
+            FailedCode.rethrowOutOfMemory(e);
             throw new RunFailedException(scenario().name(), seed(), kernel().nowNanos(), kernel().events(), e);
         }
         MeasuredFigures measured = MeasuredFigures.of(assembly().measures(), kernel().nowNanos());
@@ -287,6 +289,7 @@ public final class Run {
                     return reason;
                 });
             } catch (RunAhead.Aborted aborted) {
+                FailedCode.rethrowOutOfMemory(aborted);
                 driver.rewind(aborted);
             }
         }

@@ -1,5 +1,6 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.groups.GroupedProtocol;
@@ -203,6 +204,7 @@ public final class SteppedRun {
             // the event is half done, so no check can be trusted from here on
             violation = new InvariantViolation("aborted-run", "dispatching an event threw " + e, e)
                     .at(run.seed(), simulation.nowNanos(), simulation.events(), -1);
+            FailedCode.rethrowOutOfMemory(e);
             throw violation;
         } finally {
             isDispatching = false;

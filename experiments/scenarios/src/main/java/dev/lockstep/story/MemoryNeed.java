@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.data.HeapLimit;
 import dev.lockstep.data.InvalidInputException;
 
 /** Refuses to keep more than memory has room for, before a run rather than in the middle of it. */
@@ -28,7 +29,8 @@ final class MemoryNeed {
         if (events > heap / BYTES_PER_EVENT) {
             throw new InvalidInputException(name + " " + events + " needs about "
                     + events * BYTES_PER_EVENT / BYTES_PER_MEGABYTE + " MB, but the maximum heap is "
-                    + heap / BYTES_PER_MEGABYTE + " MB: use at most " + heap / BYTES_PER_EVENT + ", or raise -Xmx");
+                    + heap / BYTES_PER_MEGABYTE + " MB: use at most " + heap / BYTES_PER_EVENT + ", or "
+                    + HeapLimit.remedy(events * BYTES_PER_EVENT));
         }
     }
 }

@@ -9,6 +9,7 @@ import dev.lockstep.realtime.Threads;
 import dev.lockstep.scenario.FaultyProtocol.Bug;
 import dev.lockstep.store.Capsule;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -63,6 +64,17 @@ class FailedCodeTest {
             System.clearProperty(CallbackWatch.PROPERTY);
         }
         assertThat(Thread.interrupted()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"VIOLATION", "CRASH"})
+    void runningOutOfMemoryIsNeitherAViolationNorACrash(String policy) {
+        Scenario scenario = ScenarioTree.of(scenario(Bug.OUT_OF_MEMORY))
+                .with(List.of("checks.nodeFailures=" + policy))
+                .bind();
+        assertThatThrownBy(() -> Runner.run(scenario, 5))
+                .isInstanceOf(OutOfMemoryError.class)
+                .hasMessage("planted");
     }
 
     @Test

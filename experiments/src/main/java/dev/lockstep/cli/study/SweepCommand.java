@@ -1,6 +1,7 @@
 package dev.lockstep.cli.study;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.cli.AddedProtocols;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession.SharedOption;
@@ -160,6 +161,7 @@ public final class SweepCommand extends Subcommand {
                 // what an experiment finds when it runs
                 throw refused;
             }
+            FailedCode.rethrowOutOfMemory(e);
             int exitCode = session.defect(e);
             String command = CommandLines.run(nameOfScenario, e.cell().assignments(), e.seed());
             session.err().println("to reproduce this run: " + command);

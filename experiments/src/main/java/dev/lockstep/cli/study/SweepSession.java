@@ -4,6 +4,7 @@ import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.ShrinkSession;
+import dev.lockstep.history.DuckDbLibrary;
 import dev.lockstep.history.ParquetFile;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.report.SweepCollector;
@@ -61,6 +62,10 @@ final class SweepSession {
 
     /** Also saves the runs as Parquet, if requested. */
     SweepSession withParquet(boolean isWanted) {
+        if (isWanted) {
+            // fail before the runs, not after them
+            DuckDbLibrary.require();
+        }
         isParquet = isWanted;
         return this;
     }

@@ -1,11 +1,13 @@
 package dev.lockstep.sweep;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Ascii;
 import dev.lockstep.data.InvalidInputException;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 import org.apache.commons.jexl3.JexlBuilder;
 import org.apache.commons.jexl3.JexlContext;
@@ -38,6 +40,16 @@ final class Constraint {
 
     private static final Pattern PLACE = Pattern.compile("^.*?@\\d+:(\\d+) ");
 
+    /** JEXL parses and evaluates by recursion, also along a chain of operators. */
+    private static final int MAX_LENGTH = 2_000;
+
+    private static final int MAX_PARENTHESES = 100;
+
+    /** JEXL's parser backtracks at square and curly brackets, which takes time exponential in their depth. */
+    private static final int MAX_BRACKETS = 4;
+
+    private static final int MAX_SHOWN = 40;
+
     private final String text;
     private final JexlExpression expression;
     private final List<String> paths;
@@ -54,6 +66,7 @@ final class Constraint {
      * @throws InvalidInputException if it is none, or names no field
      */
     static Constraint parse(String text) {
+        requireSmall(text);
         String amounts = TEXT_OR_AMOUNT
                 .matcher(text)
                 .replaceAll(found -> Matcher.quoteReplacement(inSmallestUnit(found.group())));
@@ -76,6 +89,30 @@ final class Constraint {
                     "must be a condition, such as options.heartbeatInterval < options.electionTimeoutMin: "
                             + reason(e));
         }
+    }
+
+    private static void requireSmall(String text) {
+        if (text.length() > MAX_LENGTH) {
+            throw refused(shortened(text), "must have at most " + MAX_LENGTH + " characters, but has " + text.length());
+        }
+        requireShallow(text, "(", ")", MAX_PARENTHESES);
+        requireShallow(text, "[{", "]}", MAX_BRACKETS);
+    }
+
+    private static void requireShallow(String text, String opening, String closing, int maxDepth) {
+        int depth = 0;
+        for (char c : TEXT_OR_AMOUNT.matcher(text).replaceAll("").toCharArray()) {
+            depth = Math.max(0, depth + (opening.indexOf(c) >= 0 ? 1 : closing.indexOf(c) >= 0 ? -1 : 0));
+            if (depth > maxDepth) {
+                throw refused(
+                        shortened(text),
+                        "must not have " + opening + closing + " nested more than " + maxDepth + " deep");
+            }
+        }
+    }
+
+    private static String shortened(String text) {
+        return Ascii.truncate(text, MAX_SHOWN, "...");
     }
 
     private static String inSmallestUnit(String found) {
@@ -102,14 +139,14 @@ final class Constraint {
                 return isMet;
             }
             throw refused(text, "must be true or false, but is " + result);
-        } catch (JexlException e) {
+        } catch (JexlException | PatternSyntaxException e) {
             String values =
                     paths.stream().map(path -> path + "=" + fields.value(path)).collect(Collectors.joining(" "));
             throw refused(text, "cannot be evaluated: " + reason(e) + " (with " + values + ")");
         }
     }
 
-    private static String reason(JexlException e) {
+    private static String reason(RuntimeException e) {
         String message = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
         return PLACE.matcher(message).replaceFirst("at character $1, ");
     }

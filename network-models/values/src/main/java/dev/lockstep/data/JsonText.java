@@ -60,7 +60,7 @@ final class JsonText {
                             + e.getLocation().getColumnNr() + ": ";
             String reason = e instanceof MismatchedInputException
                     ? "only one value is allowed, but another one follows"
-                    : e.getOriginalMessage().lines().findFirst().orElse("");
+                    : TextLimits.reason(e);
             throw new InvalidInputException(where + reason, e);
         }
     }

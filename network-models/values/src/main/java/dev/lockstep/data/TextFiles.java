@@ -76,7 +76,7 @@ public final class TextFiles {
                 throw new InvalidInputException(
                         field + "=" + path + " must be a file inside " + folder.toAbsolutePath());
             }
-            return TextEncoding.decode(Files.readAllBytes(Path.of(path)));
+            return TextEncoding.decode(HeapLimit.readAllBytes(field, Path.of(path)));
         } catch (CharacterCodingException e) {
             throw new InvalidInputException(field + "=" + path + " must be UTF-8 text, " + e.getMessage(), e);
         } catch (IOException | InvalidPathException e) {

@@ -1,5 +1,6 @@
 package dev.lockstep.data;
 
+import com.fasterxml.jackson.core.JsonProcessingException;
 import dev.lockstep.node.Internal;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,7 +16,7 @@ public final class TextLimits {
     /** Characters of a text that is YAML, or may be; what is JSON for sure has no limit but that of a string. */
     static final int MOST_CHARACTERS = 100_000_000;
     /** Values inside of each other. */
-    static final int DEEPEST = 100;
+    public static final int DEEPEST = 100;
     /** Characters of the name of a field. */
     static final int LONGEST_NAME = 50_000;
     /** Values that aliases repeat, in all. */
@@ -42,6 +43,15 @@ public final class TextLimits {
         } catch (IOException e) {
             throw new InvalidInputException(field + "=" + file + " must be a readable file", e);
         }
+    }
+
+    /** The first line of what Jackson found wrong, without the name of the Java method that holds a limit. */
+    public static String reason(JsonProcessingException e) {
+        return e.getOriginalMessage()
+                .lines()
+                .findFirst()
+                .orElse("")
+                .replaceFirst(", from `StreamReadConstraints[^`]*`", "");
     }
 
     static void requireShort(String text) {

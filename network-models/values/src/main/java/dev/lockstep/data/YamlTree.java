@@ -37,6 +37,7 @@ final class YamlTree {
 
     private long values;
     private long repeated;
+    private long repeatedCharacters;
 
     /** What an anchor names, and how many values that is; the tree is null until it is complete. */
     private record Anchored(@Nullable JsonNode tree, long values) {}
@@ -91,14 +92,12 @@ final class YamlTree {
 
     private JsonNode value(String path, int depth) {
         Event event = events.getEvent();
-        if (depth > TextLimits.DEEPEST) {
-            throw refused(event, "values are nested more than " + TextLimits.DEEPEST + " deep, which is the limit");
-        }
+        requireShallow(event, depth);
         if (lines != null) {
             lines.putIfAbsent(path, event.getStartMark().getLine() + 1);
         }
         if (event instanceof AliasEvent alias) {
-            return repeat(alias);
+            return repeat(alias, depth);
         }
         String anchor = ((NodeEvent) event).getAnchor();
         long before = values++;
@@ -114,7 +113,7 @@ final class YamlTree {
         return tree;
     }
 
-    private JsonNode repeat(AliasEvent alias) {
+    private JsonNode repeat(AliasEvent alias, int depth) {
         String name = alias.getAnchor();
         Anchored named = anchors.get(name);
         if (named == null) {
@@ -134,7 +133,27 @@ final class YamlTree {
                     "aliases such as *" + name + " expand to more than " + TextLimits.MOST_REPEATED
                             + " values in total");
         }
+        measureCopy(alias, tree, depth);
         return tree.deepCopy();
+    }
+
+    /** Applies the limits on depth and length to the expanded document, which a chain of aliases can make far larger. */
+    private void measureCopy(AliasEvent alias, JsonNode tree, int depth) {
+        requireShallow(alias, depth);
+        repeatedCharacters += tree.isTextual() ? tree.textValue().length() : 0;
+        if (repeatedCharacters > TextLimits.MOST_CHARACTERS) {
+            throw refused(
+                    alias,
+                    "aliases such as *" + alias.getAnchor() + " expand to more than " + TextLimits.MOST_CHARACTERS
+                            + " characters in total");
+        }
+        tree.forEach(child -> measureCopy(alias, child, depth + 1));
+    }
+
+    private static void requireShallow(Event event, int depth) {
+        if (depth > TextLimits.DEEPEST) {
+            throw refused(event, "values are nested more than " + TextLimits.DEEPEST + " deep, which is the limit");
+        }
     }
 
     private static JsonNode scalar(ScalarEvent scalar) {

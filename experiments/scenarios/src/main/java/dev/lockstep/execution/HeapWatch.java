@@ -1,0 +1,124 @@
+package dev.lockstep.execution;
+
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Detects garbage collector thrashing. With a nearly full heap, a JVM can collect back to back for minutes before it throws an {@link
+ * OutOfMemoryError}. A window of time counts as thrashing if the heap stayed nearly full, and pauses took nearly all of the time.
+ */
+public final class HeapWatch implements AutoCloseable {
+
+    /** The likely causes if simulating a scenario exhausts the heap. */
+    public static final String SCENARIO_CAUSES = "an open-loop rate above the cluster's capacity, whose backlog keeps"
+            + " growing, or too many nodes, clients, groups, preloaded records or trace lines";
+
+    private static final long SAMPLE_MILLIS = 250;
+    private static final long MIN_WINDOW_MILLIS = 2_500;
+
+    /** A single collection of a large heap can take longer than a window. */
+    private static final int MIN_WINDOW_COLLECTIONS = 4;
+
+    private static final double FULL_FRACTION = 0.75;
+    private static final double PAUSED_FRACTION = 0.9;
+
+    private final Thread thread;
+    private volatile boolean isClosed;
+
+    private HeapWatch(int windows, Runnable action) {
+        thread = new Thread(() -> watch(new Detector(windows), action), "lockstep-heap-watch");
+        thread.setDaemon(true);
+    }
+
+    /**
+     * Starts watching.
+     *
+     * @param windows the number of consecutive windows of thrashing to wait for
+     * @param action runs at most once, on the watching thread; it should not allocate
+     */
+    public static HeapWatch start(int windows, Runnable action) {
+        HeapWatch watch = new HeapWatch(windows, action);
+        watch.thread.start();
+        return watch;
+    }
+
+    private void watch(Detector detector, Runnable action) {
+        try {
+            awaitThrashing(detector);
+        } catch (InterruptedException closed) {
+            return;
+        } catch (OutOfMemoryError exhausted) {
+            // sampling allocates nothing, but loading the management classes does
+        }
+        if (!isClosed) {
+            action.run();
+        }
+    }
+
+    private static void awaitThrashing(Detector detector) throws InterruptedException {
+        // a short command never loads the management classes
+        Thread.sleep(MIN_WINDOW_MILLIS / 2);
+        // the concurrent cycles of ZGC and Shenandoah are not pauses
+        GarbageCollectorMXBean[] collectors = ManagementFactory.getGarbageCollectorMXBeans().stream()
+                .filter(collector -> !collector.getName().endsWith("Cycles"))
+                .toArray(GarbageCollectorMXBean[]::new);
+        Runtime runtime = Runtime.getRuntime();
+        while (true) {
+            long collections = 0;
+            long pausedMillis = 0;
+            for (GarbageCollectorMXBean collector : collectors) {
+                collections += collector.getCollectionCount();
+                pausedMillis += collector.getCollectionTime();
+            }
+            double used = (runtime.totalMemory() - runtime.freeMemory()) / (double) runtime.maxMemory();
+            if (detector.isThrashing(
+                    TimeUnit.NANOSECONDS.toMillis(System.nanoTime()), used, collections, pausedMillis)) {
+                return;
+            }
+            Thread.sleep(SAMPLE_MILLIS);
+        }
+    }
+
+    @Override
+    public void close() {
+        isClosed = true;
+        thread.interrupt();
+    }
+
+    /** Decides from a series of samples. */
+    static final class Detector {
+
+        private final int windows;
+        private int thrashed;
+        private boolean isInWindow;
+        private long startMillis;
+        private long startCollections;
+        private long startPausedMillis;
+
+        Detector(int windows) {
+            this.windows = windows;
+        }
+
+        /** Adds a sample. The collections and pauses are totals since the JVM started. */
+        boolean isThrashing(long nowMillis, double usedFraction, long collections, long pausedMillis) {
+            if (usedFraction < FULL_FRACTION) {
+                isInWindow = false;
+                thrashed = 0;
+                return false;
+            }
+            if (isInWindow) {
+                long millis = nowMillis - startMillis;
+                if (millis < MIN_WINDOW_MILLIS || collections - startCollections < MIN_WINDOW_COLLECTIONS) {
+                    return false;
+                }
+                thrashed = pausedMillis - startPausedMillis >= PAUSED_FRACTION * millis ? thrashed + 1 : 0;
+            }
+            isInWindow = true;
+            startMillis = nowMillis;
+            startCollections = collections;
+            startPausedMillis = pausedMillis;
+            return thrashed >= windows;
+        }
+    }
+}

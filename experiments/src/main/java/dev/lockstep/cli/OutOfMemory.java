@@ -1,0 +1,59 @@
+package dev.lockstep.cli;
+
+import dev.lockstep.data.HeapLimit;
+import dev.lockstep.execution.HeapWatch;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.atomic.AtomicBoolean;
+import picocli.CommandLine.Model.CommandSpec;
+
+/** Reports, once, that a command ran out of memory. The line is built in advance, because there may be no room for it later. */
+final class OutOfMemory {
+
+    private final Terminal terminal;
+    private final byte[] line;
+    private final AtomicBoolean isReported = new AtomicBoolean();
+
+    OutOfMemory(Terminal terminal, CommandSpec command) {
+        this.terminal = terminal;
+        this.line = ("lockstep: " + HeapLimit.exhausted(likelyCause(command)) + System.lineSeparator())
+                .getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String likelyCause(CommandSpec command) {
+        String name = command.qualifiedName();
+        if (name.equals("lockstep check")) {
+            return "the length of the operation history, or a --limit that lets the search grow too large";
+        } else if (name.startsWith("lockstep history") || name.equals("lockstep merge")) {
+            return "the number of stored runs that the command reads";
+        }
+        return command.findOption("--parallel") == null
+                ? HeapWatch.SCENARIO_CAUSES
+                : "too many runs at once (--parallel) or in total, " + HeapWatch.SCENARIO_CAUSES;
+    }
+
+    /** Prints the line and returns the exit code. */
+    int report(OutOfMemoryError error) {
+        String reason = String.valueOf(error.getMessage());
+        boolean isOutsideHeap = reason.contains("native thread")
+                || reason.contains("Metaspace")
+                || reason.contains("class space")
+                || reason.contains("buffer memory");
+        if (isOutsideHeap && !isReported.getAndSet(true)) {
+            terminal.out().flush();
+            terminal.err()
+                    .println("lockstep: out of memory outside the heap (" + reason + "): use fewer threads, or raise"
+                            + " that limit in the operating system or in LOCKSTEP_JAVA_OPTS");
+        }
+        return report();
+    }
+
+    /** As {@link #report(OutOfMemoryError)}, for an exhausted heap. */
+    synchronized int report() {
+        if (!isReported.getAndSet(true)) {
+            terminal.out().flush();
+            terminal.err().write(line, 0, line.length);
+            terminal.err().flush();
+        }
+        return ExitCode.BAD_INPUT;
+    }
+}
