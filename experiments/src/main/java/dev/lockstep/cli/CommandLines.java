@@ -18,7 +18,7 @@ public final class CommandLines {
 
     /** The command that replays a capsule. */
     public static String replay(Path capsule) {
-        return withProtocols(List.of(REPLAY, capsule.toString()));
+        return withProtocols(List.of(REPLAY, CommandForm.operand(capsule.toString())));
     }
 
     /** The command that tells what led to the failure of a capsule, and draws it beside the capsule. */
@@ -29,7 +29,7 @@ public final class CommandLines {
 
     /** The command that replays a capsule whose protocol is on the class path of the tests only. */
     public static String replayWithTests(Path capsule) {
-        return CommandForm.forTests(List.of(REPLAY, capsule.toString()));
+        return CommandForm.forTests(List.of(REPLAY, CommandForm.operand(capsule.toString())));
     }
 
     /** The command of these words, which are all that was typed. */
@@ -41,7 +41,7 @@ public final class CommandLines {
     /** The command that carries out one run alone. */
     @Internal
     public static String run(String scenario, List<String> assignments, long seed) {
-        List<String> words = new ArrayList<>(List.of("run", scenario));
+        List<String> words = new ArrayList<>(List.of("run", CommandForm.operand(scenario)));
         assignments.forEach(assignment -> words.addAll(List.of("--set", assignment)));
         words.addAll(List.of("--seed", String.valueOf(seed)));
         return withProtocols(words);
@@ -55,7 +55,7 @@ public final class CommandLines {
 
     static String withProtocols(List<String> words) {
         List<String> all = new ArrayList<>();
-        AddedProtocols.inUse().forEach(place -> all.addAll(List.of(AddedProtocols.OPTION, place)));
+        AddedProtocols.inUse().forEach(place -> all.addAll(List.of(AddedProtocols.OPTION, CommandForm.operand(place))));
         all.addAll(words);
         return of(all);
     }

@@ -12,6 +12,7 @@ import dev.lockstep.recording.SessionPlan;
 import dev.lockstep.report.Origin;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.store.ConsoleText;
 import dev.lockstep.store.DirectoryLock;
 import java.io.PrintStream;
 import java.nio.file.Files;
@@ -97,7 +98,12 @@ public final class CommandSession {
     // Output
 
     public PrintStream out() {
-        return terminal.out();
+        return isJson() ? data() : terminal.out();
+    }
+
+    /** Standard output for machine-readable formats, which are UTF-8 in every locale. */
+    public PrintStream data() {
+        return ConsoleText.verbatim(terminal.out());
     }
 
     public PrintStream err() {
@@ -154,7 +160,7 @@ public final class CommandSession {
     }
 
     public void printJson(Object value) {
-        out().println(LockstepMapper.json().write(value));
+        data().println(LockstepMapper.json().write(value));
         out().flush();
     }
 

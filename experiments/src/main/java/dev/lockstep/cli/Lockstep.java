@@ -32,6 +32,7 @@ import dev.lockstep.cli.study.SaturateCommand;
 import dev.lockstep.cli.study.SweepCommand;
 import dev.lockstep.cli.study.TuneCommand;
 import dev.lockstep.node.Internal;
+import dev.lockstep.store.ConsoleText;
 import dev.lockstep.store.LockstepVersion;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -79,7 +80,7 @@ public final class Lockstep {
         PrintStream out = new PrintStream(shown, false, StandardCharsets.UTF_8);
         PrintStream err = new PrintStream(System.err, true, StandardCharsets.UTF_8);
         Thread.setDefaultUncaughtExceptionHandler(new LostRuns(new Terminal(out, err)));
-        Terminal terminal = new Terminal(out, err, isInteractive);
+        Terminal terminal = new Terminal(ConsoleText.forLocale(out), ConsoleText.forLocale(err), isInteractive);
         System.exit(StandardOutput.finish(execute(args, terminal), terminal, stdout::failure));
     }
 

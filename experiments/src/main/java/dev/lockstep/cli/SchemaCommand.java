@@ -15,7 +15,7 @@ final class SchemaCommand extends Subcommand {
 
     @Override
     protected int execute() {
-        session.out().println(ScenarioSchema.create().toPrettyString());
+        session.data().println(ScenarioSchema.create().toPrettyString());
         return ExitCode.HELD;
     }
 }

@@ -183,6 +183,23 @@ class LabServerTest {
     }
 
     @Test
+    void errorsDoNotQuoteFilesInTheWorkingDirectory() throws Exception {
+        start(null);
+        Path file = Files.createTempFile(Path.of("target"), "notes", ".yaml");
+        try {
+            Files.writeString(file, "costs: {confidential: 1}\n");
+            for (String field : List.of("\"workload\": \"{trace: {csv: %s}}\"", "\"costs\": \"%s\"")) {
+                String fields = field.formatted("target/" + file.getFileName());
+                assertThat(post("/api/check", QUORUMS.formatted(fields, "")).body())
+                        .contains("is invalid with target/" + file.getFileName())
+                        .doesNotContain("confidential");
+            }
+        } finally {
+            Files.delete(file);
+        }
+    }
+
+    @Test
     void aBodyThatIsTooLargeIsRefusedAndTheServerLives() throws Exception {
         start(null);
         assertThat(post("/api/start", " ".repeat(Guard.MOST_BYTES + 1)).statusCode())
@@ -223,7 +240,8 @@ class LabServerTest {
             JsonNode ended = ended(post("/api/start", QUORUMS.formatted("", "\"latency.p99<1us\"")));
             assertThat(ended.get("state").textValue()).isEqualTo("FAILED");
             assertThat(ended.at("/alerts/0").textValue()).startsWith("latency.p99<1us CROSSED");
-            assertThat(told.take()).contains("raft-quorums, seed 1: latency.p99<1us CROSSED");
+            assertThat(told.take())
+                    .contains("raft-quorums, seed 1: latency.p99&lt;1us CROSSED", "[\"latency.p99<1us CROSSED");
             assertThat(get("/metrics").body()).contains("lockstep_alerts_total 1.0", "lockstep_runs_started_total 1.0");
         } finally {
             hook.stop(0);

@@ -3,6 +3,7 @@ package dev.lockstep.history;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.store.AtomicFiles;
+import dev.lockstep.sweep.CsvCells;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.file.Files;
@@ -65,7 +66,9 @@ public final class ParquetFile {
                     while (described.next()) {
                         String name = described.getString(1);
                         String quoted = "\"" + name.replace("\"", "\"\"") + "\"";
-                        columns.add("CAST(" + quoted + " AS " + types.apply(name) + ") AS " + quoted);
+                        String decoded = "regexp_replace(" + quoted + ", '" + CsvCells.ESCAPED_START.replace("'", "''")
+                                + "', '\\1')";
+                        columns.add("CAST(" + decoded + " AS " + types.apply(name) + ") AS " + quoted);
                     }
                 }
                 statement.execute("COPY (SELECT " + String.join(", ", columns) + " FROM " + rows + ") TO "

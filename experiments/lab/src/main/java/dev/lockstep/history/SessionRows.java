@@ -8,6 +8,7 @@ import dev.lockstep.recording.RunLine;
 import dev.lockstep.recording.ScenarioLine;
 import dev.lockstep.recording.SessionLine;
 import dev.lockstep.recording.SpooledSession;
+import dev.lockstep.store.ShellWords;
 import java.sql.SQLException;
 import java.util.HashSet;
 import java.util.Set;
@@ -125,7 +126,7 @@ final class SessionRows implements SpooledSession.Reader, AutoCloseable {
                 "INSERT INTO stored.session VALUES (?, 0, ?, ?, ?, ?, ?, ?, NULL, NULL, NULL, ?, ?, ?, ?, ?, ?, ?, ?, ?)",
                 line.id(),
                 line.kind(),
-                String.join(" ", line.command()),
+                ShellWords.join(line.command()),
                 line.subject(),
                 RUNNING,
                 line.runsPlanned(),

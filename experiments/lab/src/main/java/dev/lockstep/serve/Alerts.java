@@ -74,7 +74,10 @@ final class Alerts {
     private void post(URI address, Alert alert) {
         Map<String, Object> body = new LinkedHashMap<>();
         // what chat programs show
-        body.put("text", alert.scenario() + ", seed " + alert.seed() + ": " + String.join("; ", alert.reasons()));
+        body.put(
+                "text",
+                ChatText.encode(
+                        alert.scenario() + ", seed " + alert.seed() + ": " + String.join("; ", alert.reasons())));
         body.put("alert", alert);
         HttpRequest request = HttpRequest.newBuilder(address)
                 .timeout(PATIENCE)

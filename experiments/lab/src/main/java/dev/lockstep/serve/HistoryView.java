@@ -19,6 +19,8 @@ import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.store.CommandForm;
+import dev.lockstep.store.ShellWords;
 import dev.lockstep.threshold.Thresholds;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
@@ -91,7 +93,8 @@ final class HistoryView {
         try {
             Scenario scenario = ScenarioTree.of(stored.scenario()).bind();
             if (run.clock().equals("virtual")) {
-                String command = "lockstep run " + run.scenario() + " --seed " + run.seed();
+                String command = ShellWords.join(List.of(
+                        "lockstep", "run", CommandForm.operand(run.scenario()), "--seed", String.valueOf(run.seed())));
                 return RunPage.of(scenario, bind(stored.result(), RunResult.class), Thresholds.none(), command);
             }
             SessionRow session = ask(store -> store.session(id.substring(0, id.lastIndexOf('/'))));

@@ -1,7 +1,9 @@
 package dev.lockstep.serve;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.collect.Maps;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.TextFiles;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.CatalogEntry;
@@ -11,9 +13,12 @@ import dev.lockstep.threshold.Thresholds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** A scenario of the catalogue as fields that can be edited, and what is wrong with what was put there. */
@@ -27,6 +32,8 @@ final class ScenarioForm {
 
     /** A list that is longer, such as a trace, is nothing to edit in fields. */
     private static final int MOST_ITEMS = 20;
+
+    private static final Pattern LINE = Pattern.compile(", line \\d+(?=:)");
 
     private ScenarioForm() {}
 
@@ -141,19 +148,49 @@ final class ScenarioForm {
         ScenarioTree base = ScenarioTree.of(entry(wish.scenario()).scenario());
         Map<String, String> left = new LinkedHashMap<>(wish.fields());
         while (true) {
+            List<String> files = new ArrayList<>();
             try {
-                Wish rest = new Wish(wish.scenario(), left, null, null);
-                return base.with(rest.assignments()).bind();
-            } catch (InvalidInputException e) {
+                return bind(base, left, files);
+            } catch (RuntimeException e) {
+                if (files.isEmpty() && !(e instanceof InvalidInputException)) {
+                    throw e;
+                }
                 String message = String.valueOf(e.getMessage());
-                Optional<String> field = fieldOf(message, left);
-                mistakes.add(new Mistake(field.orElse(""), message));
-                if (field.isEmpty()) {
+                Mistake mistake = files.isEmpty()
+                        ? new Mistake(fieldOf(message, left).orElse(""), message)
+                        : withoutFileContents(base, left, message, files);
+                mistakes.add(mistake);
+                if (left.remove(mistake.field()) == null) {
                     return null;
                 }
-                left.remove(field.get());
             }
         }
+    }
+
+    /** Binds the changed scenario, and adds the files that this reads to {@code files}. */
+    private static Scenario bind(ScenarioTree base, Map<String, String> fields, List<String> files) {
+        List<String> assignments = new Wish("", fields, null, null).assignments();
+        return TextFiles.observing(files::add, () -> base.with(assignments).bind());
+    }
+
+    /** Any message may quote a file that has been read, so it is shown only if it also arises without reading one. */
+    private static Mistake withoutFileContents(
+            ScenarioTree base, Map<String, String> fields, String message, List<String> files) {
+        String field = fieldOf(message, fields).orElse("");
+        List<String> filesOfField = new ArrayList<>();
+        try {
+            bind(base, Maps.filterKeys(fields, field::equals), filesOfField);
+        } catch (RuntimeException e) {
+            if (filesOfField.isEmpty() && e instanceof InvalidInputException && message.equals(e.getMessage())) {
+                return new Mistake(field, message);
+            }
+        }
+        Matcher line = LINE.matcher(message);
+        return new Mistake(
+                field,
+                (field.isEmpty() ? "the scenario" : field) + " is invalid with "
+                        + String.join(", ", new LinkedHashSet<>(files)) + (line.find() ? line.group() : "")
+                        + ". File contents are not shown here: use 'lockstep run' for details");
     }
 
     /** The changed field that a message is about: it begins with the path, or with that of a part. */

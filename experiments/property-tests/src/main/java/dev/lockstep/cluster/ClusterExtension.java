@@ -1,6 +1,7 @@
 package dev.lockstep.cluster;
 
 import dev.lockstep.store.CommandForm;
+import dev.lockstep.store.ConsoleText;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -91,7 +92,7 @@ final class ClusterExtension implements TestTemplateInvocationContextProvider {
         @Override
         public synchronized void close() {
             warnings.forEach((warning, seeds) ->
-                    System.out.println(name + ", " + seeds + " of " + passed + " seeds: " + warning));
+                    ConsoleText.standardOutput().println(name + ", " + seeds + " of " + passed + " seeds: " + warning));
         }
     }
 
@@ -181,7 +182,7 @@ final class ClusterExtension implements TestTemplateInvocationContextProvider {
             }
             series.failedSeed = seed;
             if (!scope.isEmpty()) {
-                System.out.println(note(failure.get(), context));
+                ConsoleText.standardOutput().println(note(failure.get(), context));
             }
             String reported = thrown.map(Throwable::getMessage).orElse("");
             if (violation.isPresent() && !reported.equals(violation.get().getMessage())) {

@@ -8,6 +8,7 @@ import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.store.FileNames;
 import dev.lockstep.story.Recording;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ final class ClusterReport {
             }
             lines.addAll(recording.story(SENTENCES).text().lines().toList());
             Path file = Capsule.defaultDirectory()
-                    .resolve(test)
+                    .resolve(FileNames.of("", test, ""))
                     .resolve("seed-" + cluster.seed() + (clusters.size() == 1 ? "" : "-cluster-" + (i + 1)) + ".html");
             try {
                 recording.write(file, Recording.USUAL_EVENTS);

@@ -1,6 +1,7 @@
 package dev.lockstep.cluster;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.store.ConsoleText;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,10 +56,10 @@ public final class UnclosedClusters implements LauncherSessionListener, TestExec
             }
         }
         if (failure == null) {
-            scope.warnings().forEach(warning -> System.out.println(name + ": " + warning));
+            scope.warnings().forEach(warning -> ConsoleText.standardOutput().println(name + ": " + warning));
         } else {
-            System.out.println(name + " failed");
-            scope.explain(name, failure).forEach(System.out::println);
+            ConsoleText.standardOutput().println(name + " failed");
+            scope.explain(name, failure).forEach(ConsoleText.standardOutput()::println);
         }
     }
 
@@ -75,6 +76,6 @@ public final class UnclosedClusters implements LauncherSessionListener, TestExec
     private static String name(TestIdentifier test) {
         return test.getSource().orElse(null) instanceof MethodSource method
                 ? method.getClassName().replaceFirst(".*[.$]", "") + "." + method.getMethodName()
-                : test.getDisplayName().replaceAll("[^\\w.]+", "-");
+                : test.getDisplayName();
     }
 }

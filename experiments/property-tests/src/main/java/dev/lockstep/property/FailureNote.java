@@ -10,6 +10,8 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.CommandForm;
+import dev.lockstep.store.ConsoleText;
+import dev.lockstep.store.FileNames;
 import dev.lockstep.story.Recording;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +37,8 @@ record FailureNote(List<String> lines) implements Store.CloseOnReset {
         List<String> lines = new ArrayList<>(faults(last(original), last(shrunk)));
         for (int i = 0; i < shrunk.size(); i++) {
             String which = shrunk.size() == 1 ? "" : "run-" + (i + 1);
-            lines.addAll(kept(shrunk.get(i), Capsule.defaultDirectory().resolve(owner), which, failure));
+            lines.addAll(kept(
+                    shrunk.get(i), Capsule.defaultDirectory().resolve(FileNames.of("", owner, "")), which, failure));
         }
         return new FailureNote(lines);
     }
@@ -79,8 +82,8 @@ record FailureNote(List<String> lines) implements Store.CloseOnReset {
 
     @Override
     public void close() {
-        lines.forEach(System.out::println);
-        System.out.flush();
+        lines.forEach(ConsoleText.standardOutput()::println);
+        ConsoleText.standardOutput().flush();
     }
 
     private static List<String> faults(FaultPlan original, FaultPlan shrunk) {
@@ -93,6 +96,7 @@ record FailureNote(List<String> lines) implements Store.CloseOnReset {
     }
 
     private static String replay(Path capsule, String protocol) {
-        return CommandForm.forProtocol(Protocols.named(protocol).getClass(), List.of("replay", capsule.toString()));
+        return CommandForm.forProtocol(
+                Protocols.named(protocol).getClass(), List.of("replay", CommandForm.operand(capsule.toString())));
     }
 }

@@ -4,6 +4,7 @@ import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.CheckText;
 import dev.lockstep.scenario.RunResult;
+import dev.lockstep.store.ConsoleText;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.lifecycle.PropertyExecutor;
 
@@ -39,7 +40,7 @@ final class PropertyChecks {
     }
 
     private static void print(String name, CheckSummary summary) {
-        System.out.println(name + ": " + CheckText.verdict(summary, "runs"));
-        CheckText.lines(summary).forEach(System.out::println);
+        ConsoleText.standardOutput().println(name + ": " + CheckText.verdict(summary, "runs"));
+        CheckText.lines(summary).forEach(ConsoleText.standardOutput()::println);
     }
 }

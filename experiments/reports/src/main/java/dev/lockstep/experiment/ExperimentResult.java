@@ -14,6 +14,7 @@ import dev.lockstep.scenario.CheckText;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.CommandForm;
+import dev.lockstep.store.ConsoleText;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.SweepExecution;
@@ -113,7 +114,7 @@ public final class ExperimentResult {
 
     /** Prints the table, the outcome of each check and the verdict; after a failure, also how to replay it. */
     public ExperimentResult print() {
-        return print(System.out);
+        return print(ConsoleText.standardOutput());
     }
 
     /** Like {@link #print()}, to this stream. */

@@ -16,6 +16,7 @@ import dev.lockstep.scorecard.ScorecardExecution;
 import dev.lockstep.scorecard.ScorecardResult;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.CommandForm;
+import dev.lockstep.store.ConsoleText;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepSink;
@@ -114,7 +115,7 @@ public final class Scorecard {
 
         /** Prints the table, the trade-offs and the verdict; after a failure, also how to replay it. */
         public Result print() {
-            System.out.println(this);
+            ConsoleText.standardOutput().println(this);
             return this;
         }
 

@@ -12,6 +12,7 @@ import dev.lockstep.page.Prose;
 import dev.lockstep.page.Series;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
+import dev.lockstep.store.ShellWords;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.tuning.Goal;
 import java.io.PrintStream;
@@ -20,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** What holds a scenario back, for people. */
 public final class DiagnosisReport {
@@ -130,8 +132,11 @@ public final class DiagnosisReport {
         verdict.add("limit: " + sentence(most));
         diagnosis
                 .advice()
-                .ifPresent(change -> verdict.add("best change: --set "
-                        + String.join(" --set ", change.proposal().assignments()) + " gains " + unsigned(change)));
+                .ifPresent(change -> verdict.add("best change: "
+                        + ShellWords.join(change.proposal().assignments().stream()
+                                .flatMap(assignment -> Stream.of("--set", assignment))
+                                .toList())
+                        + " gains " + unsigned(change)));
         diagnosis
                 .whatIf()
                 .filter(whatIf -> !whatIf.equals(most))

@@ -97,7 +97,7 @@ public final class SweepLines {
         return List.of(
                 "capsule  " + capsule,
                 "explain  " + command.apply(CommandForm.explainArguments(capsule)),
-                "replay   " + command.apply(List.of("replay", capsule.toString())));
+                "replay   " + command.apply(List.of("replay", CommandForm.operand(capsule.toString()))));
     }
 
     /** The runs in which a check failed, as far as they are known one by one. */

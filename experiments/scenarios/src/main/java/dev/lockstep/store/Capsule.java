@@ -190,9 +190,11 @@ public record Capsule(
     /** Where {@link #write(Path, String)} puts the capsule of a scenario of this name. */
     @Internal
     public static Path file(Path folder, String scenario, String which, long seed) {
-        String name = scenario.replaceAll("[^A-Za-z0-9._-]+", "-");
-        String suffix = which.isEmpty() ? "" : "-" + which;
-        return folder.resolve("capsule-" + name + suffix + "-seed-" + seed + ".json");
+        String suffix = (which.isEmpty() ? "" : "-" + which) + "-seed-" + seed + ".json";
+        // cell numbers are unique, and listing the directory for every capsule of a sweep would take quadratic time
+        return which.startsWith("cell-")
+                ? folder.resolve(FileNames.of("capsule-", scenario, suffix))
+                : FileNames.in(folder, "capsule-", scenario, suffix);
     }
 
     /**

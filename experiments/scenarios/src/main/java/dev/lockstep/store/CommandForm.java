@@ -157,10 +157,16 @@ public final class CommandForm {
         return current().loading(tests, arguments);
     }
 
+    /** A path as an argument that cannot be mistaken for an option or an argument file. */
+    public static String operand(String path) {
+        return path.startsWith("-") || path.startsWith("@") ? "." + File.separator + path : path;
+    }
+
     /** The arguments that explain a capsule and draw its diagram next to it. */
     public static List<String> explainArguments(Path capsule) {
-        String picture = capsule.toString().replaceFirst("\\.json$", "") + ".html";
-        return List.of("explain", capsule.toString(), "--picture", picture);
+        String file = operand(capsule.toString());
+        String picture = file.replaceFirst("\\.json$", "") + ".html";
+        return List.of("explain", file, "--picture", picture);
     }
 
     /**
@@ -219,8 +225,11 @@ public final class CommandForm {
     /** The command with these arguments. */
     public String command(List<String> arguments) {
         if (kind == Kind.CHECKOUT_MAVEN || kind == Kind.PROJECT_MAVEN) {
-            return ShellWords.join(start) + " -Dexec.args=\""
-                    + arguments.stream().map(CommandForm::quotedForMaven).collect(Collectors.joining(" ")) + "\"";
+            String words = arguments.stream().map(CommandForm::quotedForMaven).collect(Collectors.joining(" "));
+            return ShellWords.join(start) + " -Dexec.args="
+                    + (File.separatorChar == '\\'
+                            ? '"' + words.replace("\"", "\\\"") + '"'
+                            : ShellWords.doubleQuoted(words));
         }
         return ShellWords.join(Stream.concat(start.stream(), arguments.stream()).toList());
     }
@@ -237,14 +246,10 @@ public final class CommandForm {
         return kind == Kind.CHECKOUT_MAVEN;
     }
 
-    /** Quotes for Maven, which splits at unquoted spaces, and then for a shell inside double quotes. */
+    /** Quotes for Maven, which splits at unquoted spaces. An empty pair of quotes stops it from expanding properties. */
     private static String quotedForMaven(String word) {
-        if (PLAIN_IN_EXEC_ARGS.matcher(word).matches()) {
-            return word;
-        }
-        String quoted = "'" + word.replace("'", "'\"'\"'") + "'";
-        return File.separatorChar == '\\'
-                ? quoted.replace("\"", "\\\"")
-                : quoted.replaceAll("([\\\\\"$`])", "\\\\$1").replace("!", "\"'!'\"");
+        return PLAIN_IN_EXEC_ARGS.matcher(word).matches()
+                ? word
+                : "'" + word.replace("'", "'\"'\"'").replaceAll("\\$(?=[${])", "\\$''") + "'";
     }
 }

@@ -57,7 +57,7 @@ public final class HistoryExportCommand extends Subcommand {
         HistoryFilter filter = selection.filter();
         try (HistoryStore store = session.openHistory()) {
             if (file == null) {
-                store.export(filter, format, session.out());
+                store.export(filter, format, session.data());
             } else {
                 store.export(filter, format, file);
             }

@@ -79,6 +79,6 @@ public final class HistorySqlCommand extends Subcommand {
         if (json) {
             return JsonRows.inOneObject(session.out());
         }
-        return csv ? new CsvRows(session.out()) : new RowsTable(session.out());
+        return csv ? new CsvRows(session.data()) : new RowsTable(session.out());
     }
 }

@@ -8,6 +8,7 @@ import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.FileFormat;
+import dev.lockstep.store.FileNames;
 import dev.lockstep.store.LockstepVersion;
 import dev.lockstep.store.ScenarioIdentity;
 import dev.lockstep.sweep.Seeds;
@@ -139,8 +140,19 @@ public record HuntFile(
 
     /** Where a hunt is kept in a folder. */
     public static Path in(Path folder, HuntPlan plan) {
-        String name = plan.scenario().name().replaceAll("[^A-Za-z0-9._-]+", "-");
-        return folder.resolve("hunt-" + name + ".json");
+        String name = plan.scenario().name();
+        Path file = FileNames.in(folder, "hunt-", name, ".json");
+        Path legacy = folder.resolve(FileNames.of("hunt-", FileNames.legacy(name), ".json"));
+        return !Files.exists(file) && Files.exists(legacy) && belongsTo(legacy, plan) ? legacy : file;
+    }
+
+    private static boolean belongsTo(Path file, HuntPlan plan) {
+        try {
+            read(file, plan);
+            return true;
+        } catch (InvalidInputException otherExploration) {
+            return false;
+        }
     }
 
     /** The file of a hunt that has come so far. */

@@ -13,6 +13,7 @@ import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -21,6 +22,10 @@ import java.util.regex.Pattern;
 public final class ScenarioText {
 
     private static final Pattern NEEDS_NO_QUOTES = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_.-]*");
+
+    /** Characters that JSON allows in a string, but YAML rejects or treats as line breaks. */
+    private static final Pattern UNPRINTABLE =
+            Pattern.compile("[\\x7f-\\x9f\\u2028\\u2029\\ufeff\\ufffe\\uffff\\p{Cs}]");
 
     private ScenarioText() {}
 
@@ -94,6 +99,9 @@ public final class ScenarioText {
         }
         return value.isTextual() && NEEDS_NO_QUOTES.matcher(value.textValue()).matches()
                 ? value.textValue()
-                : value.toString();
+                : UNPRINTABLE
+                        .matcher(value.toString())
+                        .replaceAll(found -> String.format(
+                                Locale.ROOT, "\\\\u%04x", (int) found.group().charAt(0)));
     }
 }

@@ -4,6 +4,9 @@ import com.google.common.io.MoreFiles;
 import dev.lockstep.node.Internal;
 import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.store.FileNames;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
@@ -28,9 +31,9 @@ public record ShrunkFiles(Path capsule, Path scenario, Path test) {
      */
     public static ShrunkFiles write(Path original, Capsule shrunk, Path folder) {
         String run = run(original);
-        Path capsule = folder.resolve(PREFIX + run + SUFFIX + ".json");
+        Path capsule = folder.resolve(FileNames.derived(PREFIX, run, SUFFIX + ".json"));
         shrunk.writeTo(capsule);
-        return write(capsule, folder.resolve(run + SUFFIX + ".yaml"), TestSource.of(run, shrunk), shrunk);
+        return write(capsule, folder.resolve(FileNames.derived("", run, SUFFIX + ".yaml")), run, shrunk);
     }
 
     /**
@@ -41,17 +44,31 @@ public record ShrunkFiles(Path capsule, Path scenario, Path test) {
      */
     public static ShrunkFiles beside(Path capsule, Capsule shrunk) {
         String run = run(capsule);
-        return write(capsule, capsule.resolveSibling(run + ".yaml"), TestSource.of(run, shrunk), shrunk);
+        return write(capsule, capsule.resolveSibling(FileNames.derived("", run, ".yaml")), run, shrunk);
     }
 
-    private static ShrunkFiles write(Path capsule, Path scenario, TestSource test, Capsule shrunk) {
+    private static ShrunkFiles write(Path capsule, Path scenario, String run, Capsule shrunk) {
         AtomicFiles.write(
                 scenario,
-                "# violates " + shrunk.violation().invariant() + " with --seed " + shrunk.seed() + "\n"
-                        + ScenarioText.whole(shrunk.resolvedScenario()) + "\n");
+                "# violates " + shrunk.violation().invariant().replaceAll("\\R", " ") + " with --seed " + shrunk.seed()
+                        + "\n" + ScenarioText.whole(shrunk.resolvedScenario()) + "\n");
+        TestSource test = TestSource.of(run, shrunk);
+        if (isTaken(capsule.resolveSibling(test.className() + ".java"), test)) {
+            test = TestSource.of(run + "-" + FileNames.hash(run), shrunk);
+        }
         Path source = capsule.resolveSibling(test.className() + ".java");
         AtomicFiles.write(source, test.text());
         return new ShrunkFiles(capsule, scenario, source);
+    }
+
+    /** Class names drop case and punctuation, so the file may hold the test of another scenario. */
+    private static boolean isTaken(Path source, TestSource test) {
+        try {
+            return FileNames.existsOnlyInOtherCase(source)
+                    || (Files.exists(source) && !test.hasSameScenarioAs(Files.readString(source)));
+        } catch (IOException unreadable) {
+            return true;
+        }
     }
 
     /** What the names of all files of a run have in common. */

@@ -6,8 +6,10 @@ import dev.lockstep.fault.Fault;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.store.FileNames;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
 record TestSource(String className, String text) {
 
     private static final int MOST_KINDS = 2;
+    private static final String INDENT = " ".repeat(16);
 
     private static final String TEXT = """
         import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -36,9 +39,7 @@ record TestSource(String className, String text) {
 
             @Test
             void %s() {
-                Scenario scenario = Scenario.fromYaml(\"""
-        %s
-                        \""");
+                Scenario scenario = Scenario.fromYaml(%s);
 
                 RunResult result = Runner.run(scenario, %dL);
 
@@ -55,12 +56,8 @@ record TestSource(String className, String text) {
     static TestSource of(String run, Capsule capsule) {
         Scenario scenario = capsule.resolvedScenario();
         String check = capsule.violation().invariant();
-        String name = camel(run) + "Test";
-        String className = Character.isDigit(name.charAt(0)) ? "Run" + name : name;
-        String yaml = ScenarioText.whole(scenario)
-                .lines()
-                .map(line -> "                " + line.replace("\\", "\\\\").replace("\"\"\"", "\\\"\"\""))
-                .collect(Collectors.joining("\n"));
+        String className = className(run);
+        String yaml = JavaText.expression(ScenarioText.whole(scenario), INDENT);
         return new TestSource(
                 className,
                 String.format(
@@ -71,6 +68,24 @@ record TestSource(String className, String text) {
                         sentence(check, kinds(scenario)),
                         yaml,
                         capsule.seed()));
+    }
+
+    private static String className(String run) {
+        String words =
+                camel(FileNames.of("", run.replace('+', '-'), "Test.java").replaceFirst("Test\\.java$", ""));
+        return (words.isEmpty() || Character.isDigit(words.charAt(0)) ? "Run" : "") + words + "Test";
+    }
+
+    /** Whether another generated test has a scenario of the same name. */
+    boolean hasSameScenarioAs(String source) {
+        return nameLine(source).equals(nameLine(text));
+    }
+
+    private static Optional<String> nameLine(String source) {
+        return source.lines()
+                .map(String::strip)
+                .filter(line -> line.startsWith("name: "))
+                .findFirst();
     }
 
     /** What must not happen, as the name of a method: {@code aCrashDoesNotBreakStoredStays}. */

@@ -22,6 +22,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,7 +71,8 @@ public final class CsvFile implements AutoCloseable {
      */
     static CsvFile append(Path file) {
         try (MappingIterator<String[]> rows = READER.readValues(file.toFile())) {
-            return new CsvFile(file, List.of(rows.next()), RowFile.append(file));
+            return new CsvFile(
+                    file, Stream.of(rows.next()).map(CsvCells::decode).toList(), RowFile.append(file));
         } catch (IOException e) {
             throw new InvalidInputException("file=" + file + " cannot be read: " + e.getMessage(), e);
         }
@@ -93,11 +95,11 @@ public final class CsvFile implements AutoCloseable {
         rows.close();
     }
 
-    /** One line of CSV, without its end. */
+    /** One line of CSV, without its end. Strings that a spreadsheet would evaluate get a leading apostrophe. */
     public static String line(Collection<? extends @Nullable Object> values) {
         List<Object> cells = new ArrayList<>();
         // the writer would leave out a null with its comma
-        values.forEach(value -> cells.add(value == null ? "" : oneLine(value)));
+        values.forEach(value -> cells.add(value == null ? "" : encoded(value)));
         try {
             return WRITER.writeValueAsString(cells);
         } catch (JsonProcessingException e) {
@@ -105,8 +107,8 @@ public final class CsvFile implements AutoCloseable {
         }
     }
 
-    private static Object oneLine(Object value) {
-        return value instanceof String text ? text.replaceAll("\\R", " ") : value;
+    private static Object encoded(Object value) {
+        return value instanceof String text ? CsvCells.encode(text) : value;
     }
 
     /** Writes the file anew with more columns. As rows have one line each, an empty cell is a comma at its end. */

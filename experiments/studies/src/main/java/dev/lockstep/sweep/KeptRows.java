@@ -5,6 +5,7 @@ import com.google.common.base.Splitter;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.store.FileNames;
 import dev.lockstep.store.LockstepVersion;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -84,8 +85,12 @@ final class KeptRows implements KeptRuns {
     /** What a failed run has left; null if all checks held, or somebody has taken the file away. */
     private @Nullable Capsule capsule(int index) throws IOException {
         Cell cell = plan.cellOf(index);
-        Path file = Capsule.file(
-                SweepFolder.capsules(folder), cell.scenario().name(), "cell-" + cell.index(), plan.seedOf(index));
+        String name = cell.scenario().name();
+        Path capsules = SweepFolder.capsules(folder);
+        Path file = Capsule.file(capsules, name, "cell-" + cell.index(), plan.seedOf(index));
+        if (!Files.exists(file)) {
+            file = Capsule.file(capsules, FileNames.legacy(name), "cell-" + cell.index(), plan.seedOf(index));
+        }
         return Files.exists(file) ? LockstepMapper.json().read(Files.readString(file), Capsule.class) : null;
     }
 

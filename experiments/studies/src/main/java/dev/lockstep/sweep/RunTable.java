@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Reads {@code runs.csv}, as {@link RunsCsvRow} writes it. */
 final class RunTable {
@@ -50,7 +51,8 @@ final class RunTable {
             if (!rows.hasNext()) {
                 throw new InvalidInputException("file=" + file + " must have a header row, but is empty");
             }
-            RunTable table = new RunTable(file, axes, List.of(rows.next()));
+            RunTable table = new RunTable(
+                    file, axes, Stream.of(rows.next()).map(CsvCells::decode).toList());
             while (rows.hasNext()) {
                 line++;
                 runs.add(table.run(line, rows.next()));
@@ -70,7 +72,7 @@ final class RunTable {
         }
         Map<String, String> row = new LinkedHashMap<>();
         for (int i = 0; i < cells.length; i++) {
-            row.put(columns.get(i), cells[i]);
+            row.put(columns.get(i), CsvCells.decode(cells[i]));
         }
         Map<String, String> parameters = new LinkedHashMap<>();
         axes.forEach(axis -> parameters.put(axis.path(), row.remove(axis.path())));

@@ -6,6 +6,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,20 @@ public final class TextFiles {
     /** The folder that this thread may read from, if it may not read everything. */
     private static final ThreadLocal<@Nullable Path> ONLY_BELOW = new ThreadLocal<>();
 
+    private static final ThreadLocal<@Nullable Consumer<String>> ON_READ = new ThreadLocal<>();
+
     private TextFiles() {}
+
+    /** Runs {@code reading}, and passes the listener the path of each file whose contents it obtains on this thread. */
+    @Internal
+    public static <T> T observing(Consumer<String> listener, Supplier<T> reading) {
+        ON_READ.set(listener);
+        try {
+            return reading.get();
+        } finally {
+            ON_READ.remove();
+        }
+    }
 
     /**
      * Reads a scenario that comes from elsewhere, such as from a page: it may name files of one folder only.
@@ -75,6 +89,10 @@ public final class TextFiles {
             if (folder != null && !real(Path.of(path)).startsWith(real(folder))) {
                 throw new InvalidInputException(
                         field + "=" + path + " must be a file inside " + folder.toAbsolutePath());
+            }
+            Consumer<String> listener = ON_READ.get();
+            if (listener != null && Files.isRegularFile(Path.of(path))) {
+                listener.accept(path);
             }
             return TextEncoding.decode(HeapLimit.readAllBytes(field, Path.of(path)));
         } catch (CharacterCodingException e) {
