@@ -291,6 +291,17 @@ public final class CommandSession {
         }
     }
 
+    /** Makes Ctrl-C during this work wait for the command to return. The work must watch {@link #isInterrupted}. */
+    public <T> T watchingInterrupt(Supplier<T> work) {
+        Runnable nothing = () -> {};
+        onInterrupt(nothing);
+        try {
+            return work.get();
+        } finally {
+            stopActions.remove(nothing);
+        }
+    }
+
     public boolean isInterrupted() {
         return isInterrupted;
     }
@@ -305,8 +316,7 @@ public final class CommandSession {
     private void interrupt() {
         isInterrupted = true;
         if (stopActions.isEmpty()) {
-            // on a terminal, start below the progress bar
-            err().println((isInteractive() ? "\n" : "") + "interrupted: the command did not finish");
+            reportUnfinished();
             return;
         }
         stopActions.forEach(Runnable::run);
@@ -317,6 +327,11 @@ public final class CommandSession {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    void reportUnfinished() {
+        // on a terminal, start below the progress bar
+        err().println((isInteractive() ? "\n" : "") + "interrupted: the command did not finish");
     }
 
     /** Records the exit code and returns it. After an internal error the session stays incomplete in the database. */

@@ -7,6 +7,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.SweepFailedException;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 
@@ -41,6 +42,12 @@ public abstract class Subcommand implements Callable<Integer> {
         }
         try {
             return session.finish(execute());
+        } catch (CancellationException e) {
+            if (!session.isInterrupted()) {
+                throw e;
+            }
+            session.reportUnfinished();
+            return session.finish(ExitCode.INTERRUPTED);
         } catch (InvalidInputException e) {
             throw e;
         } catch (RuntimeException | Error e) {

@@ -88,7 +88,7 @@ public final class RunAhead {
         verifiedNanos = dispatchedNanos;
     }
 
-    /** The first time from this one on at which a call of {@link #advanceTo} can end without splitting a window. */
+    /** The first time from this one on at which a call of {@link #advanceTowards} can end without splitting a window. */
     public long aligned(long timeNanos) {
         return loop instanceof Partitions partitions ? partitions.windowEnd(timeNanos) : timeNanos;
     }
@@ -99,20 +99,23 @@ public final class RunAhead {
     }
 
     /**
-     * Dispatches the events up to and including this time. Observers may lag behind until {@link #settle}.
+     * Dispatches one round of the events up to and including this time. Observers may lag behind until {@link #settle}.
      *
      * @param areIndependent is evaluated after global actions; while it is false, partitions stay in order
-     * @throws Aborted if anything was thrown in a round
+     * @return whether it got to that time or the run has stopped
+     * @throws Aborted if anything was thrown in the round
      */
-    public void advanceTo(long timeNanos, BooleanSupplier areIndependent) {
-        while (simulation.stopReason() == null && loop.nextNanos() <= timeNanos) {
-            if (loop instanceof Partitions partitions) {
-                advance(partitions, timeNanos, areIndependent);
-            } else {
-                pipeline(timeNanos);
-            }
+    public boolean advanceTowards(long timeNanos, BooleanSupplier areIndependent) {
+        if (simulation.stopReason() != null || loop.nextNanos() > timeNanos) {
+            simulation.runUntil(timeNanos);
+            return true;
         }
-        simulation.runUntil(timeNanos);
+        if (loop instanceof Partitions partitions) {
+            advance(partitions, timeNanos, areIndependent);
+        } else {
+            pipeline(timeNanos);
+        }
+        return false;
     }
 
     /**
@@ -139,7 +142,8 @@ public final class RunAhead {
                     Math.min(Math.min(untilNanos, barrierNanos - 1), partitions.windowEnd(nextNanos)));
         } else {
             settle();
-            simulation.runUntil(Math.min(untilNanos, barrierNanos - 1));
+            long endNanos = Math.min(untilNanos, barrierNanos - 1);
+            simulation.runUntil(Math.min(endNanos, partitions.windowEnd(nextNanos)));
         }
     }
 

@@ -452,17 +452,23 @@ public final class Simulation implements Host {
         outside(node).setClockDrift(node, partsPerMillion);
     }
 
-    /** Dispatches about this many events, or those up to a time if they are fewer. */
-    void runSome(long untilNanos, int count) {
+    /**
+     * Runs as {@link #runUntil} does, but dispatches at most {@code count} events.
+     *
+     * @return whether it got to that time or the run has stopped
+     */
+    @Internal
+    public boolean runSome(long untilNanos, int count) {
         beginDispatching();
         int left = count;
-        while (left > 0 && advance(untilNanos)) {
+        while (left > 0 && advance(Math.min(untilNanos, timeLimitNanos))) {
             left--;
         }
         dispatching = false;
         if (left > 0) {
             runUntil(untilNanos);
         }
+        return left > 0;
     }
 
     private void dispatchUntil(long untilNanos) {

@@ -5,10 +5,12 @@ import dev.lockstep.data.HeapLimit;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.execution.HeapWatch;
 import dev.lockstep.recording.Recorder;
+import dev.lockstep.report.RunReport;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckText;
 import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunFailedException;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
@@ -124,18 +126,28 @@ final class Job implements ProgressListener {
 
     private void carryOut(Recorder recorder) {
         begin(recorder.session());
-        RunResult result = Runner.prepare(scenario, seed, List.of(live)).execute(this);
+        Run run = Runner.prepare(scenario, seed, List.of(live));
+        RunResult result = run.execute(ProgressListener.both(this, run.stoppingWhen(this::isStopped)));
+        if (isStopped()) {
+            recorder.ended(INTERRUPTED, null);
+            end(State.STOPPED, result, List.of("stopped " + RunReport.partial(scenario, result)));
+            return;
+        }
         thresholds.add(result, "seed " + seed);
         recorder.add(scenario, parameters, result);
         boolean isGood = result.held() && thresholds.areKept();
         recorder.ended(isGood ? 0 : 1, result.fingerprint());
-        List<String> findings = new ArrayList<>();
+        end(isGood ? State.HELD : State.FAILED, result, List.of());
+    }
+
+    private void end(State last, RunResult result, List<String> notes) {
+        List<String> findings = new ArrayList<>(notes);
         result.violations().forEach(violation -> findings.add(violation.text()));
         result.undecided().forEach(part -> findings.add(part.check() + " is " + part.text()));
         synchronized (this) {
             checks = result.checks();
             total = LiveMeasure.total(result);
-            end(isGood ? State.HELD : State.FAILED, findings);
+            end(last, findings);
         }
     }
 
@@ -155,9 +167,6 @@ final class Job implements ProgressListener {
         }
         LiveMeasure.Stretch stretch = live.next(nowNanos);
         synchronized (this) {
-            if (isStopped) {
-                throw new CancellationException("stopped");
-            }
             progress = endNanos == 0 ? 1 : nowNanos / (double) endNanos;
             events = eventsSoFar;
             stretches.add(stretch);

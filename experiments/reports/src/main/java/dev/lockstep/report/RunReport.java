@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.data.DurationText;
 import dev.lockstep.data.FigureText;
 import dev.lockstep.measure.ActionOutcome;
 import dev.lockstep.measure.KindLatency;
@@ -14,9 +15,11 @@ import dev.lockstep.scenario.FaultImpact;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.NodeUse;
 import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.TrafficByKind;
 import dev.lockstep.scenario.Violation;
 import java.io.PrintStream;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -350,5 +353,13 @@ public final class RunReport {
 
     private static String percent(double share) {
         return String.format(Locale.ROOT, "%.1f %%", 100 * share);
+    }
+
+    /** Completes "stopped" or "interrupted" for a run that did not reach its end. */
+    @Internal
+    public static String partial(Scenario scenario, RunResult result) {
+        Duration simulated = Duration.ofMillis(Math.round(result.virtualSeconds() * 1e3));
+        return "after " + DurationText.format(simulated) + " of " + DurationText.format(scenario.duration())
+                + "; checks and metrics cover only that time";
     }
 }

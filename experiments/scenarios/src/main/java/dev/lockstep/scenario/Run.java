@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** One run: a simulation with everything that the scenario says wired into it. It can be executed once. */
@@ -144,10 +146,20 @@ public final class Run {
      *
      * @throws RunFailedException if a model or the kernel failed with an exception of its own. What a node or a check throws
      *     is a violation
+     * @throws CancellationException if the listener throws it
      * @throws LinkageError if the protocol was compiled for other versions of its libraries than those that are there
      */
     public RunResult execute(ProgressListener progress) {
         return resultOf(() -> advance(progress));
+    }
+
+    /** A listener that ends this run early, with a result for the time so far, once the condition holds. */
+    public ProgressListener stoppingWhen(BooleanSupplier condition) {
+        return ProgressListener.polling(() -> {
+            if (condition.getAsBoolean()) {
+                simulation().stop();
+            }
+        });
     }
 
     /** Runs {@code rest}, which ends the simulation, and collects the result. */
@@ -221,6 +233,8 @@ public final class Run {
                 throw misfit;
             }
             ledger = checks().cutShort(kernel().checkActivity(), e);
+        } catch (CancellationException byListener) {
+            throw byListener;
         } catch (RuntimeException e) {
             FailedCode.rethrowOutOfMemory(e);
             throw new RunFailedException(scenario().name(), seed(), kernel().nowNanos(), kernel().events(), e);

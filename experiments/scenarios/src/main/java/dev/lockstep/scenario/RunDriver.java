@@ -23,6 +23,9 @@ final class RunDriver {
     /** Progress is reported this many times. */
     private static final int SLICES = 200;
 
+    /** Events between polls of the listener: a few milliseconds of work. */
+    private static final int POLL_EVENTS = 4_096;
+
     /** Shorter runs gain nothing from threads, and would pay for the repetition of a failure. */
     private static final long LONG_RUN_EVENTS = 1 << 18;
 
@@ -46,6 +49,9 @@ final class RunDriver {
 
     /** In a repetition: the time up to which the first attempt is known to be free of failures; else 0. */
     private long verifiedNanos;
+
+    /** In a repetition: what the first attempt threw. */
+    private @Nullable Throwable failure;
 
     /** Builds the run. The supplier is called again to repeat it. */
     RunDriver(Supplier<Wiring> wirings) {
@@ -110,34 +116,47 @@ final class RunDriver {
         try (workers) {
             if (verifiedNanos > 0) {
                 ahead = simulation.runAhead(workers);
-                ahead.advanceTo(verifiedNanos, this::arePartitionsIndependent);
+                while (ahead != null && !ahead.advanceTowards(verifiedNanos, this::arePartitionsIndependent)) {
+                    progress.poll();
+                }
             }
             for (; slice <= SLICES; slice++) {
                 // the same slices whether or not anybody listens, so that listening changes nothing
-                advanceTo(slice == SLICES ? endNanos : endNanos / SLICES * slice, workers);
+                targetNanos = Math.max(targetNanos, slice == SLICES ? endNanos : endNanos / SLICES * slice);
+                while (!advanceTowardsTarget(workers)) {
+                    progress.poll();
+                }
                 progress.reached(simulation.nowNanos(), endNanos, simulation.events());
+                if (simulation.stopReason() == StopReason.STOPPED) {
+                    break;
+                }
             }
             settle();
-            return simulation.run();
+            StopReason reason = simulation.run();
+            reportLostFailure(reason);
+            return reason;
         } finally {
             executing = null;
             otherCpuSeconds += workers.cpuSeconds();
         }
     }
 
-    private void advanceTo(long sliceEndNanos, RunThreads workers) {
+    /** Does a bounded amount of work, and returns whether the target was reached. */
+    private boolean advanceTowardsTarget(RunThreads workers) {
         Simulation simulation = wiring().simulation();
-        targetNanos = Math.max(targetNanos, sliceEndNanos);
         if (whyInOrder != null || simulation.events() < longRunEvents || !gainsByRunningAhead(workers)) {
             settle();
-            simulation.runUntil(targetNanos);
-            return;
+            return simulation.runSome(targetNanos, POLL_EVENTS);
         }
         if (ahead == null) {
+            // running ahead begins between two instants
+            if (!simulation.runSome(simulation.nowNanos(), POLL_EVENTS)) {
+                return false;
+            }
             ahead = simulation.runAhead(workers);
         }
         targetNanos = Math.min(ahead.aligned(targetNanos), scenario.duration().toNanos());
-        ahead.advanceTo(targetNanos, this::arePartitionsIndependent);
+        return ahead.advanceTowards(targetNanos, this::arePartitionsIndependent);
     }
 
     /** Partitions gain even on one thread, because each stays in the cache for a whole window. */
@@ -175,14 +194,18 @@ final class RunDriver {
             whyInOrder = cause.getMessage();
         } else {
             whyInOrder = "it was repeated to locate a failure";
-            // reported only if the repetition reaches its end
-            wiring.checks()
-                    .undecided(new Undecided(
-                            StartedThreads.CHECK,
-                            "the whole run",
-                            0,
-                            "a failure did not recur when the run was repeated on one thread, so the protocol is"
-                                    + " nondeterministic or shares state between groups or with observers: " + cause));
+            failure = cause;
+        }
+    }
+
+    /** A repetition that ends without a violation must not pass. */
+    private void reportLostFailure(StopReason reason) {
+        if (failure != null) {
+            String why = reason == StopReason.STOPPED
+                    ? "the run was stopped while it was repeated on one thread to locate a failure: "
+                    : "a failure did not recur when the run was repeated on one thread, so the protocol is"
+                            + " nondeterministic or shares state between groups or with observers: ";
+            wiring().checks().undecided(new Undecided(StartedThreads.CHECK, "the whole run", 0, why + failure));
         }
     }
 }

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CancellationException;
 
 /** Hunts, and shrinks what was found. Capsules are written as soon as there are any, so that nothing is lost. */
 final class HuntSession implements HuntListener {
@@ -134,6 +135,8 @@ final class HuntSession implements HuntListener {
             capsule = shrunk.capsule();
             steps = shrunk.steps();
             keeper.write(finding, capsule);
+        } catch (CancellationException stopped) {
+            messages.println("seed " + capsule.seed() + " was not shrunk");
         } catch (NotReproducedException e) {
             messages.println("seed " + capsule.seed() + " could not be shrunk: " + e.getMessage());
         }
@@ -164,10 +167,10 @@ final class HuntSession implements HuntListener {
         }
         Path picture = file.resolveSibling(MoreFiles.getNameWithoutExtension(file) + ".html");
         try {
-            Recording recording = Recording.of(capsule, ProgressListener.NONE);
+            Recording recording = Recording.of(capsule, ProgressListener.cancellingWhen(() -> isStopped));
             recording.write(picture, Recording.USUAL_EVENTS);
             return new Beside(files.scenario(), files.test(), picture, recording.story(SENTENCES));
-        } catch (InvalidInputException e) {
+        } catch (InvalidInputException | CancellationException e) {
             // too little memory, or a full disk, must not cost what was found
             messages.println("seed " + capsule.seed() + " has no diagram: " + e.getMessage());
             return new Beside(files.scenario(), files.test(), null, null);

@@ -80,6 +80,12 @@ final class RunKeeper {
 
     /** Keeps the main run of an experiment, with its history if {@link #observers} were told of it. */
     void keepMain(Run run, RunResult result) {
+        keepPartial(run, result);
+        keep(run, result);
+    }
+
+    /** Writes only the files of {@code --out}: an interrupted run cannot be replayed to its end, and would distort trends. */
+    void keepPartial(Run run, RunResult result) {
         if (folder != null) {
             RunFile.of(run, result).write(folder);
             String refusal = operations == null
@@ -90,7 +96,6 @@ final class RunKeeper {
                 notes.println("lockstep: " + refusal);
             }
         }
-        keep(run, result);
     }
 
     /** Whether a property was broken in a run so far, and not only code that threw. */

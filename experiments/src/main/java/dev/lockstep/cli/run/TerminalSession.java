@@ -21,6 +21,7 @@ import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.CheckText;
 import dev.lockstep.scenario.ExperimentSession;
 import dev.lockstep.scenario.IneffectiveFaults;
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
@@ -36,6 +37,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -190,7 +192,14 @@ final class TerminalSession implements ExperimentSession {
         Run run = Runner.prepare(scenario, seed, keeper.observers()).threads(workers);
         RunResult result;
         try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
-            result = run.execute(progress);
+            result = session.watchingInterrupt(
+                    () -> run.execute(ProgressListener.both(progress, run.stoppingWhen(session::isInterrupted))));
+        }
+        if (session.isInterrupted()) {
+            keeper.keepPartial(run, result);
+            session.messages().println("interrupted " + RunReport.partial(scenario, result));
+            print(result);
+            throw new CancellationException("interrupted");
         }
         if (workers > 1 && result.held()) {
             run.whyOneThread()
@@ -205,6 +214,10 @@ final class TerminalSession implements ExperimentSession {
 
     @Override
     public List<RunResult> runTrials(int count, IntFunction<Trial> trialOf) {
+        return session.watchingInterrupt(() -> trialResults(count, trialOf));
+    }
+
+    private List<RunResult> trialResults(int count, IntFunction<Trial> trialOf) {
         List<RunResult> results = new ArrayList<>();
         long events = 0;
         int begun = 0;
@@ -226,22 +239,29 @@ final class TerminalSession implements ExperimentSession {
                     progress.reached(results.size(), count, events);
                 }
             }
+        } catch (CancellationException interrupted) {
+            session.messages().println("interrupted after " + results.size() + " of " + count + " trials");
+            if (!results.isEmpty()) {
+                printTrials(results, new TreeMap<>());
+            }
+            throw interrupted;
         }
         return results;
     }
 
     private record FinishedTrial(Run run, RunResult result) {}
 
-    private static FinishedTrial runTrial(Trial trial, long seed) {
+    private FinishedTrial runTrial(Trial trial, long seed) {
         Run run = Runner.prepare(trial.scenario(), seed, trial.observers());
         if (trial.listener() != null) {
             run.simulation().listen(trial.listener());
         }
-        RunResult result = run.execute((nowNanos, endNanos, events) -> {
-            if (trial.isDecided().test(nowNanos)) {
-                run.simulation().stop();
-            }
-        });
+        RunResult result = run.execute(ProgressListener.both(
+                ProgressListener.cancellingWhen(session::isInterrupted), (nowNanos, endNanos, events) -> {
+                    if (trial.isDecided().test(nowNanos)) {
+                        run.simulation().stop();
+                    }
+                }));
         return new FinishedTrial(run, result);
     }
 

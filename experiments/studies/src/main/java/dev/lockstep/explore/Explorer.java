@@ -76,11 +76,7 @@ final class Explorer implements Hunter {
         Coverage coverage = new Coverage(scenario.cluster());
         Run run = Runner.prepare(scenario, seed, List.of(coverage));
         StopWatch watch = StopWatch.start();
-        Run.Checked checked = run.check((nowNanos, endNanos, ran) -> {
-            if (isOver()) {
-                run.simulation().stop();
-            }
-        });
+        Run.Checked checked = run.check(run.stoppingWhen(this::isOver));
         Tried tried = new Tried(
                 scenario,
                 run.resolvedFaults(),

@@ -179,11 +179,7 @@ final class OrderSearch implements Hunter {
         Scenario scenario = order.in(plan.scenario());
         Run run = Runner.prepare(scenario, order.seed());
         StopWatch watch = StopWatch.start();
-        Run.Checked checked = run.check((nowNanos, endNanos, events) -> {
-            if (isOver()) {
-                run.simulation().stop();
-            }
-        });
+        Run.Checked checked = run.check(run.stoppingWhen(this::isOver));
         Tried tried = new Tried(
                 scenario,
                 scenario.faults(),

@@ -9,7 +9,6 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.StopWatch;
 import dev.lockstep.sweep.HeapSampler;
 import java.time.Duration;
-import java.util.concurrent.CancellationException;
 import java.util.stream.IntStream;
 
 /** Measures one run, which must be alone in its JVM. */
@@ -45,7 +44,8 @@ final class UsageMeter implements ProgressListener {
         Run run = Runner.prepare(scenario, SEED);
         Simulation simulation = run.simulation();
         UsageMeter meter = new UsageMeter(simulation, budget);
-        RunResult result = run.execute(meter);
+        RunResult result =
+                run.execute(ProgressListener.both(ProgressListener.cancellingWhen(Thread::interrupted), meter));
         if (!result.held()) {
             throw new CheckFailedException(result.violations().get(0).text());
         }
@@ -69,9 +69,7 @@ final class UsageMeter implements ProgressListener {
 
     @Override
     public void reached(long nowNanos, long endNanos, long events) {
-        if (Thread.interrupted()) {
-            throw new CancellationException("the growth benchmark was stopped");
-        } else if (isOver) {
+        if (isOver) {
             return;
         }
         boolean wasFaulty = progress < GrowthPlan.FAULT_END;

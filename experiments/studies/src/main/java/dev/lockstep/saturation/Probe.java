@@ -27,10 +27,10 @@ record Probe(SweepRun run, double rate, List<String> crossed) {
     static final String RATE = "workload.openLoop.rate";
 
     /** Runs the scenario at a rate. */
-    static Probe of(SaturationPlan plan, double rate, long seed) {
+    static Probe of(SaturationPlan plan, double rate, long seed, ProgressListener progress) {
         Scenario scenario = plan.at(rate);
         Run run = Runner.prepare(scenario, seed);
-        RunResult result = run.execute(ProgressListener.NONE);
+        RunResult result = run.execute(progress);
         Cell cell = Cell.of(0, Map.of(RATE, BigDecimal.valueOf(rate).toPlainString()), scenario);
         Capsule capsule = result.held() ? null : Capsule.of(run, result);
         return new Probe(new SweepRun(0, cell, result, run.resolvedFaults(), capsule, 0), rate, crossed(plan, result));

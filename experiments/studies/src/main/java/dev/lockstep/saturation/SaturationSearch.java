@@ -9,7 +9,6 @@ import dev.lockstep.sweep.SweepSink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CancellationException;
 import org.apache.commons.math3.stat.descriptive.SummaryStatistics;
 import org.jspecify.annotations.Nullable;
 
@@ -107,14 +106,13 @@ public final class SaturationSearch {
     }
 
     private Found find(long seed, int guess, int stride) {
+        ProgressListener cancelling = ProgressListener.both(
+                ProgressListener.cancellingWhen(() -> isOver), ProgressListener.polling(progress::poll));
         List<Integer> tried = new ArrayList<>();
         List<List<String>> crossed = new ArrayList<>();
         Frontier frontier =
                 Frontier.find(guess, stride, lattice.stepsPerDoubling(), plan.firstStep(), plan.lastStep(), step -> {
-                    if (isOver) {
-                        throw new CancellationException("the search already failed with another seed");
-                    }
-                    Probe probe = Probe.of(plan, lattice.rate(step), seed);
+                    Probe probe = Probe.of(plan, lattice.rate(step), seed, cancelling);
                     tried.add(step);
                     crossed.add(probe.crossed());
                     count(probe.run());

@@ -2,6 +2,7 @@ package dev.lockstep.scorecard;
 
 import dev.lockstep.host.Observer;
 import dev.lockstep.measure.LatencyHistogram;
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
@@ -15,7 +16,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /** The runs of one protocol in one experiment with one seed, and the values that they yield. Used by one thread at a time. */
@@ -60,11 +60,7 @@ final class Trial {
 
     RunResult run(Run run) {
         Scenario scenario = run.scenario();
-        RunResult result = run.execute((nowNanos, endNanos, events) -> {
-            if (Thread.currentThread().isInterrupted()) {
-                throw new CancellationException("the scorecard was stopped");
-            }
-        });
+        RunResult result = run.execute(ProgressListener.cancellingWhen(Thread.currentThread()::isInterrupted));
         Cell cell = Cell.of(0, Map.of("name", scenario.name()), scenario);
         Capsule capsule = result.held() ? null : Capsule.of(run, result);
         runs.add(new SweepRun(0, cell, result, run.resolvedFaults(), capsule, 0));

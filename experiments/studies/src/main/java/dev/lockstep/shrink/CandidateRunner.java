@@ -1,10 +1,10 @@
 package dev.lockstep.shrink;
 
 import dev.lockstep.execution.OrderedExecutor;
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Capsule;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -13,7 +13,6 @@ import java.util.Iterator;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -144,19 +143,12 @@ final class CandidateRunner implements AutoCloseable {
 
             try {
                 Run run = Runner.prepare(scenario, seed);
-                AtomicBoolean isGivenUp = new AtomicBoolean();
-                Optional<Violation> found = run.findViolation((nowNanos, endNanos, events) -> {
-                    if (nowNanos < endNanos && (isDecided || isOver.getAsBoolean())) {
-                        isGivenUp.set(true);
-                        run.simulation().stop();
-                    }
-                });
-                return found.filter(violation ->
-                                !isGivenUp.get() && FailureShape.of(violation).equals(shape))
+                return run.findViolation(ProgressListener.cancellingWhen(() -> isDecided || isOver.getAsBoolean()))
+                        .filter(violation -> FailureShape.of(violation).equals(shape))
                         .map(violation -> Capsule.of(run, violation))
                         .orElse(null);
             } catch (RuntimeException e) {
-                // a scenario that cannot be run, or trips over a defect, is no simpler form of the failure
+                // a scenario that was cancelled, cannot be run or hits a defect is no simpler form of the failure
                 return null;
             }
         }

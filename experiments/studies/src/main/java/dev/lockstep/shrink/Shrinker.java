@@ -63,9 +63,9 @@ public final class Shrinker {
         }
     }
 
-    private static Capsule original(Scenario scenario, long seed, Violation violation) {
+    private Capsule original(Scenario scenario, long seed, Violation violation) {
         Run run = Runner.prepare(scenario, seed);
-        Violation found = run.findViolation(ProgressListener.NONE)
+        Violation found = run.findViolation(ProgressListener.cancellingWhen(() -> isStopped))
                 .orElseThrow(() -> new NotReproducedException(
                         "the failure no longer reproduces; the capsule has a violation of " + violation.invariant(),
                         false));

@@ -173,12 +173,11 @@ final class ExperimentRun implements SingleRun {
             Run begun = Runner.prepare(trial.scenario(), seedOfTrial, trial.observers());
             begun.simulation().listen(trial.listener());
             run = begun;
-            RunResult ended = begun.execute((nowNanos, endNanos, events) -> {
-                progress.reached(nowNanos, endNanos, events);
+            RunResult ended = begun.execute(ProgressListener.both(progress, (nowNanos, endNanos, events) -> {
                 if (trial.isDecided().test(nowNanos)) {
                     begun.simulation().stop();
                 }
-            });
+            }));
             result = ended;
             return ended;
         }

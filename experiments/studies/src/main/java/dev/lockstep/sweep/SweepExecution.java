@@ -305,21 +305,12 @@ public final class SweepExecution {
 
     private SweepRun carryOutAlone(int index, int worker, ProgressListener follower) {
         HeapSampler heap = new HeapSampler();
-        ProgressListener givingUp = givingUpWhenLeftOut(index);
-        ProgressListener all = (nowNanos, endNanos, events) -> {
-            givingUp.reached(nowNanos, endNanos, events);
-            heap.reached(nowNanos, endNanos, events);
-            follower.reached(nowNanos, endNanos, events);
-        };
+        ProgressListener all = ProgressListener.both(givingUpWhenLeftOut(index), ProgressListener.both(heap, follower));
         return carryOut(singleRun, index, worker, all).withHeap(heap.use());
     }
 
     /** Ends a run in the middle when nobody waits for it any more. */
     private ProgressListener givingUpWhenLeftOut(int index) {
-        return (nowNanos, endNanos, events) -> {
-            if (isLeftOut(index)) {
-                throw new IllegalStateException("the run is not needed");
-            }
-        };
+        return ProgressListener.cancellingWhen(() -> isLeftOut(index));
     }
 }

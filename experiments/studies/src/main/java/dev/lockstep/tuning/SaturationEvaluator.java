@@ -11,6 +11,7 @@ import dev.lockstep.sweep.SweepSink;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the highest rate at which a setting keeps the bounds, with each seed. */
@@ -36,29 +37,20 @@ final class SaturationEvaluator implements Evaluator {
         SaturationPlan saturation = plan.saturation(setting.applyTo(source), seeds);
         List<Double> rates = new ArrayList<>();
         try (Stopping.Watched watched = stopping.watch(() -> {})) {
-            ProgressListener progress = (runs, guess, events) -> {
-                watched.ended(0);
-                if (stopping.isOver()) {
-                    throw new StoppedException();
-                }
-            };
+            ProgressListener counting = (runs, guess, events) -> watched.ended(0);
+            ProgressListener progress =
+                    ProgressListener.both(counting, ProgressListener.cancellingWhen(stopping::isOver));
             SaturationSearch search = new SaturationSearch(saturation, workers, progress, sink);
             for (SeedSaturation seed : search.seeds()) {
                 Double rate = seed.keptRate();
                 // a seed that breaks the bounds at all rates takes no load
                 rates.add(rate == null ? 0 : rate);
             }
-        } catch (StoppedException e) {
+        } catch (CancellationException stopped) {
             return null;
         } catch (SaturationFailedException e) {
             return new Evaluation(List.of(), List.of(), new TreeMap<>(), List.of(e.capsule()));
         }
         return new Evaluation(rates, rates.stream().map(rate -> 0.0).toList(), new TreeMap<>(), List.of());
-    }
-
-    /** There is no time left for the search. */
-    private static final class StoppedException extends RuntimeException {
-
-        private static final long serialVersionUID = 1L;
     }
 }
