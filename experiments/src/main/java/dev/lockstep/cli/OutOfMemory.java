@@ -26,7 +26,7 @@ final class OutOfMemory {
         } else if (name.startsWith("lockstep history") || name.equals("lockstep merge")) {
             return "the number of stored runs that the command reads";
         }
-        return command.findOption("--parallel") == null
+        return name.equals("lockstep run") || command.findOption("--parallel") == null
                 ? HeapWatch.SCENARIO_CAUSES
                 : "too many runs at once (--parallel) or in total, " + HeapWatch.SCENARIO_CAUSES;
     }
