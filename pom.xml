@@ -119,7 +119,6 @@
     </error-prone.flags>
 
     <archunit.version>1.5.0</archunit.version>
-    <ascii-table.version>1.8.0</ascii-table.version>
     <assertj.version>3.27.7</assertj.version>
     <cloudsimplus.version>8.5.7</cloudsimplus.version>
     <commons-jexl3.version>3.7.1</commons-jexl3.version>
@@ -292,11 +291,6 @@
         <groupId>org.jspecify</groupId>
         <artifactId>jspecify</artifactId>
         <version>${jspecify.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>com.github.freva</groupId>
-        <artifactId>ascii-table</artifactId>
-        <version>${ascii-table.version}</version>
       </dependency>
       <dependency>
         <groupId>info.picocli</groupId>

@@ -1,10 +1,10 @@
 package dev.lockstep.page;
 
-import com.github.freva.asciitable.AsciiTable;
-import com.github.freva.asciitable.HorizontalAlign;
 import dev.lockstep.node.Internal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /** Renders blocks as plain text. Charts have no text form. */
 @Internal
@@ -13,11 +13,8 @@ public final class TextWriter {
     /** Cells wrap at this width unless their column has its own limit. */
     private static final int MAX_COLUMN_WIDTH = 100;
 
-    /** Only the rule below the headers is drawn. */
-    private static final Character[] BORDERS = {
-        null, null, null, null, null, null, null, null, '─', null, null, null, null, null, null, null, null, null, null,
-        null, null, null, null, null, null, null, null, null, null
-    };
+    /** A space on each side of a cell. */
+    private static final int PADDING = 2;
 
     private TextWriter() {}
 
@@ -42,19 +39,66 @@ public final class TextWriter {
      * @param maxWidths the widths at which cells wrap, by column index
      */
     public static String write(Table table, Map<Integer, Integer> maxWidths) {
-        var columns = new com.github.freva.asciitable.Column[table.columns().size()];
-        for (int i = 0; i < columns.length; i++) {
-            Column column = table.columns().get(i);
-            HorizontalAlign align = column.isFigures() ? HorizontalAlign.RIGHT : HorizontalAlign.LEFT;
-            columns[i] = new com.github.freva.asciitable.Column()
-                    .header(column.header())
-                    .headerAlign(align)
-                    .dataAlign(align)
-                    .maxWidth(maxWidths.getOrDefault(i, MAX_COLUMN_WIDTH));
+        List<Column> columns = table.columns();
+        if (columns.isEmpty()) {
+            return "";
         }
-        String[][] cells = table.rows().stream()
-                .map(row -> row.stream().map(Cell::text).toArray(String[]::new))
-                .toArray(String[][]::new);
-        return columns.length == 0 ? "" : AsciiTable.getTable(BORDERS, columns, cells);
+        List<List<String>> rows = new ArrayList<>();
+        rows.add(columns.stream().map(Column::header).toList());
+        table.rows().forEach(row -> rows.add(row.stream().map(Cell::text).toList()));
+        int[] widths = IntStream.range(0, columns.size())
+                .map(i -> Math.min(longestLine(rows, i), maxWidths.getOrDefault(i, MAX_COLUMN_WIDTH) - PADDING))
+                .toArray();
+        List<String> lines = new ArrayList<>(rowLines(rows.get(0), columns, widths));
+        lines.add("─".repeat(IntStream.of(widths).sum() + PADDING * widths.length));
+        rows.stream().skip(1).forEach(row -> lines.addAll(rowLines(row, columns, widths)));
+        return String.join(System.lineSeparator(), lines);
+    }
+
+    private static int longestLine(List<List<String>> rows, int column) {
+        return rows.stream()
+                .flatMap(row -> row.get(column).lines())
+                .mapToInt(String::length)
+                .max()
+                .orElse(0);
+    }
+
+    private static List<String> rowLines(List<String> row, List<Column> columns, int[] widths) {
+        List<List<String>> cells = IntStream.range(0, widths.length)
+                .mapToObj(i -> wrapped(row.get(i), widths[i]))
+                .toList();
+        int height = cells.stream().mapToInt(List::size).max().orElse(0);
+        List<String> lines = new ArrayList<>();
+        for (int line = 0; line < height; line++) {
+            StringBuilder text = new StringBuilder();
+            for (int i = 0; i < widths.length; i++) {
+                String part = line < cells.get(i).size() ? cells.get(i).get(line) : "";
+                String fill = " ".repeat(Math.max(0, widths[i] - part.length()));
+                text.append(' ')
+                        .append(columns.get(i).isFigures() ? fill + part : part + fill)
+                        .append(' ');
+            }
+            lines.add(text.toString());
+        }
+        return lines;
+    }
+
+    /** Breaks lines at spaces, or within a word that is wider than the column. */
+    private static List<String> wrapped(String text, int width) {
+        List<String> lines = new ArrayList<>();
+        for (String line : text.split("\r\n?|\n", -1)) {
+            int start = 0;
+            while (width > 1 && line.length() - start > width) {
+                int space = line.lastIndexOf(' ', start + width);
+                int end = space > start ? space : start + width;
+                if (Character.isLowSurrogate(line.charAt(end))) {
+                    end--;
+                }
+                lines.add(line.substring(start, end));
+                start = space > start ? end + 1 : end;
+            }
+            lines.add(line.substring(start));
+        }
+        return lines;
     }
 }
