@@ -6,34 +6,50 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.node.Message;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.trace.Dispatch;
+import java.util.HashMap;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import java.util.Map;
 
 /**
  * Writes a run in the JSON format of Chrome's trace events, which Perfetto opens: nodes are threads, messages are arrows between
  * slices, and what the protocol tells are instants.
+ *
+ * <p>The format requires the slices of a thread to nest or be disjoint. Ours are disjoint, so that each arrow binds to one slice.
  */
 final class PerfettoTrace {
 
     private static final double NANOS_PER_MICRO = 1e3;
     /** Simulated events take no time; a slice must, to be seen and to have an arrow. */
-    private static final double SLICE_MICROS = 0.5;
+    private static final long SLICE_NANOS = 500;
+    /** Between slices, so that a reader that adds times in floating point finds no overlap either. */
+    private static final long GAP_NANOS = 1;
+    /** Between the starts of slices: the shortest slice and a gap. */
+    private static final long STEP_NANOS = 1 + GAP_NANOS;
 
     private final ArrayNode events = JsonNodeFactory.instance.arrayNode();
+    private final List<Dispatch> dispatches;
+    /** The slices, indexed like {@link #dispatches}. */
+    private final long[] startNanos;
 
-    private PerfettoTrace() {}
+    private final long[] durationNanos;
+
+    private PerfettoTrace(List<Dispatch> dispatches) {
+        this.dispatches = dispatches;
+        this.startNanos = new long[dispatches.size()];
+        this.durationNanos = new long[dispatches.size()];
+        layOut();
+    }
 
     static String text(Recording recording, List<Dispatch> dispatches) {
-        PerfettoTrace trace = new PerfettoTrace();
+        PerfettoTrace trace = new PerfettoTrace(dispatches);
         Wording wording = recording.wording();
         for (int node = 0; node < recording.cluster().size(); node++) {
             ObjectNode name = trace.add("M", "thread_name", node, 0);
             name.remove("ts");
             name.putObject("args").put("name", wording.name(node));
         }
-        long first = dispatches.isEmpty() ? 0 : dispatches.get(0).event();
-        for (Dispatch dispatch : dispatches) {
-            trace.add(dispatch, dispatch.cause() < first ? null : dispatches.get((int) (dispatch.cause() - first)));
+        for (int i = 0; i < dispatches.size(); i++) {
+            trace.addSlice(i);
         }
         for (PictureHead.Mark mark :
                 PictureHead.of(recording, dispatches, List.of()).marks()) {
@@ -50,23 +66,52 @@ final class PerfettoTrace {
         return root.toString();
     }
 
-    private void add(Dispatch dispatch, @Nullable Dispatch cause) {
+    /** Delays a slice just enough to follow its cause and its node's previous slice, and shortens that one to fit. */
+    private void layOut() {
+        Map<Integer, Integer> latestOfNode = new HashMap<>();
+        for (int i = 0; i < dispatches.size(); i++) {
+            Dispatch dispatch = dispatches.get(i);
+            int sender = sender(dispatch);
+            startNanos[i] = Math.max(dispatch.timeNanos(), sender < 0 ? 0 : startNanos[sender] + STEP_NANOS);
+            durationNanos[i] = SLICE_NANOS;
+            Integer previous = latestOfNode.put(dispatch.node(), i);
+            if (previous != null) {
+                startNanos[i] = Math.max(startNanos[i], startNanos[previous] + STEP_NANOS);
+                durationNanos[previous] = Math.min(SLICE_NANOS, startNanos[i] - startNanos[previous] - GAP_NANOS);
+            }
+        }
+    }
+
+    /** The index of the event in which another node sent this message, or -1 if the trace has none. */
+    private int sender(Dispatch dispatch) {
+        long cause = dispatch.cause() - dispatches.get(0).event();
+        if (dispatch.kind() != Dispatch.Kind.MESSAGE || cause < 0) {
+            return -1;
+        }
+        int node = dispatches.get((int) cause).node();
+        return node >= 0 && node != dispatch.node() ? (int) cause : -1;
+    }
+
+    private void addSlice(int index) {
+        Dispatch dispatch = dispatches.get(index);
         if (dispatch.node() < 0) {
             return;
         }
         String name = dispatch.kind() == Dispatch.Kind.MESSAGE
                 ? ((Message) dispatch.content()).kindName()
                 : ContentText.of(dispatch.content());
-        ObjectNode slice = add("X", name, dispatch.node(), dispatch.timeNanos()).put("dur", SLICE_MICROS);
-        slice.putObject("args").put("event", dispatch.event()).put("content", ContentText.of(dispatch.content()));
-        if (dispatch.kind() == Dispatch.Kind.MESSAGE
-                && cause != null
-                && cause.node() >= 0
-                && cause.node() != dispatch.node()) {
-            add("s", name, cause.node(), cause.timeNanos())
+        add("X", name, dispatch.node(), startNanos[index])
+                .put("dur", durationNanos[index] / NANOS_PER_MICRO)
+                .putObject("args")
+                .put("event", dispatch.event())
+                .put("timeNanos", dispatch.timeNanos())
+                .put("content", ContentText.of(dispatch.content()));
+        int sender = sender(dispatch);
+        if (sender >= 0) {
+            add("s", name, dispatches.get(sender).node(), startNanos[sender])
                     .put("cat", "message")
                     .put("id", dispatch.event());
-            add("f", name, dispatch.node(), dispatch.timeNanos())
+            add("f", name, dispatch.node(), startNanos[index])
                     .put("cat", "message")
                     .put("id", dispatch.event())
                     .put("bp", "e");
