@@ -48,10 +48,7 @@ final class Metrics {
     }
 
     private static String labels(Job job) {
-        return "{run=\"" + job.id() + "\",scenario=\"" + escaped(job.scenario().name()) + "\"}";
-    }
-
-    private static String escaped(String label) {
-        return label.replace("\\", "\\\\").replace("\"", "\\\"").replace("\n", "\\n");
+        return "{" + PrometheusText.label("run", String.valueOf(job.id())) + ","
+                + PrometheusText.label("scenario", job.scenario().name()) + "}";
     }
 }

@@ -1,7 +1,5 @@
 package dev.lockstep.serve;
 
-import java.util.Locale;
-
 /** Metrics in the text format of Prometheus, version 0.0.4. */
 public final class PrometheusText {
 
@@ -18,7 +16,7 @@ public final class PrometheusText {
                 .append(PREFIX)
                 .append(name)
                 .append(' ')
-                .append(help)
+                .append(escaped(help))
                 .append('\n');
         text.append("# TYPE ")
                 .append(PREFIX)
@@ -31,13 +29,29 @@ public final class PrometheusText {
     /** A value of the metric that was begun, with labels in braces or none. */
     void value(String name, String labels, double value) {
         text.append(PREFIX).append(name).append(labels).append(' ');
-        text.append(String.format(Locale.ROOT, "%s", value)).append('\n');
+        text.append(number(value)).append('\n');
     }
 
     /** A metric that has one value. */
     public void add(String name, String type, String help, double value) {
         head(name, type, help);
         value(name, "", value);
+    }
+
+    /** A label with its value, for use between braces. */
+    static String label(String name, String value) {
+        return name + "=\"" + escaped(value).replace("\"", "\\\"") + "\"";
+    }
+
+    private static String escaped(String text) {
+        return text.replace("\\", "\\\\").replace("\n", "\\n");
+    }
+
+    private static String number(double value) {
+        if (Double.isInfinite(value)) {
+            return value > 0 ? "+Inf" : "-Inf";
+        }
+        return Double.toString(value);
     }
 
     @Override

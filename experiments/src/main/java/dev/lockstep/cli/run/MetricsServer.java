@@ -94,10 +94,12 @@ final class MetricsServer implements AutoCloseable {
         text.add("operations_pending", "gauge", "operations in flight", operations.pending());
         LatencySummary recent = latency;
         if (recent != null && recent.count() > 0) {
-            text.add("latency_p50_ms", "gauge", "median latency in the last second", recent.p50Millis());
-            text.add("latency_p99_ms", "gauge", "99th percentile of latency in the last second", recent.p99Millis());
+            PrometheusGauge.ofMillis("latency_p50", "median latency in the last second")
+                    .addTo(text, recent.p50Millis());
+            PrometheusGauge.ofMillis("latency_p99", "99th percentile of latency in the last second")
+                    .addTo(text, recent.p99Millis());
         }
-        figures.forEach((figure, value) -> text.add(figure.column(), "gauge", figure.label(), value));
+        figures.forEach((figure, value) -> PrometheusGauge.of(figure).addTo(text, value));
         return text.toString();
     }
 }

@@ -20,6 +20,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -34,6 +35,31 @@ class MetricsServerTest {
             metrics.show(new ResourceSample(2, Map.of(ResourceFigure.HEAP_USED, 99.0)), none);
 
             assertThat(metrics.text()).contains("lockstep_heap_after_collection_mib 42.0");
+        }
+    }
+
+    @Test
+    void everyValueHasANameInBaseUnitsAndKeepsItsReleasedName() {
+        Map<ResourceFigure, Double> figures = new EnumMap<>(ResourceFigure.class);
+        List.of(ResourceFigure.values()).forEach(figure -> figures.put(figure, 2.0));
+        try (MetricsServer metrics = new MetricsServer(InetAddress.getLoopbackAddress(), 0)) {
+            metrics.show(new ResourceSample(1, figures), new LatencySummary(1, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2, 2));
+            List<String> lines = metrics.text().lines().toList();
+
+            assertThat(lines)
+                    .doesNotHaveDuplicates()
+                    .contains(
+                            "lockstep_latency_p99_ms 2.0",
+                            "lockstep_latency_p99_seconds 0.002",
+                            "lockstep_heap_used_bytes 2097152.0",
+                            "lockstep_allocated_bytes_per_second 2097152.0",
+                            "lockstep_paused_ratio 0.002",
+                            "lockstep_operation_cpu_seconds 2.0E-6");
+            assertThat(figures.keySet()).allMatch(figure -> lines.contains("lockstep_" + figure.column() + " 2.0"));
+            assertThat(lines)
+                    .filteredOn(line -> line.matches("# HELP \\w+_(ms|us|mib)(_\\w+)? .*"))
+                    .isNotEmpty()
+                    .allMatch(line -> line.contains("Deprecated: use lockstep_"));
         }
     }
 
@@ -74,6 +100,8 @@ class MetricsServerTest {
         List<String> queries = LockstepMapper.json()
                 .readTree(Files.readString(Path.of("../docs/examples/grafana-dashboard.json")))
                 .findValuesAsText("expr");
-        assertThat(ResourceFigure.values()).allMatch(figure -> queries.contains("lockstep_" + figure.column()));
+        assertThat(ResourceFigure.values())
+                .allMatch(figure -> queries.contains(
+                        "lockstep_" + PrometheusGauge.of(figure).name()));
     }
 }
