@@ -1,10 +1,13 @@
 # Runs a sweep as a Kubernetes indexed Job, one shard per index. The claim "sweep" must be writable by all pods
 # (ReadWriteMany) and contain lockstep.jar and study.yaml. When the Job completes, merge the shards where the
-# volume is mounted:
+# volume is mounted. The second command repeats no run, and applies the thresholds of study.yaml. Each exits with 1
+# for a violation:
 #
-#   java -jar lockstep.jar merge shards/* --out study
+#   java -jar lockstep.jar merge shards/*/ --out study
+#   java -jar lockstep.jar sweep study.yaml --out study --resume
 #
-# The replacement for an evicted or failed pod has the same index and directory, so it resumes the shard.
+# A shard that finds a violation succeeds. One that crashes or is killed is retried: the replacement pod has the same
+# index and directory, so it resumes the shard. If the retries run out, the Job fails and merge names the shard.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -26,8 +29,20 @@ spec:
               value: "16"
           command: [/bin/bash, -c]
           args:
-            - exec java -jar lockstep.jar sweep study.yaml --shard "$((JOB_COMPLETION_INDEX + 1))/$SHARDS"
-              --out "shards/$JOB_COMPLETION_INDEX" --resume --history none
+            - |
+              out=shards/$JOB_COMPLETION_INDEX
+              java -jar lockstep.jar sweep study.yaml --shard "$((JOB_COMPLETION_INDEX + 1))/$SHARDS" \
+                --out "$out" --resume --history none &
+              trap 'kill $!; wait $!; exit 143' TERM
+              wait $!
+              code=$?
+              # A JVM that cannot start or crashes may also exit with 1, but leaves the shard incomplete.
+              if [[ $code == 1 && -r $out/sweep.json && $(<"$out/sweep.json") =~ \"complete\":\ *([a-z]+) &&
+                ${BASH_REMATCH[1]} == true ]]; then
+                echo "$out is complete and has a violation" >&2
+                exit 0
+              fi
+              exit $code
           resources:
             requests: {cpu: "4", memory: 4Gi}
             limits: {cpu: "4", memory: 4Gi}

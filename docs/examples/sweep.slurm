@@ -1,10 +1,11 @@
 #!/bin/bash
-# Runs a sweep as a Slurm job array, one shard per job. A final job merges the shards.
+# Runs a sweep as a Slurm job array, one shard per job. A final job, lockstep-merge, merges the shards and gives the
+# verdict: it exits with 1 if a check failed or a threshold was violated, and with 2 if a shard is incomplete.
 #
 #   sbatch sweep.slurm study.yaml
 #
 # LOCKSTEP is the command that starts Lockstep on the compute nodes. Results are written under the submission directory.
-# A job that is preempted or runs out of time resumes when it is requeued or submitted again.
+# A job that crashes, is preempted or runs out of time resumes when it is requeued or submitted again.
 #SBATCH --job-name=lockstep-sweep
 #SBATCH --array=0-15
 #SBATCH --cpus-per-task=8
@@ -15,14 +16,35 @@ set -euo pipefail
 
 sweep=$1
 lockstep=${LOCKSTEP:-java -jar $HOME/lockstep.jar}
-shards=$((SLURM_ARRAY_TASK_MAX + 1))
 out=$(basename "$sweep" .yaml)
 
-if [[ ${SLURM_ARRAY_TASK_ID} == 0 && ${SLURM_RESTART_COUNT:-0} == 0 ]]; then
-  # starts after all shards have succeeded
-  sbatch --dependency=afterok:"$SLURM_ARRAY_JOB_ID" --job-name=lockstep-merge --time=01:00:00 \
-    --wrap "$lockstep merge $out-shards/* --out $out"
+is_complete() {
+  [[ -r $1/sweep.json && $(<"$1/sweep.json") =~ \"complete\":\ *([a-z]+) && ${BASH_REMATCH[1]} == true ]]
+}
+
+# Runs Lockstep with --out DIR, and accepts a violation. A JVM that cannot start or crashes may also exit with 1,
+# but leaves DIR incomplete.
+run_into() {
+  local code=0
+  $lockstep "${@:2}" --out "$1" || code=$?
+  if ((code == 1)) && is_complete "$1"; then
+    echo "$1 is complete and has a violation" >&2
+    return 0
+  fi
+  return "$code"
+}
+
+if [[ ${2:-} == merge ]]; then
+  is_complete "$out" || run_into "$out" merge "$out-shards"/*/ >/dev/null || exit 2
+  # repeats no run: reports the merged sweep with the thresholds and measures of the sweep file
+  exec $lockstep sweep "$sweep" --out "$out" --resume --history none
 fi
 
-exec $lockstep sweep "$sweep" --shard "$((SLURM_ARRAY_TASK_ID + 1))/$shards" \
-  --out "$out-shards/$SLURM_ARRAY_TASK_ID" --resume --parallel "${SLURM_CPUS_PER_TASK:-1}" --history none
+if [[ $SLURM_ARRAY_TASK_ID == 0 && ${SLURM_RESTART_COUNT:-0} == 0 ]]; then
+  # afterany, because with afterok a crashed shard would leave this job pending instead of being reported by it
+  sbatch --dependency=afterany:"$SLURM_ARRAY_JOB_ID" --array=0 --job-name=lockstep-merge --time=01:00:00 \
+    "$0" "$sweep" merge
+fi
+
+run_into "$out-shards/$SLURM_ARRAY_TASK_ID" sweep "$sweep" --resume --history none \
+  --shard "$((SLURM_ARRAY_TASK_ID + 1))/$((SLURM_ARRAY_TASK_MAX + 1))" --parallel "${SLURM_CPUS_PER_TASK:-1}"
