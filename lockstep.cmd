@@ -40,5 +40,7 @@ for /f "usebackq delims=" %%c in ("%STATE%\libraries") do set "CLASSPATH=%HERE%e
 rem Whoever names a collector has the last word.
 set "COLLECTOR=-XX:+UseParallelGC"
 if defined LOCKSTEP_JAVA_OPTS if not "%LOCKSTEP_JAVA_OPTS:GC=%"=="%LOCKSTEP_JAVA_OPTS%" set "COLLECTOR="
-"%JAVA%" -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED %COLLECTOR% %LOCKSTEP_JAVA_OPTS% "-Dlockstep.command=%~0" dev.lockstep.cli.Lockstep %*
+rem Spark uses the direct buffers of the JDK.
+set "OPENS=--add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.base/java.nio=ALL-UNNAMED"
+"%JAVA%" -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED %OPENS% %COLLECTOR% %LOCKSTEP_JAVA_OPTS% "-Dlockstep.command=%~0" dev.lockstep.cli.Lockstep %*
 exit /b %ERRORLEVEL%

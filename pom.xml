@@ -679,7 +679,7 @@
     <profile>
       <id>distribution</id>
     </profile>
-    <!-- Adds what carries out sweeps on Apache Spark, whose jars have 230 MB. -->
+    <!-- Adds the tests of sweeps on Apache Spark, whose jars have 230 MB. -->
     <profile>
       <id>spark</id>
       <modules>

@@ -70,6 +70,8 @@
             <manifestEntries>
               <Multi-Release>true</Multi-Release>
               <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+              <!-- For sweeps on Spark. -->
+              <Add-Opens>java.base/sun.nio.ch java.base/java.nio</Add-Opens>
             </manifestEntries>
           </archive>
         </configuration>

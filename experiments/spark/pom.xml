@@ -13,7 +13,7 @@
 
   <artifactId>spark</artifactId>
   <name>Lockstep on Spark</name>
-  <description>Carries out the runs of sweeps on Apache Spark. Built with the profile spark only.</description>
+  <description>Tests sweeps against Apache Spark. Built with the profile spark only.</description>
 
   <properties>
     <laws.phase>none</laws.phase>
@@ -24,7 +24,6 @@
       <groupId>dev.lockstep</groupId>
       <artifactId>studies</artifactId>
     </dependency>
-    <!-- Whoever has a cluster has these jars. -->
     <dependency>
       <groupId>org.apache.spark</groupId>
       <artifactId>spark-core_2.13</artifactId>

@@ -40,6 +40,7 @@ final class Architecture {
             "queueing",
             "threshold",
             "sweep",
+            "spark",
             "saturation",
             "comparison",
             "scorecard",

@@ -94,7 +94,7 @@ public final class SweepCommand extends Subcommand {
     @Option(
             names = "--on",
             paramLabel = "MASTER",
-            description = "Run on Apache Spark: spark://HOST:PORT or local[*]. Requires the optional Spark module.")
+            description = "Run on Apache Spark: spark://HOST:PORT or local[*]. Requires SPARK_HOME.")
     private @Nullable String master;
 
     @Option(names = "--yes", description = "Allow more than a million runs.")

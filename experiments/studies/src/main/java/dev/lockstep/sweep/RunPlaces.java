@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.ServiceLoader;
 
 /**
- * Knows other machines that carry out runs. Implementations register through {@link ServiceLoader}, and may be missing: they
- * need libraries that few people want.
+ * Knows other machines that carry out runs. Implementations register through {@link ServiceLoader}.
  */
 @Internal
 public interface RunPlaces {
@@ -36,7 +35,6 @@ public interface RunPlaces {
             }
         }
         throw new InvalidInputException(
-                "--on " + address
-                        + " must be an address such as spark://HOST:7077 or local[*], and requires the optional Apache Spark module on the class path: see the manual on large sweeps");
+                "--on " + address + " must be an address such as spark://HOST:7077 or local[*]");
     }
 }

@@ -28,11 +28,12 @@ public final class SparkPlaces implements RunPlaces {
 
     @Override
     public RunPlace open(String address, List<Path> added) {
+        SparkInstallation spark = SparkInstallation.find(System.getenv("SPARK_HOME"));
         if (address.startsWith(SCHEME)) {
             // Spark itself tries for a minute, and then ends the process
             requireAnswer(address);
         }
-        return new SparkPlace(address, added);
+        return new SparkPlace(spark, address, added);
     }
 
     /** Of several masters, of which all but one stand by, one must answer. */

@@ -1,13 +1,12 @@
 package dev.lockstep.spark;
 
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.sweep.RemoteRuns;
 import dev.lockstep.sweep.RunPlace;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.apache.spark.SparkConf;
-import org.apache.spark.api.java.JavaSparkContext;
 
 /**
  * Runs on the executors of one Spark application. Each order is a job with one task, so that its rows come back as it ends,
@@ -18,33 +17,48 @@ final class SparkPlace implements RunPlace {
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(2);
     private static final long PAUSE_MILLIS = 100;
 
-    private final JavaSparkContext context;
+    private final SparkApplication application;
     private volatile boolean isStopped;
 
     /**
      * Begins an application.
      *
-     * @throws InvalidInputException if the master gives it no executor
+     * @throws InvalidInputException if Spark does not start, or the master gives it no executor
      */
-    SparkPlace(String master, List<Path> added) {
-        SparkConf conf = new SparkConf()
-                .setMaster(master)
-                .setIfMissing("spark.app.name", "lockstep sweep")
-                .setIfMissing("spark.ui.enabled", "false")
-                // else twenty lines for each job: spark-submit has set up logging before it sees our jar
-                .setIfMissing("spark.log.level", "WARN")
-                // a run has nothing to do with the executor that was lost
-                .setIfMissing("spark.task.maxFailures", "100");
-        this.context = new JavaSparkContext(conf);
-        added.forEach(place -> context.addJar(PackedClasses.jar(place).toString()));
-        if (!context.isLocal()) {
+    SparkPlace(SparkInstallation spark, String master, List<Path> added) {
+        boolean isLocal = master.startsWith("local");
+        try {
+            this.application = new SparkApplication(spark.loader(), master, settings(spark, isLocal));
+        } catch (IllegalStateException e) {
+            String reason = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
+            throw new InvalidInputException("--on " + master + ": Spark failed to start: " + reason, e);
+        }
+        added.forEach(place -> application.addJar(PackedClasses.jar(place)));
+        if (!isLocal) {
+            spark.program().forEach(place -> application.addJar(PackedClasses.jar(place)));
             awaitExecutor(master);
         }
     }
 
+    private static Map<String, String> settings(SparkInstallation spark, boolean isLocal) {
+        Map<String, String> settings = new TreeMap<>();
+        settings.put("spark.app.name", "lockstep sweep");
+        settings.put("spark.ui.enabled", "false");
+        // otherwise twenty lines per job under spark-submit, which configures logging itself
+        settings.put("spark.log.level", "WARN");
+        // the loss of an executor is not the run's fault
+        settings.put("spark.task.maxFailures", "100");
+        if (isLocal) {
+            // no other machine needs to reach the driver
+            settings.put("spark.driver.host", "127.0.0.1");
+        }
+        settings.putAll(spark.defaults());
+        return settings;
+    }
+
     private void awaitExecutor(String master) {
         long begin = System.nanoTime();
-        while (executors() == 0) {
+        while (application.executors() == 0) {
             if (System.nanoTime() - begin > PATIENCE_NANOS) {
                 close();
                 throw new InvalidInputException(
@@ -61,15 +75,10 @@ final class SparkPlace implements RunPlace {
         }
     }
 
-    /** Those that have reported, without the driver. */
-    private int executors() {
-        return context.statusTracker().getExecutorInfos().length - 1;
-    }
-
     @Override
     public int slots() {
         try {
-            return context.defaultParallelism();
+            return application.defaultParallelism();
         } catch (IllegalStateException ended) {
             // on Ctrl-C Spark ends by itself, while rows are still told
             return 0;
@@ -82,11 +91,8 @@ final class SparkPlace implements RunPlace {
             throw new IllegalStateException("the sweep was stopped");
         }
         try {
-            return context.parallelize(List.of(order), 1)
-                    .map(RemoteRuns::carryOut)
-                    .first();
-        } catch (Exception e) {
-            // Scala throws checked exceptions that it does not declare
+            return application.execute(order);
+        } catch (IllegalStateException e) {
             throw new IllegalStateException("Spark aborted the run: " + e.getMessage(), e);
         }
     }
@@ -94,13 +100,11 @@ final class SparkPlace implements RunPlace {
     @Override
     public void stop() {
         isStopped = true;
-        // Spark would tell of each run that is given up
-        context.setLogLevel("OFF");
-        context.sc().cancelAllJobs();
+        application.cancelAllJobs();
     }
 
     @Override
     public void close() {
-        context.close();
+        application.close();
     }
 }
