@@ -43,7 +43,8 @@ final class SparkApplication {
 
     /** The executors that have registered, without the driver. */
     int executors() {
-        return inSpark(() -> ((Object[]) call(call(context, "statusTracker"), "getExecutorInfos")).length - 1);
+        Object tracker = inSpark(() -> call(call(context, "sc"), "statusTracker"));
+        return inSpark(() -> ((Object[]) call(tracker, "getExecutorInfos")).length - 1);
     }
 
     int defaultParallelism() {
