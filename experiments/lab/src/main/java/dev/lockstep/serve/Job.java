@@ -161,10 +161,15 @@ final class Job implements ProgressListener {
     }
 
     @Override
-    public void reached(long nowNanos, long endNanos, long eventsSoFar) {
+    public void poll() {
         if (isThrashing) {
             throw new OutOfMemoryError("the garbage collector is thrashing");
         }
+    }
+
+    @Override
+    public void reached(long nowNanos, long endNanos, long eventsSoFar) {
+        poll();
         LiveMeasure.Stretch stretch = live.next(nowNanos);
         synchronized (this) {
             progress = endNanos == 0 ? 1 : nowNanos / (double) endNanos;
