@@ -182,6 +182,13 @@ public final class CommandSession {
         }
     }
 
+    /** Rejects an output directory that another run is writing. Unlike {@link #claimOutput}, this creates no directory. */
+    public void requireOutputNotInUse(@Nullable Path directory) {
+        if (directory != null && Files.exists(directory.resolve(DirectoryLock.FILE))) {
+            outputLock(directory);
+        }
+    }
+
     /** The lock of an output directory, which is acquired on first use and held until the command ends. */
     public DirectoryLock outputLock(Path directory) {
         return outputLocks.computeIfAbsent(directory, first -> {

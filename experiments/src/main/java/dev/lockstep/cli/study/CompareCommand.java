@@ -152,8 +152,8 @@ public final class CompareCommand extends Subcommand {
         requireKnown(execution.plan().metrics());
         SweepMeasures.requireShared(measures, execution.plan().cells());
         if (out != null) {
-            SweepFolder.requireFree(out);
             session.claimOutput(out);
+            SweepFolder.requireFree(out);
         }
 
         ComparisonOutput output = new ComparisonOutput(execution, measures, size);

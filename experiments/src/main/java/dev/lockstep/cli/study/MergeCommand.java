@@ -57,6 +57,7 @@ public final class MergeCommand extends Subcommand {
 
     @Override
     protected int execute() {
+        session.requireOutputNotInUse(out);
         SweepFolder.requireFree(out);
         try (ShardedSweep shards = ShardedSweep.open(folders)) {
             SweepExecution execution = shards.execution();

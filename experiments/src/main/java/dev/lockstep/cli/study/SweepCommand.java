@@ -139,6 +139,7 @@ public final class SweepCommand extends Subcommand {
 
     @Override
     protected int execute() {
+        session.requireOutputNotInUse(out);
         SweepExecution here = prepare();
         session.claimOutput(out);
         try (RunPlace elsewhere =
