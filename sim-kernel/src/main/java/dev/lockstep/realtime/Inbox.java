@@ -31,13 +31,19 @@ final class Inbox {
         boolean hasRoom = lying.size() < limit;
         if (hasRoom || (whenFull == FullInbox.DROP_OLDEST && dropOldest())) {
             lying.add(letter);
+        } else {
+            letter.release().run();
         }
         return hasRoom;
     }
 
     /** Takes the next mail, unless there are orders: who sees mail sees every order that was given before it, and that comes first. */
     synchronized @Nullable Mail takeAfter(Queue<Runnable> orders) {
-        return orders.isEmpty() ? lying.poll() : null;
+        Mail mail = orders.isEmpty() ? lying.poll() : null;
+        if (mail instanceof Mail.Letter letter) {
+            letter.release().run();
+        }
+        return mail;
     }
 
     synchronized boolean isEmpty() {
@@ -50,6 +56,7 @@ final class Inbox {
                     && letter.from() != node
                     && letter.from() != NodeContext.ENVIRONMENT) {
                 mail.remove();
+                letter.release().run();
                 return true;
             }
         }

@@ -9,7 +9,15 @@ sealed interface Mail {
     int incarnation();
 
     /** A message. */
-    record Letter(int from, Message message, int incarnation) implements Mail {}
+    record Letter(int from, Message message, int incarnation, Runnable release) implements Mail {
+
+        /** The release of a message that occupies no buffer of a transport. */
+        static final Runnable UNBUFFERED = () -> {};
+
+        Letter(int from, Message message, int incarnation) {
+            this(from, message, incarnation, UNBUFFERED);
+        }
+    }
 
     /** The time that the node wanted to be woken at has come. */
     record WakeUp(int incarnation, long atNanos) implements Mail {}

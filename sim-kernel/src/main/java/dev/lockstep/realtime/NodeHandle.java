@@ -77,12 +77,13 @@ final class NodeHandle {
 
     /** Puts a message of another node into the inbox. Returns why a message is lost, or null. Any thread may do so. */
     @Nullable
-    DropReason deliver(int from, Message message) {
+    DropReason deliver(int from, Message message, Runnable release) {
         int present = life;
         if (present == DOWN) {
+            release.run();
             return DropReason.RECEIVER_DOWN;
         }
-        return actor.offer(new Mail.Letter(from, message, present)) ? null : DropReason.QUEUE_FULL;
+        return actor.offer(new Mail.Letter(from, message, present, release)) ? null : DropReason.QUEUE_FULL;
     }
 
     /** Puts a message into the node's inbox; says whether the node is up. Any thread may do so. */

@@ -84,7 +84,12 @@ final class Post extends Sender implements Transport.Receiver {
 
     @Override
     public void receive(int from, int to, long atNanos, Message message) {
-        timekeepers.of(to).add(new Delivery(atNanos, from, members.get(to), message));
+        receive(from, to, atNanos, message, Mail.Letter.UNBUFFERED);
+    }
+
+    @Override
+    public void receive(int from, int to, long atNanos, Message message, Runnable release) {
+        timekeepers.of(to).add(new Delivery(atNanos, from, members.get(to), message, release));
     }
 
     LatenessCounter lateness() {
@@ -108,7 +113,8 @@ final class Post extends Sender implements Transport.Receiver {
         return new Waiting();
     }
 
-    private void notDelivered(DropReason reason) {
+    @Override
+    public void dropped(DropReason reason) {
         synchronized (lock) {
             traffic().dropped(reason);
         }
@@ -143,20 +149,22 @@ final class Post extends Sender implements Transport.Receiver {
         private final int sender;
         private final NodeHandle receiver;
         private final Message message;
+        private final Runnable release;
 
-        Delivery(long timeNanos, int sender, NodeHandle receiver, Message message) {
+        Delivery(long timeNanos, int sender, NodeHandle receiver, Message message, Runnable release) {
             super(timeNanos);
             this.sender = sender;
             this.receiver = receiver;
             this.message = message;
+            this.release = release;
         }
 
         @Override
         void happen() {
             lateness.add(run.clock().nowNanos() - timeNanos());
-            DropReason reason = receiver.deliver(sender, message);
+            DropReason reason = receiver.deliver(sender, message, release);
             if (reason != null) {
-                notDelivered(reason);
+                dropped(reason);
             }
         }
     }

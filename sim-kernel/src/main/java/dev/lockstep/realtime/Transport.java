@@ -1,5 +1,7 @@
 package dev.lockstep.realtime;
 
+import dev.lockstep.host.DropReason;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import java.util.List;
 import java.util.OptionalLong;
@@ -19,6 +21,21 @@ public interface Transport extends AutoCloseable {
          * @param atNanos the time at which the network lets it arrive, as it was carried; it waits until then
          */
         void receive(int from, int to, long atNanos, Message message);
+
+        /**
+         * Takes a message that occupies a buffer of the transport until its receiver reads it.
+         *
+         * @param release is run once, on any thread, when the node takes the message or the message is dropped
+         */
+        @Internal
+        default void receive(int from, int to, long atNanos, Message message, Runnable release) {
+            receive(from, to, atNanos, message);
+            release.run();
+        }
+
+        /** Counts a message that the transport did not carry. */
+        @Internal
+        default void dropped(DropReason reason) {}
     }
 
     /**

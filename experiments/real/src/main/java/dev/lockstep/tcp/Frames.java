@@ -12,23 +12,26 @@ import java.util.function.Consumer;
 final class Frames extends SimpleChannelInboundHandler<ByteBuf> {
 
     private final Receiver receiver;
+    private final ReceiveWindows windows;
     private final Consumer<String> complain;
     private final ObjectCoder coder = new ObjectCoder();
 
-    Frames(Receiver receiver, Consumer<String> complain) {
+    Frames(Receiver receiver, ReceiveWindows windows, Consumer<String> complain) {
+        this.windows = windows;
         this.receiver = receiver;
         this.complain = complain;
     }
 
     @Override
     protected void channelRead0(ChannelHandlerContext context, ByteBuf frame) {
+        int frameBytes = Integer.BYTES + frame.readableBytes();
         int from = frame.readInt();
         int to = frame.readInt();
         long atNanos = frame.readLong();
         byte[] bytes = new byte[frame.readableBytes()];
         frame.readBytes(bytes);
         Message message = (Message) coder.read(bytes);
-        receiver.receive(from, to, atNanos, message);
+        receiver.receive(from, to, atNanos, message, () -> windows.release(to, frameBytes));
     }
 
     @Override

@@ -21,6 +21,10 @@ final class Link {
         this.channel = channel;
     }
 
+    boolean isOpen() {
+        return channel.isOpen();
+    }
+
     /** What is written first comes first. Returns the bytes of the frame. */
     synchronized int send(int from, int to, long atNanos, Message message) {
         byte[] bytes = coder.write(message);

@@ -2,6 +2,7 @@ package dev.lockstep.tcp;
 
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
+import dev.lockstep.host.DropReason;
 import dev.lockstep.node.Message;
 import dev.lockstep.realtime.MachineLimitException;
 import dev.lockstep.realtime.Transport;
@@ -25,6 +26,7 @@ import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -35,7 +37,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Carries messages as bytes over sockets of the loopback interface. Nodes that talk to each other have a connection for each
- * direction; where there are many, they share a few.
+ * direction; where there are many, they share a few. A sender never blocks: it drops what does not fit the {@linkplain
+ * ReceiveWindows window} of the receiver.
  */
 public final class TcpTransport implements Transport {
 
@@ -54,6 +57,8 @@ public final class TcpTransport implements Transport {
     private final List<Thread> threads = new CopyOnWriteArrayList<>();
     private final LongAdder written = new LongAdder();
     private int nodes;
+    private ReceiveWindows windows = new ReceiveWindows(0);
+    private @Nullable Receiver receiver;
     private @Nullable EventLoopGroup loops;
     private @Nullable SocketAddress address;
 
@@ -72,6 +77,8 @@ public final class TcpTransport implements Transport {
     @Override
     public void open(int nodes, Receiver receiver) {
         this.nodes = nodes;
+        this.receiver = receiver;
+        windows = new ReceiveWindows(nodes);
         EventLoopGroup group = new MultiThreadIoEventLoopGroup(
                 Math.max(1, Runtime.getRuntime().availableProcessors() / 2),
                 task -> {
@@ -107,7 +114,7 @@ public final class TcpTransport implements Transport {
 
     private void addFrames(ChannelPipeline pipeline, Receiver receiver) {
         pipeline.addLast(new LengthFieldBasedFrameDecoder(LARGEST_FRAME, 0, Integer.BYTES, 0, Integer.BYTES))
-                .addLast(new Frames(receiver, complain));
+                .addLast(new Frames(receiver, windows, complain));
     }
 
     /** Where connections are accepted, from the time it was opened on. */
@@ -125,7 +132,14 @@ public final class TcpTransport implements Transport {
             throw noSocket(failure);
         }
         long pair = nodes <= MOST_WITH_PAIRS ? (long) from * nodes + to : from % SHARED_LINKS;
-        written.add(links.computeIfAbsent(pair, unconnected -> connect()).send(from, to, atNanos, message));
+        Link link = links.computeIfAbsent(pair, unconnected -> connect());
+        if (link.isOpen() && windows.hasRoom(to)) {
+            int frameBytes = link.send(from, to, atNanos, message);
+            windows.occupy(to, frameBytes);
+            written.add(frameBytes);
+        } else {
+            Objects.requireNonNull(receiver).dropped(link.isOpen() ? DropReason.QUEUE_FULL : DropReason.LOSS);
+        }
     }
 
     @Override
@@ -154,7 +168,14 @@ public final class TcpTransport implements Transport {
                 .channel(NioSocketChannel.class)
                 .option(ChannelOption.TCP_NODELAY, true)
                 // nobody answers on this connection
-                .handler(new ChannelInboundHandlerAdapter())
+                .handler(new ChannelInboundHandlerAdapter() {
+                    @Override
+                    public void exceptionCaught(ChannelHandlerContext context, Throwable failure) {
+                        // a failed write: the run has ended, or the other end has closed the connection and reported
+                        // why
+                        context.close();
+                    }
+                })
                 .connect(address()));
         channel.writeAndFlush(greeting.toBuffer(), channel.voidPromise());
         return new Link(channel);

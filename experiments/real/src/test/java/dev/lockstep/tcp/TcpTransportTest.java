@@ -3,19 +3,25 @@ package dev.lockstep.tcp;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.host.DiskModel;
+import dev.lockstep.host.DropReason;
+import dev.lockstep.machine.Traffic;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Timer;
 import dev.lockstep.realtime.RealTimeHost;
+import dev.lockstep.realtime.Transport;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -35,6 +41,14 @@ class TcpTransportTest {
         @Override
         public int sizeBytes() {
             return Integer.BYTES;
+        }
+    }
+
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Parcel(byte[] content) implements Message {
+        @Override
+        public int sizeBytes() {
+            return content.length;
         }
     }
 
@@ -84,6 +98,70 @@ class TcpTransportTest {
 
         assertThat(complaints).isEmpty();
         assertThat(transport.threads()).isNotEmpty().noneMatch(Thread::isAlive);
+    }
+
+    @Test
+    void aReceiverThatDoesNotReadFillsOnlyItsOwnWindowAndReopensItByReading() throws InterruptedException {
+        BlockingQueue<Runnable> unread = new LinkedBlockingQueue<>();
+        List<DropReason> drops = new ArrayList<>();
+        Parcel quarter = new Parcel(new byte[(int) ReceiveWindows.WINDOW_BYTES / 4]);
+        try (transport) {
+            transport.open(2, new Transport.Receiver() {
+                @Override
+                public void receive(int from, int to, long atNanos, Message message) {
+                    throw new AssertionError("no release");
+                }
+
+                @Override
+                public void receive(int from, int to, long atNanos, Message message, Runnable release) {
+                    unread.add(release);
+                }
+
+                @Override
+                public void dropped(DropReason reason) {
+                    drops.add(reason);
+                }
+            });
+            for (int i = 0; i < 10; i++) {
+                transport.carry(0, 1, 0, quarter);
+            }
+            assertThat(drops).hasSize(6).containsOnly(DropReason.QUEUE_FULL);
+
+            unread.take().run();
+            transport.carry(0, 1, 0, quarter);
+            transport.carry(1, 0, 0, quarter);
+
+            assertThat(drops).hasSize(6);
+        }
+    }
+
+    @Test
+    void messagesToAPausedNodeAreDroppedAndCounted() {
+        Parcel quarter = new Parcel(new byte[(int) ReceiveWindows.WINDOW_BYTES / 4]);
+        host.addReplica(
+                context -> new Writer() {
+                    @Override
+                    public void receive(NodeContext context, int from, Message message) {
+                        if (from == NodeContext.ENVIRONMENT) {
+                            for (int i = 0; i < 10; i++) {
+                                context.send(1, quarter);
+                            }
+                            context.send(0, message);
+                        } else {
+                            host.stop();
+                        }
+                    }
+                },
+                DiskModel.INSTANT);
+        host.addReplica(context -> new Reader(), DiskModel.INSTANT);
+        host.schedule(0, at -> {
+            at.pause(1);
+            at.input(0, new Letter(0));
+        });
+
+        host.run(LONG);
+
+        assertThat(host.traffic().drops()).contains(new Traffic.Drops(DropReason.QUEUE_FULL, 6));
     }
 
     @Test

@@ -218,7 +218,7 @@ public final class RealReport {
                 late.maxNanos() / NANOS_PER_MILLI));
         long lost = real.drops().getOrDefault(DropReason.QUEUE_FULL.name(), 0L);
         if (lost > 0) {
-            lines.add("             " + Figures.whole(lost) + " messages dropped at full inboxes or NICs");
+            lines.add("             " + Figures.whole(lost) + " messages dropped at full inboxes, TCP windows or NICs");
         }
         lines.add(String.format(
                 Locale.ROOT,
