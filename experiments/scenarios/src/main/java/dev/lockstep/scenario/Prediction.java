@@ -1,8 +1,10 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.realtime.ThreadUse;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +21,16 @@ public record Prediction(RunResult result, @Nullable Long allocatedBytes) {
      * @param warmUp time at the beginning that is not measured
      */
     public static Prediction of(Scenario scenario, long seed, Duration warmUp, ProgressListener progress) {
+        return of(scenario, seed, warmUp, progress, () -> false);
+    }
+
+    /** The same, but it ends early, with a result for the time so far, once the condition holds. */
+    @Internal
+    public static Prediction of(
+            Scenario scenario, long seed, Duration warmUp, ProgressListener progress, BooleanSupplier isStopped) {
         ThreadUse before = ThreadUse.of(Thread.currentThread());
-        RunResult result = new Run(scenario, seed, List.of(), warmUp).execute(progress);
+        Run run = new Run(scenario, seed, List.of(), warmUp);
+        RunResult result = run.execute(ProgressListener.both(progress, run.stoppingWhen(isStopped)));
         ThreadUse used = ThreadUse.of(Thread.currentThread()).since(before);
         return new Prediction(result, used.allocatedBytes());
     }

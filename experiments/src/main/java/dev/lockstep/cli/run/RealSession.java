@@ -35,7 +35,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.CancellationException;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +42,9 @@ import org.jspecify.annotations.Nullable;
 final class RealSession {
 
     private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(30);
+
+    /** After Ctrl-C, the simulation may run for this long to give the measurements something to be compared with. */
+    private static final Duration INTERRUPTED_SIMULATION = Duration.ofMillis(500);
 
     private final CommandSession session;
     private final RealOptions options;
@@ -142,35 +144,32 @@ final class RealSession {
         run.stop();
     }
 
-    /** Virtual time goes first, to be there to compare with if the run is ended early. Null if it was ended even before that. */
+    /** The simulation runs last, so that it neither delays nor disturbs the measurement. Null if interrupted during the warm-up. */
     private @Nullable Comparison compare(@Nullable MetricsServer metrics) {
         try {
-            Prediction prediction = simulate();
             if (before != null) {
                 warmUp(before);
             }
-            if (!session.isInterrupted()) {
-                return new Comparison(execute(metrics), prediction);
+            if (session.isInterrupted()) {
+                session.err().println("interrupted: the real-thread run had not started");
+                return null;
             }
-            session.err().println("interrupted: the real-thread run had not started");
+            RealResult real = execute(metrics);
+            return new Comparison(real, simulate());
         } catch (RunFailedException e) {
-            if (!(e.getCause() instanceof CancellationException)) {
-                throw explained(e);
-            }
-            session.err()
-                    .println("interrupted: the simulation had not finished, and the real-thread run had not started");
+            throw explained(e);
         }
-        return null;
     }
 
     private Prediction simulate() {
+        long startNanos = System.nanoTime();
         try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
-            return Prediction.of(simulated, seed, unmeasured, (nowNanos, endNanos, events) -> {
-                if (session.isInterrupted()) {
-                    throw new CancellationException("interrupted");
-                }
-                progress.reached(nowNanos, endNanos, events);
-            });
+            return Prediction.of(
+                    simulated,
+                    seed,
+                    unmeasured,
+                    progress,
+                    () -> session.isInterrupted() && System.nanoTime() - startNanos > INTERRUPTED_SIMULATION.toNanos());
         }
     }
 

@@ -3,10 +3,15 @@ package dev.lockstep.cli.run;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -29,12 +34,19 @@ class EndedRealRunTest {
     }
 
     @Test
-    void itDoesNotWaitForVirtualTimeToComeToItsEnd() throws Exception {
-        process = start("--set", "duration=1d", "--set", "eventLimit=1000000000000");
-        assertThat(ended()).isEqualTo("""
-                seed 1   scenario echo-test   real threads for 1d
-                interrupted: the simulation had not finished, and the real-thread run had not started
-                """);
+    void itStartsItsThreadsWithoutSimulatingFirstAndKeepsTheirResults() throws Exception {
+        process = start(
+                "--set",
+                "duration=1d",
+                "--set",
+                "eventLimit=1000000000000",
+                "--warm-up",
+                "0s",
+                "--metrics-port",
+                "0",
+                "--history",
+                "none");
+        assertThat(ended()).contains("The runs cover different parts of the scenario", "virtual time");
     }
 
     private Process start(String... more) throws IOException {
@@ -55,13 +67,20 @@ class EndedRealRunTest {
 
     /** Ends the process when it has begun, and returns what it has printed. */
     private String ended() throws Exception {
-        while (!Files.readString(output()).contains("real threads for")) {
+        Matcher url = Pattern.compile("metrics at (\\S+)\\R").matcher("");
+        while (!url.reset(Files.readString(output())).find() || !hasSample(url.group(1))) {
             assertThat(process.isAlive()).as(Files.readString(output())).isTrue();
             Thread.onSpinWait();
         }
         process.destroy();
         assertThat(process.waitFor()).as("128 and the number of the signal").isEqualTo(143);
         return Files.readString(output());
+    }
+
+    private static boolean hasSample(String url) throws IOException {
+        try (InputStream in = URI.create(url).toURL().openStream()) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).contains("lockstep_heap_used_mib");
+        }
     }
 
     private Path output() {
