@@ -7,6 +7,7 @@ import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.Storage;
 import dev.lockstep.node.Timer;
 import dev.lockstep.realtime.CallbackEffects.Emitted;
 import dev.lockstep.realtime.Mail.Letter;
@@ -124,6 +125,17 @@ final class Actor implements Runnable {
     /** Units of work that the node was charged so far. Any thread may ask. */
     long work(CpuWork kind) {
         return context.work(kind);
+    }
+
+    /** The node, for measuring its memory while the run is suspended; null if it is down. */
+    @Nullable
+    Node node() {
+        return node;
+    }
+
+    /** Its storage, for the same purpose. */
+    Storage storage() {
+        return context.disk();
     }
 
     /** One turn: as many steps as there are, up to a limit. */

@@ -52,6 +52,13 @@ final class BeanGarbage implements GarbageMeter {
     }
 
     @Override
+    public void exclude(Runnable task) {
+        Reading counted = read().since(before);
+        task.run();
+        before = read().since(counted);
+    }
+
+    @Override
     public GarbageUse end() {
         Reading use = read().since(before);
         long collections = use.cycles + use.stops;

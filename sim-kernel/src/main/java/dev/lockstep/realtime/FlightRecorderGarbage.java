@@ -3,6 +3,7 @@ package dev.lockstep.realtime;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import jdk.jfr.Event;
 import jdk.jfr.EventType;
@@ -29,6 +30,7 @@ final class FlightRecorderGarbage implements GarbageMeter {
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final RecordingStream stream;
+    private final Predicate<Instant> isExcluded;
     private final BeanGarbage beans = new BeanGarbage();
     private Instant begin = Instant.MAX;
     private long collections;
@@ -55,7 +57,8 @@ final class FlightRecorderGarbage implements GarbageMeter {
         }
     }
 
-    private FlightRecorderGarbage(RecordingStream stream) {
+    private FlightRecorderGarbage(RecordingStream stream, Predicate<Instant> isExcluded) {
+        this.isExcluded = isExcluded;
         this.stream = stream;
         stream.enable(COLLECTION).withoutThreshold();
         stream.enable(PAUSE).withoutThreshold();
@@ -75,11 +78,11 @@ final class FlightRecorderGarbage implements GarbageMeter {
      *
      * @throws IllegalStateException if the recorder cannot be used here
      */
-    static FlightRecorderGarbage start(Follower... others) {
+    static FlightRecorderGarbage start(Predicate<Instant> isExcluded, Follower... others) {
         if (!FlightRecorder.isAvailable()) {
             throw new IllegalStateException("this JVM has no flight recorder");
         }
-        FlightRecorderGarbage meter = new FlightRecorderGarbage(new RecordingStream());
+        FlightRecorderGarbage meter = new FlightRecorderGarbage(new RecordingStream(), isExcluded);
         for (Follower other : others) {
             other.follow(meter.stream);
         }
@@ -109,6 +112,11 @@ final class FlightRecorderGarbage implements GarbageMeter {
     }
 
     @Override
+    public void exclude(Runnable task) {
+        beans.exclude(task);
+    }
+
+    @Override
     public void close() {
         stream.close();
     }
@@ -134,15 +142,19 @@ final class FlightRecorderGarbage implements GarbageMeter {
         return hasEnded;
     }
 
+    private boolean isMeasured(RecordedEvent event) {
+        return !event.getEndTime().isBefore(begin) && !isExcluded.test(event.getEndTime());
+    }
+
     private synchronized void collected(RecordedEvent event) {
-        if (!event.getEndTime().isBefore(begin)) {
+        if (isMeasured(event)) {
             collections++;
             concurrentCycles += CONCURRENT.matcher(event.getString("name")).matches() ? 1 : 0;
         }
     }
 
     private synchronized void paused(RecordedEvent event) {
-        if (!event.getEndTime().isBefore(begin)) {
+        if (isMeasured(event)) {
             long nanos = event.getDuration().toNanos();
             pauses++;
             pausedNanos += nanos;
@@ -156,7 +168,7 @@ final class FlightRecorderGarbage implements GarbageMeter {
     }
 
     private synchronized void summarized(RecordedEvent event) {
-        if (!event.getStartTime().isBefore(begin) && event.getString("when").startsWith("After")) {
+        if (isMeasured(event) && event.getString("when").startsWith("After")) {
             heapAfterBytes = event.getLong("heapUsed");
         }
     }

@@ -1,5 +1,7 @@
 package dev.lockstep.realtime;
 
+import java.time.Instant;
+import java.util.function.Predicate;
 import jdk.jfr.consumer.RecordingStream;
 
 /** Watches the garbage collector during a run. */
@@ -18,6 +20,9 @@ interface GarbageMeter extends AutoCloseable {
     /** Counts from now on. */
     void begin();
 
+    /** Runs a task whose collections are not counted. */
+    void exclude(Runnable task);
+
     /** What was counted. May wait for figures that are on their way. */
     GarbageUse end();
 
@@ -25,10 +30,15 @@ interface GarbageMeter extends AutoCloseable {
     void close();
 
     /** Follows each collection where this JVM can tell of them, or reads the platform beans. */
-    static GarbageMeter of(boolean followsEach, Follower... others) {
+    static GarbageMeter of(boolean followsEach) {
+        return of(followsEach, moment -> false);
+    }
+
+    /** The same for a run with {@linkplain #exclude excluded} tasks, whose events the recorder delivers after they have ended. */
+    static GarbageMeter of(boolean followsEach, Predicate<Instant> isExcluded, Follower... others) {
         if (followsEach) {
             try {
-                return FlightRecorderGarbage.start(others);
+                return FlightRecorderGarbage.start(isExcluded, others);
             } catch (IllegalStateException | LinkageError | SecurityException unavailable) {
                 return new BeanGarbage();
             }

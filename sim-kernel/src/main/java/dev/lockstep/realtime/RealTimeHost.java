@@ -49,6 +49,8 @@ public final class RealTimeHost implements Host, AutoCloseable {
     private final boolean deliversDirectly;
     private final @Nullable EventRecord record;
     private final @Nullable RecordReader reader;
+    private final @Nullable HeapProbe heapProbe;
+    private final long measureFromNanos;
     private final Ownership ownership = new Ownership();
 
     RealTimeHost(RealTimeHostBuilder builder) {
@@ -71,7 +73,11 @@ public final class RealTimeHost implements Host, AutoCloseable {
                 new ObserverNotifier(builder.observers, builder.underTest, record),
                 builder.restartAfterNanos,
                 watch.probe(TurnProbe.CONDUCTOR));
-        schedule(builder.measureFromNanos, host -> beginMeasuring());
+        heapProbe = builder.isWorkloadData == null
+                ? null
+                : new HeapProbe(builder, builder.isWorkloadData, run.ending(), members, reader);
+        measureFromNanos = builder.measureFromNanos;
+        schedule(measureFromNanos, host -> beginMeasuring());
     }
 
     /** Starts to describe a run in real time. */
@@ -341,6 +347,9 @@ public final class RealTimeHost implements Host, AutoCloseable {
             members.forEach(NodeHandle::start);
             // not before: who is not up gets no messages
             timekeepers.start();
+            if (heapProbe != null && durationNanos - measureFromNanos >= HeapProbe.SHORTEST_RUN_NANOS) {
+                scheduleProbe(heapProbe, HeapProbe.FIRST_NANOS);
+            }
             watch.during(() -> conductor.conduct(durationNanos), conductor::events);
             if (run.ending().failure() == null) {
                 watch.end();
@@ -355,6 +364,13 @@ public final class RealTimeHost implements Host, AutoCloseable {
                 closeMachinery();
             }
         }
+    }
+
+    private void scheduleProbe(HeapProbe probe, long elapsedNanos) {
+        schedule(measureFromNanos + elapsedNanos, host -> {
+            watch.sampleSuspended(probe::measure);
+            scheduleProbe(probe, elapsedNanos + HeapProbe.intervalNanos(elapsedNanos));
+        });
     }
 
     private void finishRecord() {

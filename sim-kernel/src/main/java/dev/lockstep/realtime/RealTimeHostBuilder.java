@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Describes a run in real time; {@link RealTimeHost#builder()} begins. */
@@ -45,6 +46,9 @@ public final class RealTimeHostBuilder {
 
     @Nullable
     Observer recordObserver;
+
+    @Nullable
+    Predicate<Object> isWorkloadData;
 
     boolean watchesGarbage;
     long measureFromNanos;
@@ -234,6 +238,18 @@ public final class RealTimeHostBuilder {
             throw new IllegalArgumentException("measureFrom=" + time + " must not be negative");
         }
         measureFromNanos = time.toNanos();
+        return this;
+    }
+
+    /**
+     * Adds the live heap to some {@linkplain #sample samples} of a run that is long enough to show a leak. The run is suspended for
+     * each of these probes, and their cost is left out of its measurements.
+     *
+     * @param isData recognizes the objects in nodes that hold the workload's data, whose growth is no leak
+     */
+    @Internal
+    public RealTimeHostBuilder probeHeap(Predicate<Object> isData) {
+        isWorkloadData = isData;
         return this;
     }
 

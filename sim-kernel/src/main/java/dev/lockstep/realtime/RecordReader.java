@@ -4,6 +4,9 @@ import dev.lockstep.host.Observer;
 import dev.lockstep.realtime.EventRecord.Chunk;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,11 +15,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class RecordReader {
 
+    private static final long POLL_NANOS = 1_000_000;
+
     private final Observer observer;
     private final Thread thread = new Thread(this::read, NodeThreads.PREFIX + "checks");
     private final BlockingQueue<Chunk> queue = new LinkedBlockingQueue<>();
     private final Chunk end = new Chunk();
     private volatile @Nullable Throwable failure;
+    private final AtomicLong undelivered = new AtomicLong();
 
     RecordReader(Observer observer) {
         this.observer = observer;
@@ -28,7 +34,15 @@ final class RecordReader {
 
     /** The caller must not modify the chunk afterwards. */
     void submit(Chunk chunk) {
+        undelivered.incrementAndGet();
         queue.add(chunk);
+    }
+
+    /** Waits until the observer has seen all submitted events, so that its state may be read until more are submitted. */
+    void awaitIdle(BooleanSupplier isCancelled) {
+        while (undelivered.get() > 0 && thread.isAlive() && !isCancelled.getAsBoolean()) {
+            LockSupport.parkNanos(POLL_NANOS);
+        }
     }
 
     /**
@@ -59,6 +73,7 @@ final class RecordReader {
         try {
             for (Chunk chunk = queue.take(); chunk != end; chunk = queue.take()) {
                 chunk.replay(observer);
+                undelivered.decrementAndGet();
             }
         } catch (Throwable thrown) {
             failure = thrown;

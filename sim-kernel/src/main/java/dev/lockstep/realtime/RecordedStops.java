@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
+import jdk.jfr.consumer.RecordedEvent;
 import jdk.jfr.consumer.RecordingStream;
 
 /** When all threads were stopped and for how long, as the flight recorder tells: each safepoint, and each pause of the collector. */
@@ -41,12 +43,20 @@ final class RecordedStops implements GarbageMeter.Follower {
         stream.enable(BEGIN).withoutThreshold();
         stream.enable(END).withoutThreshold();
         stream.onEvent(BEGIN, event -> began(event.getLong(ID), clock.nanosAt(event.getStartTime())));
-        stream.onEvent(END, event -> ended(event.getLong(ID), clock.nanosAt(event.getEndTime())));
+        stream.onEvent(END, unlessSuspended(event -> ended(event.getLong(ID), clock.nanosAt(event.getEndTime()))));
         stream.onEvent(
                 FlightRecorderGarbage.PAUSE,
-                event -> paused(
-                        clock.nanosAt(event.getEndTime()), event.getDuration().toNanos()));
+                unlessSuspended(event -> paused(
+                        clock.nanosAt(event.getEndTime()), event.getDuration().toNanos())));
         isFollowing = true;
+    }
+
+    private Consumer<RecordedEvent> unlessSuspended(Consumer<RecordedEvent> handler) {
+        return event -> {
+            if (!clock.wasSuspendedAt(event.getEndTime())) {
+                handler.accept(event);
+            }
+        };
     }
 
     /** A sample that was just taken, with the safepoints of the latest second of which all are known. */

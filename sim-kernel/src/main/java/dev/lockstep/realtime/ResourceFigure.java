@@ -77,7 +77,11 @@ public enum ResourceFigure {
     /** Threads that got a core, for each. */
     OPERATION_SWITCHES("context switches", Unit.PER_OPERATION),
     /** Waits for a monitor, for each. */
-    OPERATION_LOCK_WAITS("lock waits", Unit.PER_OPERATION);
+    OPERATION_LOCK_WAITS("lock waits", Unit.PER_OPERATION),
+    /** Size of all reachable objects; known only in a second with a probe of the leak check. */
+    LIVE_HEAP("live heap", Unit.MEBIBYTES),
+    /** The estimated part of the live heap that holds checks, metrics, the nodes' storage and the workload's data. */
+    RETAINED_HEAP("checks, metrics and stored data", Unit.MEBIBYTES);
 
     private final String label;
     private final Unit unit;

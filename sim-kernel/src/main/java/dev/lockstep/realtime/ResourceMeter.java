@@ -5,6 +5,7 @@ import dev.lockstep.realtime.ResourceUse.NodeUse;
 import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,18 @@ final class ResourceMeter {
 
     private @Nullable GarbageMeter garbage;
     private @Nullable Reading before;
+    private volatile Excluded excluded = new Excluded(0L, new ThreadUse(0L, 0L), SystemMeter.Reading.ZERO);
+
+    /** What the {@linkplain #exclude excluded} tasks have used so far. */
+    private record Excluded(@Nullable Long processCpuNanos, ThreadUse conductor, SystemMeter.Reading system) {
+
+        Excluded minus(Excluded other) {
+            return new Excluded(
+                    ThreadUse.difference(processCpuNanos, other.processCpuNanos),
+                    conductor.since(other.conductor),
+                    system.minus(other.system));
+        }
+    }
 
     /** A replica: its own meter, and whoever runs it. */
     private record Replica(int node, TurnMeter meter, NodeThreads.Crew crew) {
@@ -79,6 +92,22 @@ final class ResourceMeter {
         return difference(first, read(system), garbage.end());
     }
 
+    /** Runs a task whose CPU time and allocation appear in no later reading. */
+    void exclude(Runnable task) {
+        Excluded counted = totals().minus(excluded);
+        task.run();
+        excluded = totals().minus(counted);
+    }
+
+    /** The bytes that excluded tasks have allocated so far. */
+    long excludedBytes() {
+        return Objects.requireNonNullElse(excluded.conductor.allocatedBytes(), 0L);
+    }
+
+    private Excluded totals() {
+        return new Excluded(processCpuNanos(), ThreadUse.sum(observers), system.read());
+    }
+
     /** What was used between two readings. */
     static ResourceUse difference(Reading first, Reading last, GarbageUse garbage) {
         List<NodeUse> nodes = new ArrayList<>();
@@ -105,12 +134,14 @@ final class ResourceMeter {
         NodeThreads.Crew clients = threads.clients();
         return new Reading(
                 clock.nowNanos(),
-                processCpuNanos(),
+                ThreadUse.difference(processCpuNanos(), excluded.processCpuNanos),
                 replicas.stream().map(Replica::read).toList(),
                 clients == null ? null : ThreadUse.of(clients.threads().get(0)),
-                observers.isEmpty() ? ThreadUse.UNKNOWN : ThreadUse.sum(observers),
+                observers.isEmpty()
+                        ? ThreadUse.UNKNOWN
+                        : ThreadUse.sum(observers).since(excluded.conductor),
                 ThreadUse.sum(networkThreads()),
-                meterOfCaller.read());
+                meterOfCaller.read().minus(excluded.system));
     }
 
     private List<Thread> networkThreads() {

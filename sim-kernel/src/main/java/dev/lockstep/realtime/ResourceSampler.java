@@ -11,6 +11,8 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +33,10 @@ final class ResourceSampler implements Runnable {
     private final Consumer<ResourceSample> listener;
     private final BeanGarbage garbage = new BeanGarbage();
     private final List<ResourceSample> samples = new ArrayList<>();
+    private final Map<ResourceFigure, Double> added = new EnumMap<>(ResourceFigure.class);
+    /** Held during a sample and during an excluded task, so that they never overlap. */
+    private final Lock sampling = new ReentrantLock();
+
     private final Thread thread = new Thread(this, "lockstep-sampler");
 
     /** All that adds up, at one moment. */
@@ -84,26 +90,65 @@ final class ResourceSampler implements Runnable {
     @Override
     public void run() {
         SystemMeter system = new SystemMeter();
-        Totals before = read(system);
-        garbage.begin();
+        Totals before = begin(system);
         try {
             while (true) {
                 long left = before.use.timeNanos() + EVERY_NANOS - clock.nowNanos();
-                TimeUnit.NANOSECONDS.sleep(Math.max(0, left));
-                Totals now = read(system);
-                ResourceSample sample =
-                        new ResourceSample(now.use.timeNanos(), withCounted(figures(before, now), before, now));
-                samples.add(sample);
-                listener.accept(sample);
-                before = now;
+                if (left > 0) {
+                    // the clock may be suspended meanwhile
+                    TimeUnit.NANOSECONDS.sleep(left);
+                } else {
+                    before = sample(before, system);
+                    listener.accept(samples.get(samples.size() - 1));
+                }
             }
         } catch (InterruptedException e) {
             // the run has ended
         }
     }
 
+    /** Runs a task between two samples, and does not count its collections. */
+    void exclude(Runnable task) {
+        sampling.lock();
+        try {
+            garbage.exclude(task);
+        } finally {
+            sampling.unlock();
+        }
+    }
+
+    /** Called by an excluded task. */
+    void addToNext(Map<ResourceFigure, Double> figures) {
+        added.putAll(figures);
+    }
+
+    private Totals begin(SystemMeter system) {
+        sampling.lock();
+        try {
+            garbage.begin();
+            return read(system);
+        } finally {
+            sampling.unlock();
+        }
+    }
+
+    private Totals sample(Totals before, SystemMeter system) {
+        sampling.lock();
+        try {
+            Totals now = read(system);
+            added.putAll(withCounted(figures(before, now), before, now));
+            samples.add(new ResourceSample(now.use.timeNanos(), added));
+            added.clear();
+            return now;
+        } finally {
+            sampling.unlock();
+        }
+    }
+
     private Totals read(SystemMeter system) {
-        return new Totals(meter.read(system), events.getAsLong(), procNumber("io", "write_bytes:"), counters.read());
+        Map<ResourceFigure, Double> counted = counters.read();
+        counted.computeIfPresent(ResourceFigure.ALLOCATED, (figure, total) -> total - meter.excludedBytes() / MEBIBYTE);
+        return new Totals(meter.read(system), events.getAsLong(), procNumber("io", "write_bytes:"), counted);
     }
 
     private Map<ResourceFigure, Double> figures(Totals before, Totals now) {

@@ -2,10 +2,12 @@ package dev.lockstep.realtime;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** All that measures a run, from before its threads begin until it has ended. Called by the thread that conducts. */
@@ -24,6 +26,7 @@ final class RunWatch implements AutoCloseable {
     private GarbageMeter garbage = GarbageMeter.of(false);
     private List<ResourceSample> samples = List.of();
     private @Nullable ResourceUse resources;
+    private @Nullable ResourceSampler sampler;
     private long fromNanos;
 
     RunWatch(RealTimeHostBuilder builder, ResourceMeter meter, HostClock clock) {
@@ -47,8 +50,8 @@ final class RunWatch implements AutoCloseable {
     /** Starts the flight recorder, which may take a second. */
     void open() {
         garbage = stacks == null
-                ? GarbageMeter.of(usesRecorder, stops)
-                : GarbageMeter.of(usesRecorder, stops, stacks::follow);
+                ? GarbageMeter.of(usesRecorder, clock::wasSuspendedAt, stops)
+                : GarbageMeter.of(usesRecorder, clock::wasSuspendedAt, stops, stream -> stacks.follow(stream, clock));
     }
 
     /** Takes samples while something is done, if they are wanted. */
@@ -60,6 +63,7 @@ final class RunWatch implements AutoCloseable {
         Consumer<ResourceSample> live = listener;
         ResourceSampler sampler =
                 new ResourceSampler(meter, clock, events, counters, sample -> live.accept(stops.addLatest(sample)));
+        this.sampler = sampler;
         sampler.start();
         try {
             conducting.run();
@@ -68,6 +72,15 @@ final class RunWatch implements AutoCloseable {
                 stacks.end();
             }
             samples = sampler.stop();
+        }
+    }
+
+    /** Adds to the next sample what is measured while the run is suspended. Its cost counts in no other measurement. */
+    void sampleSuspended(Supplier<Map<ResourceFigure, Double>> measurement) {
+        ResourceSampler running = sampler;
+        if (running != null) {
+            running.exclude(() -> clock.suspend(
+                    () -> meter.exclude(() -> garbage.exclude(() -> running.addToNext(measurement.get())))));
         }
     }
 

@@ -47,11 +47,11 @@ public final class StackSamples {
         return new TreeMap<>(allocated);
     }
 
-    void follow(RecordingStream stream) {
+    void follow(RecordingStream stream, HostClock clock) {
         stream.enable(RUNNING).withPeriod(Duration.ofMillis(10));
         stream.enable(ALLOCATING).withStackTrace().with("throttle", "150/s");
-        stream.onEvent(RUNNING, this::ran);
-        stream.onEvent(ALLOCATING, this::allocated);
+        stream.onEvent(RUNNING, event -> ran(event, clock));
+        stream.onEvent(ALLOCATING, event -> allocated(event, clock));
     }
 
     synchronized void begin() {
@@ -62,16 +62,16 @@ public final class StackSamples {
         until = Instant.now();
     }
 
-    private synchronized void ran(RecordedEvent event) {
-        if (isMeasured(event)) {
+    private synchronized void ran(RecordedEvent event, HostClock clock) {
+        if (isMeasured(event, clock)) {
             running.merge(stack(event.getThread("sampledThread"), event.getStackTrace()), 1L, Long::sum);
         }
     }
 
-    private synchronized void allocated(RecordedEvent event) {
+    private synchronized void allocated(RecordedEvent event, HostClock clock) {
         RecordedThread thread = event.getThread();
         // the first sample of a thread weighs all that it has ever allocated
-        if (thread != null && !allocators.add(thread.getId()) && isMeasured(event)) {
+        if (thread != null && !allocators.add(thread.getId()) && isMeasured(event, clock)) {
             String type = event.getClass("objectClass").getName();
             allocated.merge(
                     stack(thread, event.getStackTrace()) + ";" + readable(type) + "_[i]",
@@ -80,8 +80,10 @@ public final class StackSamples {
         }
     }
 
-    private boolean isMeasured(RecordedEvent event) {
-        return event.getStartTime().isAfter(from) && event.getStartTime().isBefore(until);
+    private boolean isMeasured(RecordedEvent event, HostClock clock) {
+        return event.getStartTime().isAfter(from)
+                && event.getStartTime().isBefore(until)
+                && !clock.wasSuspendedAt(event.getStartTime());
     }
 
     private static String stack(@Nullable RecordedThread thread, @Nullable RecordedStackTrace trace) {

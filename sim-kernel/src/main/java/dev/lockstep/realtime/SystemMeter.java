@@ -48,7 +48,20 @@ final class SystemMeter {
             @Nullable Long collectorNanos,
             @Nullable Long waitedNanos,
             @Nullable Long turns,
-            @Nullable Long coresNanos) {}
+            @Nullable Long coresNanos) {
+
+        static final Reading ZERO = new Reading(0L, 0L, 0L, 0L, 0L, 0L);
+
+        Reading minus(Reading other) {
+            return new Reading(
+                    ThreadUse.difference(compilerNanos, other.compilerNanos),
+                    ThreadUse.difference(compilerWishNanos, other.compilerWishNanos),
+                    ThreadUse.difference(collectorNanos, other.collectorNanos),
+                    ThreadUse.difference(waitedNanos, other.waitedNanos),
+                    ThreadUse.difference(turns, other.turns),
+                    ThreadUse.difference(coresNanos, other.coresNanos));
+        }
+    }
 
     SystemMeter() {
         this(Path.of("/proc"), Runtime.getRuntime().availableProcessors());

@@ -3,6 +3,8 @@ package dev.lockstep.report;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.Degradation;
 import dev.lockstep.measure.LatencySummary;
+import dev.lockstep.realtime.ResourceFigure;
+import dev.lockstep.realtime.ResourceSample;
 import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.realtime.ResourceUse.NodeUse;
 import dev.lockstep.realtime.ThreadUse;
@@ -105,7 +107,9 @@ final class RealFigures {
                             + " a core. Run it again when the machine is idle.",
                     keptWaitingSeconds));
         }
-        if (real.seconds() < virtual.virtualSeconds() || !virtual.held()) {
+        if (real.seconds() < virtual.virtualSeconds()
+                || !virtual.held()
+                || virtual.stopped().equals("STOPPED")) {
             sentences.add(String.format(
                     Locale.ROOT,
                     "The runs cover different parts of the scenario: %.1f s on real threads, %.1f s in virtual time.",
@@ -119,13 +123,7 @@ final class RealFigures {
 
     /** Whether it goes on like this. */
     private void addChange(List<String> sentences) {
-        HeapGrowth.of(real)
-                .ifPresent(growth -> sentences.add(String.format(
-                        Locale.ROOT,
-                        "The heap after GC changed by %+.2f ± %.2f MiB per minute: %s.",
-                        growth.mebibytesPerMinute(),
-                        growth.error(),
-                        growth.isCertain() ? "it is growing" : "no sign of a leak")));
+        sentences.add(leakVerdict());
         Degradation degradation = real.degradation();
         if (keptWaitingSeconds == null && degradation != null && degradation.throughputShare() > WORSE) {
             sentences.add(String.format(
@@ -133,6 +131,27 @@ final class RealFigures {
                     "Throughput was %.0f %% lower in the last tenth of the run than in the first.",
                     100 * degradation.throughputShare()));
         }
+    }
+
+    private String leakVerdict() {
+        HeapGrowth growth = HeapGrowth.of(real).orElse(null);
+        if (growth == null) {
+            boolean isUnattributed = real.samples().stream()
+                    .map(ResourceSample::figures)
+                    .anyMatch(figures -> figures.containsKey(ResourceFigure.LIVE_HEAP)
+                            && !figures.containsKey(ResourceFigure.RETAINED_HEAP));
+            return "No verdict on memory leaks: "
+                    + (isUnattributed
+                            ? "the checks and stored data could not be measured, usually for lack of free heap."
+                            : "it requires 40 s of measurement, without --no-sampling or --no-leak-check.");
+        }
+        return String.format(
+                Locale.ROOT,
+                "The live heap changed by %+.2f ± %.2f MiB per minute: %s. That excludes checks, metrics and stored data, which changed by %+.2f.",
+                growth.mebibytesPerMinute(),
+                growth.error(),
+                growth.isCertain() ? "it is growing" : "no sign of a leak",
+                HeapGrowth.ofRetained(real));
     }
 
     private void addRatios(List<String> sentences) {

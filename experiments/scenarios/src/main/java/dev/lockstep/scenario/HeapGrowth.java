@@ -1,75 +1,95 @@
 package dev.lockstep.scenario;
 
-import dev.lockstep.measure.LinearizableClients;
-import dev.lockstep.realtime.HeapUse;
+import dev.lockstep.node.Internal;
 import dev.lockstep.realtime.ResourceFigure;
 import dev.lockstep.realtime.ResourceSample;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToDoubleFunction;
 import org.apache.commons.math3.stat.regression.SimpleRegression;
 
 /**
- * How much more heap was in use from one collection to the next, without the event record that older results include: a straight line
- * through what was left after each, from the time on when the run was measured.
+ * The trend of the live heap in a run on real threads, without the part that grows by design: checks, metrics, the nodes' storage and
+ * the workload's data. It is a straight line through the last three quarters of the measurement.
  *
- * @param mebibytesPerMinute how steep it is
- * @param error half of the interval around it that has the true slope in 95 of 100 cases
- * @param collections how many seconds with a collection it is drawn through
+ * @param mebibytesPerMinute the slope
+ * @param error how much of the slope may be no leak: its 95 % confidence interval, the resolution, and any decline in the second half
+ * @param collections the number of forced collections that the line is fitted to
  */
 public record HeapGrowth(double mebibytesPerMinute, double error, int collections) {
 
     private static final double SECONDS_PER_MINUTE = 60;
     private static final double NANOS_PER_SECOND = 1e9;
-    private static final double MEBIBYTE = 1 << 20;
+
     /** A line through fewer points has an interval that says nothing. */
-    private static final int FEWEST = 8;
+    private static final int FEWEST = 5;
+
+    /** Caches, tables and queues reach their working size in this fraction of the run. */
+    private static final double SETTLING_FRACTION = 0.25;
+
+    /** Less growth than this in total may be loaded classes, spare capacity in collections or messages in flight. */
+    private static final double RESOLUTION_MEBIBYTES = 3;
 
     /** A sample of all resources and the latencies of a second take about 2 KiB, and this leaves a margin. */
     private static final double SERIES_MEBIBYTES_PER_MINUTE = 0.2;
 
-    /** The linearizability check's batch fills and empties, so up to this much growth over a run may be that batch. */
-    private static final double BATCH_MEBIBYTES = 32;
+    private record Probe(double minutes, double liveMebibytes, double retainedMebibytes) {
 
-    private static final double BATCH_MEBIBYTES_PER_OPERATION = BATCH_MEBIBYTES / LinearizableClients.BATCH_OPERATIONS;
+        double restMebibytes() {
+            return liveMebibytes - retainedMebibytes;
+        }
+    }
 
-    /** The growth in a run; nothing if there were too few collections to tell. */
+    /** The growth in a run; empty if it was too short to tell, or its heap was not probed. */
     public static Optional<HeapGrowth> of(RealResult result) {
-        HeapUse heap = result.heap();
-        double perEvent = heap == null ? 0 : heap.recordBytes() / MEBIBYTE / Math.max(1, result.events());
-        Optional<HeapGrowth> growth = of(result.samples(), result.measuredFromSeconds(), perEvent);
-        if (perEvent > 0 || !result.verdicts().containsKey(LinearizableClients.NAME)) {
-            return growth;
-        }
-        double minutes = (result.seconds() - result.measuredFromSeconds()) / SECONDS_PER_MINUTE;
-        double batch = Math.min(BATCH_MEBIBYTES, result.operations().invoked() * BATCH_MEBIBYTES_PER_OPERATION);
-        return growth.map(fit -> new HeapGrowth(fit.mebibytesPerMinute, fit.error + batch / minutes, fit.collections));
+        return of(result.samples(), result.measuredFromSeconds());
     }
 
-    /**
-     * The growth from some time on.
-     *
-     * @param perEvent mebibytes that the record keeps of each event
-     */
-    static Optional<HeapGrowth> of(List<ResourceSample> samples, double fromSeconds, double perEvent) {
-        SimpleRegression line = new SimpleRegression();
-        double events = 0;
-        double before = 0;
-        for (ResourceSample sample : samples) {
-            double seconds = sample.atNanos() / NANOS_PER_SECOND;
-            events += sample.figures().getOrDefault(ResourceFigure.EVENTS, 0.0) * (seconds - before);
-            before = seconds;
-            Double left = sample.figures().get(ResourceFigure.HEAP_AFTER_COLLECTION);
-            if (left != null && seconds >= fromSeconds) {
-                line.addData(seconds / SECONDS_PER_MINUTE, left - events * perEvent);
-            }
-        }
-        return line.getN() < FEWEST
-                ? Optional.empty()
-                : Optional.of(new HeapGrowth(line.getSlope(), line.getSlopeConfidenceInterval(), (int) line.getN()));
+    /** The slope of the part that {@link #of} leaves out, in MiB per minute; NaN without probes. */
+    @Internal
+    public static double ofRetained(RealResult result) {
+        return fit(settled(result.samples(), result.measuredFromSeconds()), Probe::retainedMebibytes)
+                .getSlope();
     }
 
-    /** Whether it is more than chance, and more than the series of the run take themselves. */
+    static Optional<HeapGrowth> of(List<ResourceSample> samples, double fromSeconds) {
+        List<Probe> probes = settled(samples, fromSeconds);
+        int count = probes.size();
+        if (count < FEWEST) {
+            return Optional.empty();
+        }
+        SimpleRegression line = fit(probes, Probe::restMebibytes);
+        double resolution = RESOLUTION_MEBIBYTES / (probes.get(count - 1).minutes - probes.get(0).minutes);
+        // a bounded structure that is still filling grows ever more slowly, and a leak does not
+        double decline = line.getSlope()
+                - fit(probes.subList(count / 2, count), Probe::restMebibytes).getSlope();
+        double error = line.getSlopeConfidenceInterval() + Math.max(resolution, decline);
+        return Optional.of(new HeapGrowth(line.getSlope(), error, count));
+    }
+
+    /** Whether it is a leak: more than the error, and more than the time series of the run take themselves. */
     public boolean isCertain() {
         return mebibytesPerMinute - error > SERIES_MEBIBYTES_PER_MINUTE;
+    }
+
+    private static List<Probe> settled(List<ResourceSample> samples, double fromSeconds) {
+        List<Probe> probes = new ArrayList<>();
+        for (ResourceSample sample : samples) {
+            Double live = sample.figures().get(ResourceFigure.LIVE_HEAP);
+            Double retained = sample.figures().get(ResourceFigure.RETAINED_HEAP);
+            if (live != null && retained != null) {
+                double minutes = (sample.atNanos() / NANOS_PER_SECOND - fromSeconds) / SECONDS_PER_MINUTE;
+                probes.add(new Probe(minutes, live, retained));
+            }
+        }
+        double settledMinutes = probes.isEmpty() ? 0 : SETTLING_FRACTION * probes.get(probes.size() - 1).minutes;
+        return probes.stream().filter(probe -> probe.minutes >= settledMinutes).toList();
+    }
+
+    private static SimpleRegression fit(List<Probe> probes, ToDoubleFunction<Probe> mebibytes) {
+        SimpleRegression line = new SimpleRegression();
+        probes.forEach(probe -> line.addData(probe.minutes, mebibytes.applyAsDouble(probe)));
+        return line;
     }
 }

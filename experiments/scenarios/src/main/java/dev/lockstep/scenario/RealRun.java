@@ -16,6 +16,7 @@ import dev.lockstep.realtime.RealTimeHostBuilder;
 import dev.lockstep.realtime.ResourceSample;
 import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.realtime.Threads;
+import dev.lockstep.statemachine.KeyValueStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -64,7 +65,7 @@ public final class RealRun {
      *     cannot do, or what is on the disks cannot be used
      */
     public RealRun(Scenario scenario, long seed, Machinery machinery, Duration warmUp) {
-        this(scenario, seed, machinery, warmUp, new Instruments(true, null));
+        this(scenario, seed, machinery, warmUp, new Instruments(true, null).probingHeap(true));
     }
 
     /** The same with other instruments than a sample each second. */
@@ -92,6 +93,9 @@ public final class RealRun {
         }
         if (instruments.isSampled()) {
             builder.sample(sample -> sampled.accept(sample));
+        }
+        if (instruments.probesHeap()) {
+            builder.probeHeap(KeyValueStore.class::isInstance);
         }
         builder.nodeFailures(scenario.checks().meaningOfNodeFailures());
         Duration restart = scenario.checks().restartFailedAfter();

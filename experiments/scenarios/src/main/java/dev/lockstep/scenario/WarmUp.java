@@ -46,7 +46,7 @@ public final class WarmUp {
                 .pauses(null)
                 .checks(scenario.checks().withoutAny())
                 .build();
-        run = new RealRun(unchecked, seed, machinery, Duration.ZERO, instruments);
+        run = new RealRun(unchecked, seed, machinery, Duration.ZERO, instruments.probingHeap(false));
         loadedNanos = scenario.workload().start().toNanos() + LEAST_LOAD_NANOS;
         longestNanos = longest.toNanos();
     }

@@ -7,39 +7,44 @@ import dev.lockstep.realtime.ResourceFigure;
 import dev.lockstep.realtime.ResourceSample;
 import java.util.List;
 import java.util.Map;
+import java.util.function.DoubleUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class HeapGrowthTest {
 
-    private static final double PER_EVENT = 0.001;
-
-    /** Twenty seconds in which a record of 100 events a second grows, and something else beside. */
-    private static List<ResourceSample> samples(double leakPerSecond) {
-        return IntStream.rangeClosed(1, 20)
-                .mapToObj(second -> new ResourceSample(
-                        second * 1_000_000_000L,
-                        Map.of(
-                                ResourceFigure.EVENTS,
-                                100.0,
-                                ResourceFigure.HEAP_AFTER_COLLECTION,
-                                50 + second * (100 * PER_EVENT + leakPerSecond) + second % 3 * 0.1)))
+    /** A probe every 5 s, with noise, a history that grows by 15 MiB a minute and is discarded at 90 s, and the rest by the minute. */
+    private static List<ResourceSample> samples(int seconds, DoubleUnaryOperator rest) {
+        return IntStream.rangeClosed(2, seconds / 5)
+                .mapToObj(probe -> {
+                    double minutes = probe / 12.0;
+                    double retained = 15 * (minutes % 1.5);
+                    double live = 20 + retained + rest.applyAsDouble(minutes) + probe % 3 * 0.4;
+                    return new ResourceSample(
+                            probe * 5_000_000_000L,
+                            Map.of(ResourceFigure.LIVE_HEAP, live, ResourceFigure.RETAINED_HEAP, retained));
+                })
                 .toList();
     }
 
-    @Test
-    void aLeakIsFoundBesideTheRecord() {
-        HeapGrowth growth = HeapGrowth.of(samples(0.5), 0, PER_EVENT).orElseThrow();
-        assertThat(growth.mebibytesPerMinute()).isCloseTo(30, within(1.0));
-        assertThat(growth.isCertain()).isTrue();
-        assertThat(growth.collections()).isEqualTo(20);
+    @ParameterizedTest
+    @CsvSource({"5, 120, true", "60, 40, true", "1, 1200, true", "0, 40, false", "0, 120, false", "0.12, 36000, false"})
+    void theHistoryNeitherHidesALeakNorCountsAsOne(double perMinute, int seconds, boolean isLeak) {
+        HeapGrowth growth = HeapGrowth.of(samples(seconds, minutes -> perMinute * minutes), 0)
+                .orElseThrow();
+
+        assertThat(growth.mebibytesPerMinute()).isCloseTo(perMinute, within(growth.error()));
+        assertThat(growth.isCertain()).as(growth.toString()).isEqualTo(isLeak);
     }
 
     @Test
-    void theRecordAloneIsNoLeak() {
-        assertThat(HeapGrowth.of(samples(0), 0, PER_EVENT))
-                .hasValueSatisfying(growth ->
-                        assertThat(growth.isCertain()).as(growth.toString()).isFalse());
+    void aCacheThatFillsIsNoLeak() {
+        assertThat(HeapGrowth.of(samples(120, minutes -> 200 * Math.min(minutes, 1)), 0)
+                        .orElseThrow()
+                        .isCertain())
+                .isFalse();
     }
 
     @Test
@@ -49,7 +54,17 @@ class HeapGrowthTest {
     }
 
     @Test
-    void fewCollectionsSayNothing() {
-        assertThat(HeapGrowth.of(samples(0.5), 15, PER_EVENT)).isEmpty();
+    void aShortRunHasNoVerdict() {
+        assertThat(HeapGrowth.of(samples(25, minutes -> 60 * minutes), 0)).isEmpty();
+    }
+
+    @Test
+    void garbageThatSurvivesYoungCollectionsGivesNoVerdict() {
+        List<ResourceSample> samples = IntStream.rangeClosed(1, 120)
+                .mapToObj(second -> new ResourceSample(
+                        second * 1_000_000_000L, Map.of(ResourceFigure.HEAP_AFTER_COLLECTION, 1.0 * second)))
+                .toList();
+
+        assertThat(HeapGrowth.of(samples, 0)).isEmpty();
     }
 }

@@ -57,6 +57,8 @@ final class MetricsServer implements AutoCloseable {
         Map<ResourceFigure, Double> latest = new EnumMap<>(ResourceFigure.class);
         // only a second with a collection has it, and Prometheus asks in few seconds
         latest.computeIfAbsent(ResourceFigure.HEAP_AFTER_COLLECTION, figures::get);
+        latest.computeIfAbsent(ResourceFigure.LIVE_HEAP, figures::get);
+        latest.computeIfAbsent(ResourceFigure.RETAINED_HEAP, figures::get);
         latest.putAll(sample.figures());
         figures = latest;
         latency = ofSecond;

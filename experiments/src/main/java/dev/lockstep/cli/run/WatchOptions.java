@@ -40,6 +40,11 @@ final class WatchOptions {
             description = "Disable Java Flight Recorder and per-second resource sampling, and report totals only.")
     private boolean isUnsampled;
 
+    @Option(
+            names = "--no-leak-check",
+            description = "Do not force the collections that the leak check needs in runs of 40s or more.")
+    private boolean skipsLeakCheck;
+
     /** New instruments for a run, if the options fit together. */
     Instruments instruments() {
         if (isUnsampled && (flameGraph != null || metricsPort != null)) {
@@ -52,7 +57,8 @@ final class WatchOptions {
         if (flameGraph != null) {
             OptionValues.requireWritable(flameGraph);
         }
-        return new Instruments(!isUnsampled, flameGraph == null ? null : new StackSamples());
+        return new Instruments(!isUnsampled, flameGraph == null ? null : new StackSamples())
+                .probingHeap(!skipsLeakCheck);
     }
 
     /** Begins to serve metrics, if that was asked for. */

@@ -37,7 +37,10 @@ class RealCommandTest {
         assertThat(output.out)
                 .contains("real threads", "virtual time", "latency p99, ms", "node 2", "JVM total")
                 .containsPattern("Real threads reached |The comparison is invalid")
-                .contains("including the state of the checks", "all checks held, on the record of ");
+                .contains(
+                        "including the state of the checks",
+                        "No verdict on memory leaks",
+                        "all checks held, on the record of ");
     }
 
     /** No event fits in a datagram, so only push-pull spreads them. The partition starts fallback pings. */

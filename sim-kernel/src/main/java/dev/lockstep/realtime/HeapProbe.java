@@ -1,0 +1,100 @@
+package dev.lockstep.realtime;
+
+import dev.lockstep.host.Host;
+import dev.lockstep.node.Node;
+import dev.lockstep.node.NodeContext;
+import java.util.ArrayList;
+import java.util.ConcurrentModificationException;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Measures the live heap of a suspended run, and the part of it that grows by design: the state of observers and checks, the
+ * content of the nodes' storage, and the data that the workload writes. Growth of the rest is a leak.
+ */
+final class HeapProbe {
+
+    /** The time from the start of the measurement to the first probe. */
+    static final long FIRST_NANOS = 10_000_000_000L;
+
+    /** A shorter measurement has too few probes for a trend, and is not disturbed by any. */
+    static final long SHORTEST_RUN_NANOS = 40_000_000_000L;
+
+    private static final long SHORTEST_INTERVAL_NANOS = 5_000_000_000L;
+    private static final int INTERVALS_PER_ELAPSED_TIME = 8;
+    private static final double MEBIBYTE = 1 << 20;
+    /** An upper bound for the traversal's identity set while it is resized, and its stack. */
+    private static final int TRAVERSAL_BYTES_PER_OBJECT = 64;
+
+    private final Ending ending;
+    private final List<Object> observers = new ArrayList<>();
+    private final Predicate<Object> isData;
+    private final List<NodeHandle> members;
+    private final @Nullable RecordReader reader;
+    private final ObjectGraph withoutNodes = new ObjectGraph(object -> isHost(object) || object instanceof Node);
+    private final ObjectGraph withNodes = new ObjectGraph(HeapProbe::isHost);
+
+    HeapProbe(
+            RealTimeHostBuilder builder,
+            Predicate<Object> isData,
+            Ending ending,
+            List<NodeHandle> members,
+            @Nullable RecordReader reader) {
+        this.ending = ending;
+        this.isData = isData;
+        this.members = members;
+        this.reader = reader;
+        observers.addAll(builder.observers);
+        if (builder.recordObserver != null) {
+            observers.add(builder.recordObserver);
+        }
+    }
+
+    /** The time to the next probe. It grows with the run, so that the number of probes is logarithmic in its length. */
+    static long intervalNanos(long elapsedNanos) {
+        return Math.max(SHORTEST_INTERVAL_NANOS, elapsedNanos / INTERVALS_PER_ELAPSED_TIME);
+    }
+
+    /** Called by the conductor while the clock is suspended. What cannot be measured is absent. */
+    Map<ResourceFigure, Double> measure() {
+        Map<ResourceFigure, Double> figures = new EnumMap<>(ResourceFigure.class);
+        if (reader != null) {
+            reader.awaitIdle(ending::isOver);
+        }
+        if (!ending.isOver()) {
+            long liveBytes = LiveHeap.bytes();
+            figures.put(ResourceFigure.LIVE_HEAP, liveBytes / MEBIBYTE);
+            retainedBytes(Runtime.getRuntime().maxMemory() - liveBytes)
+                    .ifPresent(bytes -> figures.put(ResourceFigure.RETAINED_HEAP, bytes / MEBIBYTE));
+        }
+        return figures;
+    }
+
+    private OptionalLong retainedBytes(long freeBytes) {
+        long mostObjects = freeBytes / TRAVERSAL_BYTES_PER_OBJECT;
+        try {
+            List<Object> roots = new ArrayList<>(observers);
+            for (NodeHandle member : members) {
+                roots.add(member.actor().storage());
+                Node node = member.actor().node();
+                if (node != null) {
+                    roots.addAll(withNodes.find(node, isData));
+                }
+            }
+            return withoutNodes.bytes(roots, objects -> objects < mostObjects && !ending.isOver());
+        } catch (ConcurrentModificationException | LinkageError unreadable) {
+            // a long callback is still running, or a field has a type that is not on the class path
+            return OptionalLong.empty();
+        }
+    }
+
+    private static boolean isHost(Object object) {
+        return object instanceof Host
+                || object instanceof NodeContext
+                || object.getClass().getPackageName().equals(HeapProbe.class.getPackageName());
+    }
+}

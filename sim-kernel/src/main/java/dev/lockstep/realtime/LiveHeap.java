@@ -1,0 +1,52 @@
+package dev.lockstep.realtime;
+
+import com.sun.management.HotSpotDiagnosticMXBean;
+import java.lang.management.ManagementFactory;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import javax.management.JMException;
+import javax.management.ObjectName;
+
+/**
+ * The size of all reachable objects. The heap in use after a collection depends on the collector: it includes garbage in the old
+ * generation, or whole pages. The total of a class histogram does not, and is available with {@code -XX:+DisableExplicitGC}.
+ */
+final class LiveHeap {
+
+    private static final Pattern TOTAL = Pattern.compile("^Total +\\d+ +(\\d+)", Pattern.MULTILINE);
+
+    /** The serial collector leaves dead objects in place, except in every fourth full collection. The histogram adds one. */
+    private static final int SERIAL_COLLECTIONS = 3;
+
+    private LiveHeap() {}
+
+    /** Forces full collections. */
+    static long bytes() {
+        long usedBytes = HeapUse.collected();
+        for (int i = 1; i < SERIAL_COLLECTIONS && isSet("UseSerialGC"); i++) {
+            usedBytes = HeapUse.collected();
+        }
+        try {
+            Object histogram = ManagementFactory.getPlatformMBeanServer()
+                    .invoke(
+                            new ObjectName("com.sun.management:type=DiagnosticCommand"),
+                            "gcClassHistogram",
+                            new Object[] {new String[0]},
+                            new String[] {String[].class.getName()});
+            Matcher total = TOTAL.matcher(String.valueOf(histogram));
+            return total.find() ? Long.parseLong(total.group(1)) : usedBytes;
+        } catch (JMException notHotSpot) {
+            return usedBytes;
+        }
+    }
+
+    /** Whether the JVM has this boolean option, and it is on. */
+    static boolean isSet(String option) {
+        try {
+            HotSpotDiagnosticMXBean jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+            return jvm != null && Boolean.parseBoolean(jvm.getVMOption(option).getValue());
+        } catch (IllegalArgumentException unknown) {
+            return false;
+        }
+    }
+}
