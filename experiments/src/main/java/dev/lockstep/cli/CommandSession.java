@@ -261,7 +261,15 @@ public final class CommandSession {
 
     /** The files of the run database; empty if it is disabled. */
     public Optional<HistoryFiles> historyFiles() {
-        return supports(SharedOption.HISTORY) ? HistoryFiles.named(history.file) : Optional.empty();
+        return supports(SharedOption.HISTORY) ? HistoryFiles.named(historyName()) : Optional.empty();
+    }
+
+    /** The value of {@code --history}, before or after the name of a subcommand. */
+    private @Nullable String historyName() {
+        CommandSpec parent = command.parent();
+        return history.file == null && parent != null && parent.userObject() instanceof Subcommand outer
+                ? outer.session.historyName()
+                : history.file;
     }
 
     public boolean hasHistory() {

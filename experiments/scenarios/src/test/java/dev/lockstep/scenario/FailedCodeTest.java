@@ -141,10 +141,16 @@ class FailedCodeTest {
     void aNodeThatCrashesOnARealThreadStartsAgainToo() {
         Scenario crashing = scenario(Bug.REPLICA).toBuilder()
                 .checks(Checks.defaults().withNodeFailures(NodeFailures.CRASH, Duration.ofMillis(1)))
+                .duration(Duration.ofMinutes(1))
                 .build();
+        RealRun run = new RealRun(crashing, 5, Threads.perReplica(), Duration.ofMillis(1));
 
-        RealResult result =
-                new RealRun(crashing, 5, Threads.perReplica(), Duration.ofMillis(1)).execute(ProgressListener.NONE);
+        // each incarnation answers fewer than ten requests
+        RealResult result = run.execute((nowNanos, endNanos, events) -> {
+            if (run.operations().succeeded() >= 10L * (crashing.nodes() + 4)) {
+                run.stop();
+            }
+        });
 
         assertThat(result.held()).isTrue();
         assertThat(result.measures().get("nodeFailures").longValue()).isGreaterThan(3);

@@ -43,6 +43,14 @@ class HistoryCommandTest {
     }
 
     @Test
+    void theDatabaseCanBeNamedBeforeTheSubcommand() {
+        Output output = executeAsIs(
+                "history", "--history", folder.resolve("history.duckdb").toString(), "show");
+
+        assertThat(output.out).contains("sweep echo-test");
+    }
+
+    @Test
     void filtersLeaveOutWhatWasNotAskedFor() {
         execute("run", "echo-test", "--set", "options.breakAfter=5", "--out", folder.toString());
         assertThat(sessions("--kind", "sweep")).hasSize(1);
