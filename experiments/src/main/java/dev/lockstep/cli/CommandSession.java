@@ -344,7 +344,8 @@ public final class CommandSession {
         }
     }
 
-    void reportUnfinished() {
+    /** Says that the command was interrupted. */
+    public void reportUnfinished() {
         // on a terminal, start below the progress bar
         err().println((isInteractive() ? "\n" : "") + "interrupted: the command did not finish");
     }

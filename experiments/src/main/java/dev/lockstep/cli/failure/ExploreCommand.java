@@ -8,6 +8,7 @@ import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.ScenarioSource;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
+import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.explore.HuntPlan;
@@ -129,7 +130,12 @@ public final class ExploreCommand extends Subcommand {
             HuntReport report = exploration.run();
             session.print(() -> report.toJson(CommandLines::replay), text -> report.print(text, CommandLines::replay));
             if (session.isInterrupted()) {
+                session.reportUnfinished();
                 return ExitCode.INTERRUPTED;
+            }
+            if (report.hunt().runs() == 0 && plan.budget() != null) {
+                throw new InvalidInputException("--budget " + DurationText.format(plan.budget())
+                        + " ended before the first run did, so nothing was checked");
             }
             return report.hunt().checks().status() == CheckStatus.FAILED ? ExitCode.FAILED : ExitCode.HELD;
         }

@@ -28,6 +28,11 @@ class ExploreCommandTest {
     private Path folder;
 
     @Test
+    void aBudgetInWhichNothingWasCheckedIsNoPass() {
+        assertThat(run("explore", "raft", "--budget", "1ns")).isEqualTo(2);
+    }
+
+    @Test
     void aFailureIsFoundShrunkAndReplayed() {
         assertThat(stale("1..2", "--json")).isEqualTo(ExitCode.FAILED);
         JsonNode found = LockstepMapper.json().readTree(text(out));

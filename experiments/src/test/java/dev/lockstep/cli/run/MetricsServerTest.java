@@ -66,13 +66,18 @@ class MetricsServerTest {
     @Test
     void aRunTellsWhatItHasDoneSoFar() throws Exception {
         Scenario scenario = Catalog.named("echo-test").orElseThrow().scenario().toBuilder()
-                .duration(Duration.ofMillis(1_100))
+                .duration(Duration.ofMinutes(1))
                 .build();
         RealRun run = new RealRun(scenario, 1, Threads.perReplica(), Duration.ZERO);
         try (MetricsServer metrics = new MetricsServer(InetAddress.getLoopbackAddress(), 0)) {
             metrics.follow(run);
             Supplier<LatencySummary> latency = run.followLatency();
-            run.onSample(sample -> metrics.show(sample, latency.get()));
+            run.onSample(sample -> {
+                metrics.show(sample, latency.get());
+                if (run.operations().succeeded() > 0) {
+                    run.stop();
+                }
+            });
             assertThatThrownBy(() -> new MetricsServer(InetAddress.getLoopbackAddress(), metrics.port()))
                     .isInstanceOf(InvalidInputException.class)
                     .hasMessageStartingWith("--metrics-port " + metrics.port() + " cannot be used: ");
