@@ -1,6 +1,6 @@
 # Runs a sweep as a Kubernetes indexed Job, one shard per index. The claim "sweep" must be writable by all pods
 # (ReadWriteMany) and contain lockstep.jar and study.yaml. When the Job completes, merge the shards where the
-# volume is mounted. The second command repeats no run, and applies the thresholds of study.yaml. Each exits with 1
+# volume is mounted. The second command repeats no run, and reports the measures of study.yaml. Each exits with 1
 # for a violation:
 #
 #   java -jar lockstep.jar merge shards/*/ --out study

@@ -6,6 +6,7 @@ import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.ThresholdOption;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.report.GridOutput;
+import dev.lockstep.sweep.ShardThresholds;
 import dev.lockstep.sweep.ShardedSweep;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFolder;
@@ -66,8 +67,8 @@ public final class MergeCommand extends Subcommand {
             if (!unknown.isEmpty() && execution.plan().choice().experiment() == null) {
                 throw new InvalidInputException(unknown.get(0));
             }
-            Thresholds bounds =
-                    Thresholds.parse(thresholds.texts(), execution.plan().metrics());
+            List<String> texts = thresholds.texts().isEmpty() ? ShardThresholds.read(folders) : thresholds.texts();
+            Thresholds bounds = Thresholds.parse(texts, execution.plan().metrics());
             session.claimOutput(out);
             return new SweepSession(session, execution, new GridOutput(execution, measures), bounds, out)
                     .run(execution.plan().name());

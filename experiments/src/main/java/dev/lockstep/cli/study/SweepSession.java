@@ -12,11 +12,13 @@ import dev.lockstep.report.SweepOutput;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.RunColumns;
+import dev.lockstep.sweep.ShardThresholds;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFolder;
 import dev.lockstep.sweep.SweepResult;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
+import dev.lockstep.threshold.ThresholdOutcome;
 import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -112,6 +114,12 @@ final class SweepSession {
                     session.status("resumed      after " + files.kept().count() + " runs saved in " + folder);
                 }
                 files.useVersionsOf(execution);
+                ShardThresholds.write(
+                        folder,
+                        execution.plan(),
+                        thresholds.outcomes().stream()
+                                .map(ThresholdOutcome::threshold)
+                                .toList());
                 SweepResult result = run(
                         new SweepSink() {
                             @Override

@@ -296,6 +296,23 @@ class SweepCommandTest {
     }
 
     @Test
+    void aMergedSweepIsHeldToTheThresholdsOfItsShards() {
+        String first = folder.resolve("1").toString();
+        String second = folder.resolve("2").toString();
+        sweep("--seeds", "1..2", "--shard", "1/2", "--out", first, "--threshold", "latency.p99<1ns");
+        sweep("--seeds", "1..2", "--shard", "2/2", "--out", second, "--threshold", "latency.p99<1ns");
+
+        Output merged =
+                execute("merge", first, second, "--out", folder.resolve("all").toString());
+        Output relaxed = execute(
+                "merge", first, second, "--out", folder.resolve("relaxed").toString(), "--threshold", "latency.p99<1s");
+
+        assertThat(merged.exitCode).isEqualTo(1);
+        assertThat(merged.out).contains("latency.p99<1ns");
+        assertThat(relaxed.exitCode).isZero();
+    }
+
+    @Test
     void shardsAreMergedToWhatOneSweepTells() {
         Path first = folder.resolve("1");
         Path second = folder.resolve("2");

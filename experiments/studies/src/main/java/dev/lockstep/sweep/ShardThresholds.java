@@ -1,0 +1,35 @@
+package dev.lockstep.sweep;
+
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.node.Internal;
+import dev.lockstep.store.AtomicFiles;
+import dev.lockstep.store.FileFormat;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** The thresholds that a shard was run with. They are stored beside it, so that the merged sweep is held to them too. */
+@Internal
+public record ShardThresholds(String format, int formatVersion, List<String> thresholds) {
+
+    private static final FileFormat FORMAT = new FileFormat("lockstep-thresholds", 1);
+    private static final String FILE = "thresholds.json";
+
+    /** Stores the thresholds, unless there are none or the plan is a whole sweep. */
+    public static void write(Path folder, SweepPlan plan, List<String> thresholds) {
+        if (!thresholds.isEmpty() && !plan.shard().equals(Shard.WHOLE)) {
+            ShardThresholds stored = new ShardThresholds(FORMAT.name(), FORMAT.version(), thresholds);
+            AtomicFiles.write(folder.resolve(FILE), LockstepMapper.json().write(stored) + "\n");
+        }
+    }
+
+    /** The distinct thresholds of all these shards. */
+    public static List<String> read(List<Path> folders) {
+        return folders.stream()
+                .map(folder -> folder.resolve(FILE))
+                .filter(Files::exists)
+                .flatMap(file -> FORMAT.read(file, ShardThresholds.class).thresholds().stream())
+                .distinct()
+                .toList();
+    }
+}
