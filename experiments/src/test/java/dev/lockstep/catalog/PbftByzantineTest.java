@@ -85,7 +85,7 @@ class PbftByzantineTest {
             assertThat(violation.invariant()).isEqualTo("agreement");
             assertThat(violation.detail())
                     .contains("replicas 0, 1 voted for different batches in the same slot")
-                    .endsWith("the fault plan exceeds f = 1 of n = 4");
+                    .contains("the fault plan exceeds f = 1 of n = 4", "outside the fault model of pbft");
         });
     }
 

@@ -52,6 +52,12 @@ final class MetricsServer implements AutoCloseable {
         counts = run::operations;
     }
 
+    /** Keeps the current counts, and no reference to the run. */
+    void freeze() {
+        OperationCounts last = counts.get();
+        counts = () -> last;
+    }
+
     /** Tells of this second from now on. */
     void show(ResourceSample sample, LatencySummary ofSecond) {
         Map<ResourceFigure, Double> latest = new EnumMap<>(ResourceFigure.class);

@@ -35,6 +35,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -55,8 +57,10 @@ final class RealSession {
     private final Thresholds bounds;
     private final Duration unmeasured;
     private final Instruments instruments;
-    private final RealRun run;
-    private final @Nullable WarmUp before;
+
+    // Each is dropped when it has ended, so that the heap never has to hold two runs.
+    private volatile @Nullable RealRun run;
+    private volatile @Nullable WarmUp before;
 
     /** How a command renders the result. */
     interface Renderer {
@@ -110,7 +114,6 @@ final class RealSession {
         session.status("seed " + seed + "   scenario " + onThreads.name() + "   real threads for "
                 + DurationText.format(onThreads.duration()));
         if (metrics != null) {
-            metrics.follow(run);
             session.messages().println("metrics at " + metrics.url());
         }
         session.notes(List.of(onThreads));
@@ -138,10 +141,8 @@ final class RealSession {
     }
 
     private void stop() {
-        if (before != null) {
-            before.stop();
-        }
-        run.stop();
+        Optional.ofNullable(before).ifPresent(WarmUp::stop);
+        Optional.ofNullable(run).ifPresent(RealRun::stop);
     }
 
     /** The simulation runs last, so that it neither delays nor disturbs the measurement. Null if interrupted during the warm-up. */
@@ -149,12 +150,14 @@ final class RealSession {
         try {
             if (before != null) {
                 warmUp(before);
+                before = null;
             }
             if (session.isInterrupted()) {
                 session.err().println("interrupted: the real-thread run had not started");
                 return null;
             }
-            RealResult real = execute(metrics);
+            RealResult real = execute(Objects.requireNonNull(run), metrics);
+            run = null;
             return new Comparison(real, simulate());
         } catch (RunFailedException e) {
             throw explained(e);
@@ -184,7 +187,10 @@ final class RealSession {
         session.status(String.format(Locale.ROOT, "warmed up for %.1f s, %s", outcome.seconds(), end));
     }
 
-    private RealResult execute(@Nullable MetricsServer metrics) {
+    private RealResult execute(RealRun run, @Nullable MetricsServer metrics) {
+        if (metrics != null) {
+            metrics.follow(run);
+        }
         boolean isLive = instruments.isSampled() && session.isInteractive();
         try (LiveView view = new LiveView(session.err(), onThreads.duration());
                 ProgressDisplay progress = ProgressDisplay.ofRealRun(session)) {
@@ -200,7 +206,27 @@ final class RealSession {
                     }
                 });
             }
-            return run.execute(isLive ? ProgressListener.NONE : progress);
+            RealResult result = run.execute(isLive ? ProgressListener.NONE : progress);
+            if (metrics != null) {
+                metrics.freeze();
+            }
+            writeMeasurements(run, result);
+            return result;
+        }
+    }
+
+    /** Written before the simulation starts, so that they survive if it fails. */
+    private void writeMeasurements(RealRun run, RealResult result) {
+        Path out = options.out;
+        if (out != null) {
+            AtomicFiles.write(
+                    out.resolve("resources.csv"), String.join("\n", ResourceLines.of(result.samples())) + "\n");
+            AtomicFiles.write(
+                    out.resolve("pauses.yaml"),
+                    run.pauses()
+                            .map(pauses -> pausesText(Map.of("pauses", pauses)))
+                            .orElseGet(() ->
+                                    pausesText(Map.of()).stripTrailing() + "\npauses: null # none was recorded\n"));
         }
     }
 
@@ -216,15 +242,6 @@ final class RealSession {
             AtomicFiles.write(
                     out.resolve("run.json"),
                     LockstepMapper.json().write(FormatHeader.REAL.prependTo(renderer.json(comparison), version)));
-            AtomicFiles.write(
-                    out.resolve("resources.csv"),
-                    String.join("\n", ResourceLines.of(comparison.real().samples())) + "\n");
-            AtomicFiles.write(
-                    out.resolve("pauses.yaml"),
-                    run.pauses()
-                            .map(pauses -> pausesText(Map.of("pauses", pauses)))
-                            .orElseGet(() ->
-                                    pausesText(Map.of()).stripTrailing() + "\npauses: null # none was recorded\n"));
         }
         session.writeReport(command -> renderer.page(simulated, comparison, bounds, command));
         options.watch.write(onThreads.name(), instruments, session.messages());

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -21,6 +22,9 @@ import java.util.stream.Stream;
  * failure after the other; {@link #stop} is for all.
  */
 public final class Shrinker {
+
+    /** After a stop, the original run still gets this many events to reproduce the failure. */
+    private static final long SHORT_RUN_EVENTS = 50_000;
 
     private final ShrinkLimits limits;
     private volatile boolean isStopped;
@@ -41,6 +45,7 @@ public final class Shrinker {
      * @param resolved the scenario with all of its faults and actions named, as {@link Capsule#resolvedScenario} gives it
      * @param violation what must be broken again
      * @throws NotReproducedException if the scenario does not break the same check
+     * @throws CancellationException if it is stopped before a long run has reproduced the failure
      */
     public Shrunk shrink(Scenario resolved, long seed, Violation violation, ShrinkListener listener) {
         // what it was to show has nothing to do with what it shows in the end
@@ -65,7 +70,8 @@ public final class Shrinker {
 
     private Capsule original(Scenario scenario, long seed, Violation violation) {
         Run run = Runner.prepare(scenario, seed);
-        Violation found = run.findViolation(ProgressListener.cancellingWhen(() -> isStopped))
+        Violation found = run.findViolation(ProgressListener.cancellingWhen(
+                        () -> isStopped && run.simulation().events() > SHORT_RUN_EVENTS))
                 .orElseThrow(() -> new NotReproducedException(
                         "the failure no longer reproduces; the capsule has a violation of " + violation.invariant(),
                         false));
