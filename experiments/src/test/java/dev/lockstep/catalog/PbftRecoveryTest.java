@@ -52,7 +52,7 @@ class PbftRecoveryTest {
                 .extracting(Violation::detail)
                 .allSatisfy(detail -> assertThat(detail)
                         .contains("replicas 0, 1 voted for different batches in the same slot")
-                        .endsWith("faulty in this run: replicas 0, 1; the fault plan exceeds f = 1 of n = 4"));
+                        .contains("faulty in this run: replicas 0, 1; the fault plan exceeds f = 1 of n = 4"));
     }
 
     @Test

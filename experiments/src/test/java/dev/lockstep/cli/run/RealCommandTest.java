@@ -234,6 +234,8 @@ class RealCommandTest {
         execute("--pool", "2");
         assertThat(threads().stream().filter(thread -> !before.contains(thread)))
                 .as("threads of runs that have ended")
+                // all simulations share this timer, which ends by itself when idle
+                .filteredOn(thread -> !thread.getName().equals("lockstep-callback-watch"))
                 .noneMatch(thread -> thread.getName().startsWith("lockstep"));
     }
 
