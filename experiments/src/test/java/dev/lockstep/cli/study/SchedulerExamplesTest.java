@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs the shell scripts of the Slurm and Kubernetes examples with stand-ins for {@code java} and {@code sbatch}. */
-@DisabledOnOs(OS.WINDOWS)
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs a POSIX shell")
 class SchedulerExamplesTest {
 
     private static final Path EXAMPLES = Path.of("../docs/examples").toAbsolutePath();
