@@ -32,6 +32,16 @@ public abstract class FaultHandler<F extends Fault> {
     /** Applies a fault whose roles are resolved. Its window is already open, unless it happens at one instant. */
     abstract Injection inject(F fault, ActiveFault window, FaultInjector injector);
 
+    /**
+     * Why the fault at this position has had no effect, or null if it has had one.
+     *
+     * @param reason the same as far as its window shows; a kind may know more from the rest of the run
+     */
+    @Nullable
+    String whyNoEffect(F fault, int index, @Nullable String reason, FaultInjector injector) {
+        return reason;
+    }
+
     /** See {@link Fault#text()}. */
     abstract String text(F fault);
 

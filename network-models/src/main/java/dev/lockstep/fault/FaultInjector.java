@@ -191,7 +191,9 @@ public final class FaultInjector {
      */
     @Internal
     public @Nullable String whyNoEffect(int index) {
-        return outcomes.get(index).get();
+        Fault fault = plan.faults().get(index);
+        return FaultType.handler(fault)
+                .whyNoEffect(fault, index, outcomes.get(index).get(), this);
     }
 
     /** The synced data that the fault at this position of the plan destroyed, in words; null if none. */
@@ -219,6 +221,10 @@ public final class FaultInjector {
 
     Cluster cluster() {
         return cluster;
+    }
+
+    ModeledNetwork network() {
+        return network;
     }
 
     NodeEffects nodes() {

@@ -3,6 +3,8 @@ package dev.lockstep.fault;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.data.Suggestions;
+import dev.lockstep.protocol.TypeNames;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -64,6 +66,18 @@ final class FaultText {
                 .replace("\"", "")
                 .replace(":", ": ")
                 .replace(",", ", ");
+    }
+
+    static void requireType(String type) {
+        if (type.isBlank()) {
+            throw new IllegalArgumentException("type=\"" + type + "\" must be the name of a type");
+        }
+    }
+
+    /** The reason for a fault without effect, followed by the similar and known names if its type is not one of them. */
+    static String withUnknownType(String reason, String type, TypeNames types) {
+        List<String> known = List.copyOf(types.known());
+        return known.isEmpty() || known.contains(type) ? reason : reason + "; type " + Suggestions.unknown(type, known);
     }
 
     static String number(double value) {

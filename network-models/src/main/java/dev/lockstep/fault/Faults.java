@@ -123,6 +123,21 @@ public final class Faults {
         return new LinkFault.Degrade(at, null, List.of(), List.of(), extra, 0, 0, 0, 0);
     }
 
+    /** All links drop the messages of a type, named as in the traffic table. */
+    public LinkFault.DropMessages dropMessages(String type) {
+        return new LinkFault.DropMessages(type, at, null, List.of(), List.of(), 1);
+    }
+
+    /** All links delay the messages of a type, named as in the traffic table. */
+    public LinkFault.DelayMessages delayMessages(String type, Duration extra) {
+        return delayMessages(type, DurationDistribution.constant(extra));
+    }
+
+    /** All links add a random delay to each message of a type. */
+    public LinkFault.DelayMessages delayMessages(String type, DurationDistribution extra) {
+        return new LinkFault.DelayMessages(type, at, null, List.of(), List.of(), extra, 1);
+    }
+
     /** CPU work takes ten times as long on {@code count} replicas, chosen by the seed. */
     public Fault.Overload overload(int count, Duration lasts) {
         return new Fault.Overload(at, lasts, count, List.of(), OVERLOAD_CPU_FACTOR, 1);

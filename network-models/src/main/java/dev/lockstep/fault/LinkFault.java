@@ -13,7 +13,12 @@ import org.jspecify.annotations.Nullable;
 
 /** A fault of the links between nodes. */
 public sealed interface LinkFault extends Fault
-        permits LinkFault.Partition, LinkFault.Isolate, LinkFault.OneWay, LinkFault.Degrade {
+        permits LinkFault.Partition,
+                LinkFault.Isolate,
+                LinkFault.OneWay,
+                LinkFault.Degrade,
+                LinkFault.DropMessages,
+                LinkFault.DelayMessages {
 
     /** How long it lasts, or null: until it is healed. */
     @Nullable
@@ -232,6 +237,148 @@ public sealed interface LinkFault extends Fault
         @Override
         public Degrade aimed(UnaryOperator<NodeTarget> aim) {
             return new Degrade(at, lasts, each(from, aim), each(to, aim), delay, loss, duplicate, reorder, corrupt);
+        }
+    }
+
+    /**
+     * Messages of one type are dropped. An in-order link does not retransmit them, and delivers the others as usual.
+     *
+     * @param type the name of the messages in the traffic table: {@link dev.lockstep.node.Message#kindName}
+     * @param at when
+     * @param lasts how long, or null: until it is healed
+     * @param from senders; if empty, all nodes
+     * @param to receivers; if empty, all nodes
+     * @param share probability that a message of the type is dropped
+     */
+    record DropMessages(
+            String type,
+            Duration at,
+            @Nullable Duration lasts,
+            @Default("[]") List<NodeTarget> from,
+            @Default("[]") List<NodeTarget> to,
+            @Share @Default("1.0") double share)
+            implements LinkFault {
+
+        /** Copies the lists and checks the values. */
+        public DropMessages {
+            FaultText.requireType(type);
+            Quantities.requireNotNegative("at", at);
+            Fault.requireWindow("lasts", lasts);
+            from = List.copyOf(from);
+            to = List.copyOf(to);
+            Quantities.requireProbability("share", share);
+        }
+
+        /** A copy that ends after this time. */
+        public DropMessages lasting(Duration time) {
+            return new DropMessages(type, at, time, from, to, share);
+        }
+
+        /** A copy that affects only messages from these nodes. */
+        public DropMessages onlyFrom(int... ids) {
+            return new DropMessages(type, at, lasts, Faults.targets(ids), to, share);
+        }
+
+        /** A copy that affects only messages from these nodes, given by role or id. */
+        public DropMessages onlyFrom(String... roles) {
+            return new DropMessages(type, at, lasts, Faults.targets(roles), to, share);
+        }
+
+        /** A copy that affects only messages to these nodes. */
+        public DropMessages onlyTo(int... ids) {
+            return new DropMessages(type, at, lasts, from, Faults.targets(ids), share);
+        }
+
+        /** A copy that affects only messages to these nodes, given by role or id. */
+        public DropMessages onlyTo(String... roles) {
+            return new DropMessages(type, at, lasts, from, Faults.targets(roles), share);
+        }
+
+        /** A copy that affects each message of the type with this probability. */
+        public DropMessages withShare(double probability) {
+            return new DropMessages(type, at, lasts, from, to, probability);
+        }
+
+        @Override
+        public List<NodeTarget> targets() {
+            return both(from, to);
+        }
+
+        @Override
+        public DropMessages aimed(UnaryOperator<NodeTarget> aim) {
+            return new DropMessages(type, at, lasts, each(from, aim), each(to, aim), share);
+        }
+    }
+
+    /**
+     * Messages of one type are delayed. On an in-order link, later messages wait for them.
+     *
+     * @param type the name of the messages in the traffic table: {@link dev.lockstep.node.Message#kindName}
+     * @param at when
+     * @param lasts how long, or null: until it is healed
+     * @param from senders; if empty, all nodes
+     * @param to receivers; if empty, all nodes
+     * @param delay added to each affected message
+     * @param share probability that a message of the type is delayed
+     */
+    record DelayMessages(
+            String type,
+            Duration at,
+            @Nullable Duration lasts,
+            @Default("[]") List<NodeTarget> from,
+            @Default("[]") List<NodeTarget> to,
+            DurationDistribution delay,
+            @Share @Default("1.0") double share)
+            implements LinkFault {
+
+        /** Copies the lists and checks the values. */
+        public DelayMessages {
+            FaultText.requireType(type);
+            Quantities.requireNotNegative("at", at);
+            Fault.requireWindow("lasts", lasts);
+            from = List.copyOf(from);
+            to = List.copyOf(to);
+            Quantities.requireProbability("share", share);
+        }
+
+        /** A copy that ends after this time. */
+        public DelayMessages lasting(Duration time) {
+            return new DelayMessages(type, at, time, from, to, delay, share);
+        }
+
+        /** A copy that affects only messages from these nodes. */
+        public DelayMessages onlyFrom(int... ids) {
+            return new DelayMessages(type, at, lasts, Faults.targets(ids), to, delay, share);
+        }
+
+        /** A copy that affects only messages from these nodes, given by role or id. */
+        public DelayMessages onlyFrom(String... roles) {
+            return new DelayMessages(type, at, lasts, Faults.targets(roles), to, delay, share);
+        }
+
+        /** A copy that affects only messages to these nodes. */
+        public DelayMessages onlyTo(int... ids) {
+            return new DelayMessages(type, at, lasts, from, Faults.targets(ids), delay, share);
+        }
+
+        /** A copy that affects only messages to these nodes, given by role or id. */
+        public DelayMessages onlyTo(String... roles) {
+            return new DelayMessages(type, at, lasts, from, Faults.targets(roles), delay, share);
+        }
+
+        /** A copy that affects each message of the type with this probability. */
+        public DelayMessages withShare(double probability) {
+            return new DelayMessages(type, at, lasts, from, to, delay, probability);
+        }
+
+        @Override
+        public List<NodeTarget> targets() {
+            return both(from, to);
+        }
+
+        @Override
+        public DelayMessages aimed(UnaryOperator<NodeTarget> aim) {
+            return new DelayMessages(type, at, lasts, each(from, aim), each(to, aim), delay, share);
         }
     }
 

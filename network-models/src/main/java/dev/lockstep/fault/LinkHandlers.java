@@ -13,11 +13,13 @@ import dev.lockstep.network.LinkSet;
 import dev.lockstep.protocol.Cluster;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The handlers of faults that act on links, each as a rule of the network. */
 final class LinkHandlers {
@@ -221,16 +223,13 @@ final class LinkHandlers {
             return 1;
         }
 
-        /** A side that loses all its nodes must not turn into the empty list, which stands for all other replicas. */
         @Override
         public Optional<Fault> restrict(LinkFault.OneWay fault, Predicate<NodeTarget> remains) {
-            List<NodeTarget> from = fault.from().stream().filter(remains).toList();
-            List<NodeTarget> to = fault.to().stream().filter(remains).toList();
-            boolean hasBothSides = from.isEmpty() == fault.from().isEmpty()
-                    && to.isEmpty() == fault.to().isEmpty();
-            return hasBothSides
-                    ? Optional.of(new LinkFault.OneWay(fault.at(), fault.lasts(), from, to))
-                    : Optional.empty();
+            return restricted(
+                    fault.from(),
+                    fault.to(),
+                    remains,
+                    (from, to) -> new LinkFault.OneWay(fault.at(), fault.lasts(), from, to));
         }
 
         private static String side(List<NodeTarget> targets) {
@@ -246,9 +245,8 @@ final class LinkHandlers {
 
         @Override
         Injection inject(LinkFault.Degrade fault, ActiveFault window, FaultInjector injector) {
-            int nodes = injector.cluster().size();
             LinkRule rule = new LinkRule.Degradation(
-                    LinkSet.oneWay(nodes, allIfEmpty(fault.from(), nodes), allIfEmpty(fault.to(), nodes)),
+                    between(fault.from(), fault.to(), injector.cluster()),
                     window.identity(),
                     fault.delay(),
                     fault.loss(),
@@ -299,10 +297,154 @@ final class LinkHandlers {
                     .add("reorder ", fault.reorder(), 0)
                     .add("corrupt ", fault.corrupt(), 0);
         }
+    }
 
-        private static List<Integer> allIfEmpty(List<NodeTarget> targets, int nodes) {
-            return targets.isEmpty() ? IntStream.range(0, nodes).boxed().toList() : ids(targets);
+    /** A fault that selects messages by their type. */
+    abstract static class Filtering<F extends LinkFault> extends FaultHandler<F> {
+
+        Filtering(Class<F> faultClass) {
+            super(faultClass);
         }
+
+        abstract String type(F fault);
+
+        @Override
+        final void prepare(F fault, int index, FaultInjector injector) {
+            injector.network().recordTypes();
+        }
+
+        @Override
+        final @Nullable String whyNoEffect(F fault, int index, @Nullable String reason, FaultInjector injector) {
+            return reason == null
+                    ? null
+                    : FaultText.withUnknownType(
+                            reason, type(fault), injector.network().sentTypes());
+        }
+
+        @Override
+        public final String ended(F fault) {
+            return "delivery of " + type(fault) + " returns to normal";
+        }
+
+        @Override
+        final List<NodeTarget> subjects(F fault) {
+            return List.of();
+        }
+
+        static Injection enforce(LinkRule.Filter rule, FaultInjector injector) {
+            String selected = rule.share() < 1 ? ", or none was selected" : "";
+            return injector.enforce(rule, "its links carried no message of that type" + selected)
+                    .unless(rule.share() == 0, "its share is zero");
+        }
+    }
+
+    static final class DropMessages extends Filtering<LinkFault.DropMessages> {
+
+        DropMessages() {
+            super(LinkFault.DropMessages.class);
+        }
+
+        @Override
+        String type(LinkFault.DropMessages fault) {
+            return fault.type();
+        }
+
+        @Override
+        Injection inject(LinkFault.DropMessages fault, ActiveFault window, FaultInjector injector) {
+            LinkSet links = between(fault.from(), fault.to(), injector.cluster());
+            return enforce(new LinkRule.Filter(links, window.identity(), fault.type(), fault.share(), null), injector);
+        }
+
+        @Override
+        String text(LinkFault.DropMessages fault) {
+            return "drop " + fault.type() + ends(fault.from(), fault.to()) + window(fault) + details(fault);
+        }
+
+        @Override
+        public String began(LinkFault.DropMessages fault) {
+            return fault.type() + " messages" + ends(fault.from(), fault.to()) + " are dropped" + lasting(fault)
+                    + details(fault);
+        }
+
+        /** The type may be one that progress depends on, so links that drop all of it cannot count towards a quorum. */
+        @Override
+        public @Nullable LinkSet cut(LinkFault.DropMessages fault, Cluster cluster) {
+            return fault.share() < 1 ? null : between(fault.from(), fault.to(), cluster);
+        }
+
+        @Override
+        public Optional<Fault> restrict(LinkFault.DropMessages fault, Predicate<NodeTarget> remains) {
+            return restricted(
+                    fault.from(),
+                    fault.to(),
+                    remains,
+                    (from, to) -> new LinkFault.DropMessages(
+                            fault.type(), fault.at(), fault.lasts(), from, to, fault.share()));
+        }
+
+        private static FaultText.Details details(LinkFault.DropMessages fault) {
+            return new FaultText.Details().add("share ", fault.share(), 1);
+        }
+    }
+
+    static final class DelayMessages extends Filtering<LinkFault.DelayMessages> {
+
+        DelayMessages() {
+            super(LinkFault.DelayMessages.class);
+        }
+
+        @Override
+        String type(LinkFault.DelayMessages fault) {
+            return fault.type();
+        }
+
+        @Override
+        Injection inject(LinkFault.DelayMessages fault, ActiveFault window, FaultInjector injector) {
+            LinkSet links = between(fault.from(), fault.to(), injector.cluster());
+            LinkRule.Filter rule =
+                    new LinkRule.Filter(links, window.identity(), fault.type(), fault.share(), fault.delay());
+            return enforce(rule, injector).unless(fault.delay().equals(DurationDistribution.ZERO), "its delay is zero");
+        }
+
+        @Override
+        String text(LinkFault.DelayMessages fault) {
+            return "delay " + fault.type() + ends(fault.from(), fault.to()) + window(fault) + details(fault);
+        }
+
+        @Override
+        public String began(LinkFault.DelayMessages fault) {
+            return fault.type() + " messages" + ends(fault.from(), fault.to()) + " are delayed" + lasting(fault)
+                    + details(fault);
+        }
+
+        @Override
+        public DurationDistribution delay(LinkFault.DelayMessages fault) {
+            return fault.delay();
+        }
+
+        private static FaultText.Details details(LinkFault.DelayMessages fault) {
+            return new FaultText.Details()
+                    .add("by ", FaultText.delay(fault.delay()))
+                    .add("share ", fault.share(), 1);
+        }
+    }
+
+    /** The links from some nodes to others, where an empty list stands for all nodes. */
+    private static LinkSet between(List<NodeTarget> from, List<NodeTarget> to, Cluster cluster) {
+        List<Integer> all = IntStream.range(0, cluster.size()).boxed().toList();
+        return LinkSet.oneWay(cluster.size(), from.isEmpty() ? all : ids(from), to.isEmpty() ? all : ids(to));
+    }
+
+    /** A side that loses all its nodes must not turn into the empty list, which stands for all other nodes. */
+    private static Optional<Fault> restricted(
+            List<NodeTarget> from,
+            List<NodeTarget> to,
+            Predicate<NodeTarget> remains,
+            BiFunction<List<NodeTarget>, List<NodeTarget>, Fault> withSides) {
+        List<NodeTarget> senders = from.stream().filter(remains).toList();
+        List<NodeTarget> receivers = to.stream().filter(remains).toList();
+        boolean hasBothSides = senders.isEmpty() == from.isEmpty() && receivers.isEmpty() == to.isEmpty();
+        return hasBothSides ? Optional.of(withSides.apply(senders, receivers)) : Optional.empty();
     }
 
     private static Stream<Fault> isolations(LinkFault fault) {

@@ -2,6 +2,8 @@ package dev.lockstep.network;
 
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.Quantities;
+import dev.lockstep.node.Internal;
+import org.jspecify.annotations.Nullable;
 
 /** What a fault does to links while it lasts. */
 public sealed interface LinkRule {
@@ -11,6 +13,23 @@ public sealed interface LinkRule {
 
     /** Messages are dropped as {@link dev.lockstep.host.DropReason#PARTITION}. */
     record Block(LinkSet links) implements LinkRule {}
+
+    /**
+     * Messages of one type are dropped or delayed before they enter their link. An in-order link therefore does not retransmit a
+     * dropped one, and later messages wait for a delayed one.
+     *
+     * @param identity distinguishes the draws of one rule from those of another
+     * @param type as {@link dev.lockstep.node.Message#kindName} names it
+     * @param share the probability that a message of the type is affected
+     * @param delay added to each affected message; null to drop it
+     */
+    @Internal
+    record Filter(
+            LinkSet links,
+            long identity,
+            String type,
+            double share,
+            @Nullable DurationDistribution delay) implements LinkRule {}
 
     /**
      * Messages fare worse than the network's configuration says. Copies and held-up messages are later by the

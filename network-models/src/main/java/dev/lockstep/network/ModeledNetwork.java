@@ -4,7 +4,9 @@ import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Network;
 import dev.lockstep.host.Transmission;
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.Message;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.TypeNames;
 import dev.lockstep.random.Distribution;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +30,13 @@ public final class ModeledNetwork implements Network {
     private final Supplier<Transport> transports;
     private final Lane lane;
     private final List<ActiveRule> added = new ArrayList<>();
+    private final MessageFilters filters = new MessageFilters();
+
+    /** The message types of each lane. */
+    private final List<TypeNames> sentTypes = new ArrayList<>();
+
+    /** Only a run that selects messages by type pays for looking at them. */
+    private boolean readsTypes;
 
     /**
      * A network without rules.
@@ -114,6 +123,9 @@ public final class ModeledNetwork implements Network {
     public void activate(ActiveRule active) {
         if (active.rule() instanceof LinkRule.Degradation degradation) {
             degradations.add(degradation, active);
+        } else if (active.rule() instanceof LinkRule.Filter filter) {
+            recordTypes();
+            filters.add(filter, active);
         } else {
             blocks.add(active);
         }
@@ -124,9 +136,25 @@ public final class ModeledNetwork implements Network {
     public void deactivate(ActiveRule active) {
         if (active.rule() instanceof LinkRule.Degradation) {
             degradations.remove(active);
+        } else if (active.rule() instanceof LinkRule.Filter) {
+            filters.remove(active);
         } else {
             blocks.remove(active);
         }
+    }
+
+    /** Records the types of the messages that are sent from now on. */
+    @Internal
+    public void recordTypes() {
+        readsTypes = true;
+    }
+
+    /** The types of the messages that were sent since {@link #recordTypes}. Must not be called while a lane transmits. */
+    @Internal
+    public TypeNames sentTypes() {
+        TypeNames all = new TypeNames();
+        sentTypes.forEach(all::addAll);
+        return all;
     }
 
     private static List<LinkStage> stages(NetworkConfig config, LinkDelays delays, long seed) {
@@ -165,7 +193,12 @@ public final class ModeledNetwork implements Network {
     /** The state that changes with each message, except for the NICs, which belong to one node each. */
     private final class Lane implements Network {
         private final Transport transport = transports.get();
+        private final TypeNames types = new TypeNames();
         private @Nullable Flight flight;
+
+        Lane() {
+            sentTypes.add(types);
+        }
 
         @Override
         public void transmit(Transmission transmission) {
@@ -178,11 +211,22 @@ public final class ModeledNetwork implements Network {
             if (cards != null) {
                 cards.pass(current);
             }
+            if (readsTypes) {
+                filter(transmission.message(), current);
+            }
             DropReason dropped = current.dropped();
             if (dropped == null) {
                 transport.carry(transmission, current);
             } else {
                 transmission.drop(dropped);
+            }
+        }
+
+        private void filter(@Nullable Message message, Flight current) {
+            if (message != null) {
+                String type = message.kindName();
+                types.add(type, message);
+                filters.pass(current, type);
             }
         }
 

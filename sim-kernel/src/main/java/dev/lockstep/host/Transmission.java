@@ -1,6 +1,7 @@
 package dev.lockstep.host;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.Message;
 import org.jspecify.annotations.Nullable;
 
 /** One message on its way from one node to another. The host reuses the object for the next one. */
@@ -17,6 +18,12 @@ public interface Transmission {
 
     /** Bytes on the wire. */
     int sizeBytes();
+
+    /** The message, for faults that select by type; null if this host does not show it. */
+    @Internal
+    default @Nullable Message message() {
+        return null;
+    }
 
     /**
      * Draws 64 uniform random bits: a function of (seed, purpose, sender, receiver, send time, index among what the

@@ -4,6 +4,7 @@ import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Network;
 import dev.lockstep.host.Transmission;
 import dev.lockstep.node.Damaged;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +76,12 @@ public abstract class Sender implements Transmission {
     @Override
     public final int sizeBytes() {
         return sizeBytes;
+    }
+
+    @Internal
+    @Override
+    public final Message message() {
+        return carried();
     }
 
     @Override

@@ -1,18 +1,14 @@
 package dev.lockstep.cluster;
 
 import dev.lockstep.kernel.Arrival;
-import dev.lockstep.node.Message;
-import java.util.ArrayDeque;
+import dev.lockstep.protocol.TypeNames;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.TreeSet;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 
 /** The hold and drop rules of a cluster, and the messages that they hold. */
 final class MessageRules {
@@ -21,8 +17,7 @@ final class MessageRules {
     private final List<MessageRule> all = new ArrayList<>();
     private final List<MessageRule> active = new ArrayList<>();
     private final Set<Arrival> held = new LinkedHashSet<>();
-    private final SortedSet<String> seenKinds = new TreeSet<>();
-    private final Set<Class<?>> seenTypes = new LinkedHashSet<>();
+    private final TypeNames kinds = new TypeNames();
 
     /** Rules whose changes are events: {@code perform} runs a described action as the next one. */
     MessageRules(BiConsumer<String, Runnable> perform) {
@@ -31,8 +26,8 @@ final class MessageRules {
 
     /** Applies the rules to a message that arrives, and returns whether they dropped or held it. */
     boolean intercept(Arrival arrival) {
-        if (seenKinds.add(arrival.message().kindName())) {
-            seenTypes.add(Messages.payload(arrival.message()).getClass());
+        if (!kinds.hasOccurred(arrival.message().kindName())) {
+            kinds.add(arrival.message().kindName(), Messages.payload(arrival.message()));
         }
         if (take(arrival, true)) {
             arrival.drop();
@@ -103,7 +98,7 @@ final class MessageRules {
 
     /** An error if a rule names an unknown kind: a misspelled name would disable the rule and let the test pass. */
     Optional<String> unknownKind() {
-        SortedSet<String> known = knownKinds();
+        SortedSet<String> known = kinds.known();
         return all.stream()
                 .flatMap(rule -> rule.selection().kinds().stream())
                 .filter(kind -> !known.contains(kind))
@@ -111,30 +106,5 @@ final class MessageRules {
                 .map(kind -> "kind=" + kind + " must be a message kind of the protocol: "
                         + (known.isEmpty() ? "no message arrived in this run" : String.join(", ", known))
                         + ". To match a kind that this run may never send, use ofType or where");
-    }
-
-    /** The kinds that arrived, and those declared with them: in the same sealed hierarchy or enclosing type. */
-    private SortedSet<String> knownKinds() {
-        SortedSet<String> known = new TreeSet<>(seenKinds);
-        Set<Class<?>> visited = new LinkedHashSet<>();
-        Deque<Class<?>> open = new ArrayDeque<>(seenTypes);
-        while (!open.isEmpty()) {
-            Class<?> type = open.remove();
-            if (!visited.add(type)) {
-                continue;
-            }
-            if (type.isSealed()) {
-                open.addAll(List.of(type.getPermittedSubclasses()));
-            } else if (!type.isInterface()) {
-                known.add(type.getSimpleName());
-            }
-            Stream.of(type.getInterfaces()).filter(Class::isSealed).forEach(open::add);
-            if (seenTypes.contains(type) && type.getDeclaringClass() != null) {
-                Stream.of(type.getDeclaringClass().getDeclaredClasses())
-                        .filter(Message.class::isAssignableFrom)
-                        .forEach(open::add);
-            }
-        }
-        return known;
     }
 }

@@ -12,10 +12,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-/** Reads the nodes that a written fault names: ids, roles, regions, {@code all}, or a list of these. */
+/** Reads the nodes that a written fault names: ids, roles, regions, {@code all}, {@code clients}, or a list of these. */
 final class FaultTargets {
 
     static final String ALL = "all";
+    private static final String CLIENTS = "clients";
 
     /** The fields that name regions only. */
     static final List<String> REGION_FIELDS = List.of("region", "zone");
@@ -88,7 +89,20 @@ final class FaultTargets {
                     .mapToObj(NodeTarget::node)
                     .toList();
         }
+        if (text.equals(CLIENTS)) {
+            return clients(field);
+        }
         throw unknown(field, text);
+    }
+
+    /** Never empty, because an empty list stands for all nodes. */
+    private List<NodeTarget> clients(String field) {
+        if (cluster.clients() == 0) {
+            throw new IllegalArgumentException(field + "=clients requires a client, but the scenario has clients=0");
+        }
+        return IntStream.range(cluster.replicas(), cluster.size())
+                .mapToObj(NodeTarget::node)
+                .toList();
     }
 
     /** An id or a role takes precedence over a region of the same name. */
@@ -112,7 +126,7 @@ final class FaultTargets {
         List<String> names = new ArrayList<>(roles);
         names.addAll(regions.names());
         return new IllegalArgumentException(field + "=" + text + " must be a node id from 0 to " + (cluster.size() - 1)
-                + ", all, or one of these roles: " + String.join(", ", roles)
+                + ", all, clients, or one of these roles: " + String.join(", ", roles)
                 + (regions.names().isEmpty() ? "" : "; or one of these regions: " + String.join(", ", regions.names()))
                 + Suggestions.closest(text, names)
                         .map(name -> "; did you mean " + name + "?")

@@ -65,6 +65,8 @@ class FaultTypeTest {
             case ISOLATE -> "isolate: {node: leader, at: 317ms, lasts: 213ms}";
             case ONE_WAY -> "oneWay: {at: 317ms, lasts: 213ms, from: [0]}";
             case DEGRADE -> "degrade: {at: 317ms, lasts: 213ms, delay: 7ms, loss: 0.13}";
+            case DROP_MESSAGES -> "dropMessages: {type: AppendEntries, at: 317ms, lasts: 213ms, to: [1], share: 0.73}";
+            case DELAY_MESSAGES -> "delayMessages: {type: AppendEntries, at: 317ms, lasts: 213ms, delay: 7ms}";
             case HEAL -> "heal: {at: 317ms}";
         };
         Fault fault = FaultPlan.fromYaml("- " + yaml).faults().get(0);

@@ -1,0 +1,87 @@
+package dev.lockstep.protocol;
+
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.Message;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.Timer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * The names of a protocol's message, event or timer types, which tell a misspelled name from a type that a run did not use.
+ * Protocols do not declare their types, so they are inferred from the values that occur. Not thread-safe.
+ */
+@Internal
+public final class TypeNames {
+
+    /** The first value of each name. */
+    private final Map<String, Object> samples = new LinkedHashMap<>();
+
+    /** Records a value that has occurred under this name. */
+    public void add(String name, Object value) {
+        samples.putIfAbsent(name, value);
+    }
+
+    /** Records all that has occurred elsewhere. */
+    public void addAll(TypeNames other) {
+        other.samples.forEach(this::add);
+    }
+
+    /** Whether a value of this name has occurred. */
+    public boolean hasOccurred(String name) {
+        return samples.containsKey(name);
+    }
+
+    /** The names that occurred, and those declared with them: in the same enum, sealed hierarchy or enclosing type. */
+    public SortedSet<String> known() {
+        SortedSet<String> known = new TreeSet<>(samples.keySet());
+        samples.forEach((name, sample) -> {
+            Object value = body(sample);
+            if (value instanceof Timer && value instanceof Enum<?> timer) {
+                Stream.of(timer.getDeclaringClass().getEnumConstants()).forEach(each -> known.add(each.name()));
+            } else if (value.getClass().getSimpleName().equals(name)) {
+                addRelatives(value, known);
+            }
+        });
+        return known;
+    }
+
+    private static Object body(Object sample) {
+        if (sample instanceof QuorumRpc.Request request) {
+            return request.body();
+        }
+        return sample instanceof QuorumRpc.Reply reply ? reply.body() : sample;
+    }
+
+    private static void addRelatives(Object value, Set<String> names) {
+        Deque<Class<?>> open = new ArrayDeque<>(List.of(value.getClass()));
+        Class<?> enclosing = value.getClass().getDeclaringClass();
+        if (enclosing != null) {
+            Class<?> family = value instanceof ProtocolEvent ? ProtocolEvent.class : Message.class;
+            Stream.of(enclosing.getDeclaredClasses())
+                    .filter(family::isAssignableFrom)
+                    .forEach(open::add);
+        }
+        Set<Class<?>> visited = new LinkedHashSet<>();
+        while (!open.isEmpty()) {
+            Class<?> type = open.remove();
+            if (!visited.add(type)) {
+                continue;
+            }
+            if (type.isSealed()) {
+                open.addAll(List.of(type.getPermittedSubclasses()));
+            } else if (!type.isInterface()) {
+                names.add(type.getSimpleName());
+            }
+            Stream.of(type.getInterfaces()).filter(Class::isSealed).forEach(open::add);
+        }
+    }
+}
