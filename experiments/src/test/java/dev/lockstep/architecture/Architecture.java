@@ -52,6 +52,8 @@ final class Architecture {
             "bench",
             "growth",
             "explore",
+            "coverage",
+            "instrument",
             "shrink",
             "story",
             "debug",

@@ -83,4 +83,9 @@ public abstract class ForwardingContext implements NodeContext {
     public void emit(ProtocolEvent event) {
         host().emit(event);
     }
+
+    @Override
+    public void sometimes(boolean condition, String name) {
+        host().sometimes(condition, name);
+    }
 }

@@ -124,6 +124,11 @@ public final class Services {
         turn.context("the observers").emit(event);
     }
 
+    /** A "sometimes" assertion, as in {@link dev.lockstep.node.NodeContext#sometimes}. */
+    public void sometimes(boolean condition, String name) {
+        turn.context("the observers").sometimes(condition, name);
+    }
+
     /**
      * Tells observers what happened as soon as all that was written until now is durable. If the node crashes before, nobody
      * learns of it, so nobody is told what the crash undoes.

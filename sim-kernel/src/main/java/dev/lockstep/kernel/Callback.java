@@ -12,6 +12,8 @@ import dev.lockstep.node.Purpose;
 import dev.lockstep.node.Storage;
 import dev.lockstep.node.Timer;
 import java.util.Arrays;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The context of the callback that runs now; one object serves all nodes. It adds up the CPU time that the callback
@@ -30,6 +32,7 @@ final class Callback implements NodeContext, StorageHost {
     private final Outgoing outgoing = new Outgoing();
     private final EnumSlots drawSlots;
     private int[] drawCounts = new int[0];
+    private @Nullable BiConsumer<String, Boolean> sometimesListener;
 
     private int node = NOBODY;
     private long startNanos;
@@ -209,5 +212,16 @@ final class Callback implements NodeContext, StorageHost {
     @Override
     public void emit(ProtocolEvent event) {
         observers.publish(startNanos, node, event);
+    }
+
+    @Override
+    public void sometimes(boolean condition, String name) {
+        if (sometimesListener != null) {
+            sometimesListener.accept(name, condition);
+        }
+    }
+
+    void onSometimes(BiConsumer<String, Boolean> listener) {
+        sometimesListener = listener;
     }
 }

@@ -22,6 +22,7 @@ import dev.lockstep.node.Timer;
 import dev.lockstep.trace.DispatchListener;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -352,6 +353,12 @@ public final class Simulation implements Host {
     /** Tells this listener of each event from now on, or nobody if null. Recording costs time and memory. */
     public void listen(@Nullable DispatchListener listener) {
         loop.all().forEach(partition -> partition.processor.listen(listener));
+    }
+
+    /** Passes the name and condition of each "sometimes" assertion that a node evaluates to this listener. */
+    @Internal
+    public void onSometimes(BiConsumer<String, Boolean> listener) {
+        loop.all().forEach(partition -> partition.callback.onSometimes(listener));
     }
 
     @Override

@@ -88,4 +88,13 @@ public interface NodeContext {
 
     /** Tells observers what happened. Costs nothing in modeled time. */
     void emit(ProtocolEvent event);
+
+    /**
+     * States that a condition should be true here in at least one run of an exploration, such as "a leader overwrites a
+     * follower's entry". Exploration favours runs in which it is, and reports the assertions that never were. The call never
+     * fails, takes no modeled time, and does not affect the fingerprint.
+     *
+     * @param name identifies the assertion; if it is a constant, the assertion is reported even if no run gets here
+     */
+    default void sometimes(boolean condition, String name) {}
 }

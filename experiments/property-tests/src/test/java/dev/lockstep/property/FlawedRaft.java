@@ -163,5 +163,10 @@ abstract class FlawedRaft implements Protocol<RaftOptions> {
         public void emit(ProtocolEvent event) {
             context.emit(event);
         }
+
+        @Override
+        public void sometimes(boolean condition, String name) {
+            context.sometimes(condition, name);
+        }
     }
 }

@@ -104,6 +104,11 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
             prey.forEach(one -> print(one, out, replay));
         }
         CheckText.lines(hunt.checks()).forEach(out::println);
+        if (prey.isEmpty()) {
+            CoverageText.lines(hunt.coverage(), hunt.runs()).forEach(out::println);
+        } else {
+            CoverageText.warnings(hunt.coverage()).forEach(out::println);
+        }
         out.println("note: latency and throughput are not checked; use thresholds or a baseline for them");
         out.println(summary());
     }
@@ -183,6 +188,9 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
         json.put("interrupted", hunt.isInterrupted());
         json.put("status", hunt.checks().status());
         json.put("checks", hunt.checks());
+        if (hunt.coverage().runs() > 0) {
+            json.put("coverage", CoverageText.toJson(hunt.coverage()));
+        }
         json.put("failures", prey.stream().map(one -> toJson(one, replay)).toList());
         return json;
     }

@@ -198,7 +198,7 @@ public final class OrderedExecutor<T> implements AutoCloseable {
         }
     }
 
-    private static final class Worker extends Thread {
+    private static final class Worker extends CountingThread {
         private final int number;
         private final Deque<Runnable> reserved = new ArrayDeque<>();
 

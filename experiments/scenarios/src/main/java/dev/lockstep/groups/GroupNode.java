@@ -122,5 +122,10 @@ final class GroupNode implements Node {
         public void emit(ProtocolEvent event) {
             context.emit(event);
         }
+
+        @Override
+        public void sometimes(boolean condition, String name) {
+            context.sometimes(condition, name);
+        }
     }
 }

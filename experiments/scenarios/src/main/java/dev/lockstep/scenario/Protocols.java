@@ -37,10 +37,10 @@ public final class Protocols {
         SortedMap<String, Protocol<?>> byName = new TreeMap<>();
         for (Protocol<?> protocol : protocols) {
             Protocol<?> other = byName.put(protocol.name(), protocol);
-            if (protocol instanceof GossipProtocol && other != null) {
+            if (isBuiltInGossip(protocol) && other != null) {
                 // plug-ins that had this name before the built-in protocol did keep it
                 byName.put(other.name(), other);
-            } else if (other != null && !(other instanceof GossipProtocol)) {
+            } else if (other != null && !isBuiltInGossip(other)) {
                 throw new InvalidInputException(
                         "protocol=" + protocol.name() + " must be the name of one protocol, but "
                                 + other.getClass().getName() + " and "
@@ -48,6 +48,11 @@ public final class Protocols {
             }
         }
         return List.copyOf(byName.values());
+    }
+
+    /** Compares names, because exploration loads its own copy of the class. */
+    private static boolean isBuiltInGossip(Protocol<?> protocol) {
+        return protocol.getClass().getName().equals(GossipProtocol.class.getName());
     }
 
     /**

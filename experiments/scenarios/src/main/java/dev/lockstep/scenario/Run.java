@@ -102,6 +102,12 @@ public final class Run {
         return assembly().resolvedFaults();
     }
 
+    /** The faults that have had an effect so far. */
+    @Internal
+    public FaultPlan effectiveFaults() {
+        return assembly().faultOutcomes(kernel().nowNanos()).effective();
+    }
+
     /** The administrative actions of this run: those of the scenario and those drawn from the seed. */
     public List<ScheduledAction> administration() {
         return assembly().administration();

@@ -98,6 +98,13 @@ public final class ExploreCommand extends Subcommand {
     private List<String> assignments = new ArrayList<>();
 
     @Option(
+            names = "--cover",
+            paramLabel = "PREFIX",
+            description = "Measure branch coverage only in this package or class, or 'none' to switch it off."
+                    + " Repeatable. Default: all node code except general-purpose libraries.")
+    private List<String> cover = new ArrayList<>();
+
+    @Option(
             names = {"--jobs", "--parallel"},
             paramLabel = "N",
             description = "Number of parallel runs. Default: the number of cores.")
@@ -154,6 +161,12 @@ public final class ExploreCommand extends Subcommand {
         if (crashes != null && !isExhaustive) {
             throw new InvalidInputException("--crashes " + crashes + " must not be set without --strategy exhaustive");
         }
+        if (!cover.isEmpty() && isExhaustive) {
+            throw new InvalidInputException("--cover " + cover.get(0) + " must not be set with --strategy exhaustive");
+        }
+        if (cover.contains("none") && cover.size() > 1) {
+            throw new InvalidInputException("--cover none must not be combined with another --cover");
+        }
         return new HuntPlan(
                 source.scenario(),
                 source.pins(),
@@ -162,7 +175,8 @@ public final class ExploreCommand extends Subcommand {
                 time == null && (seeds == null || isExhaustive) ? USUAL_BUDGET : time,
                 depth == null ? HuntPlan.USUAL_DEPTH : depth,
                 crashes == null ? 0 : crashes,
-                jobs);
+                jobs,
+                cover.contains("none") ? null : cover);
     }
 
     /** What {@code lockstep explore} begins with: a scenario, and what of it the user has said. */

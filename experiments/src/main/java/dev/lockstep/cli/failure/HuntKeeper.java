@@ -1,5 +1,6 @@
 package dev.lockstep.cli.failure;
 
+import dev.lockstep.explore.CoverageFile;
 import dev.lockstep.explore.Finding;
 import dev.lockstep.explore.HuntFile;
 import dev.lockstep.explore.HuntFile.Found;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the capsules of a hunt and, in a folder of its own, how far it has come. */
@@ -53,7 +55,7 @@ final class HuntKeeper {
                 }
             }
         }
-        return kept.trail(folder);
+        return CoverageFile.addTo(kept.trail(folder), Objects.requireNonNull(file));
     }
 
     /** How far the hunt had come before. */
@@ -108,6 +110,7 @@ final class HuntKeeper {
                             steps(finding)))
                     .toList();
             HuntFile.of(plan, trail, findings).write(file);
+            CoverageFile.write(trail.hunt().coverage(), file);
             keptNanos = System.nanoTime();
         }
     }

@@ -1,13 +1,7 @@
 package dev.lockstep.explore;
 
 import dev.lockstep.execution.OrderedExecutor;
-import dev.lockstep.scenario.CheckResult;
-import dev.lockstep.scenario.Run;
-import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.StopWatch;
-import dev.lockstep.store.Capsule;
-import java.util.List;
 
 /** Hunts with a strategy that gives a scenario for each seed. */
 final class Explorer implements Hunter {
@@ -37,17 +31,18 @@ final class Explorer implements Hunter {
     @Override
     public Hunt run() {
         int next = Math.toIntExact(tally.runs());
-        try (OrderedExecutor<Finished> pool = new OrderedExecutor<>("explore-worker", plan.workers())) {
+        CoveredRunner runner = new CoveredRunner(plan, this::isOver);
+        try (OrderedExecutor<CoveredRunner.Attempt> pool = new OrderedExecutor<>("explore-worker", plan.workers())) {
             while (!isOver() && (next < plan.seeds().count() || pool.pending() > 0)) {
                 if (next < plan.seeds().count() && pool.pending() < LAG) {
                     long seed = plan.seeds().at(next++);
                     Scenario scenario = strategy.scenario(seed);
-                    pool.submit(() -> carryOut(scenario, seed));
+                    pool.submit(() -> runner.attempt(scenario, seed));
                 } else {
-                    Finished finished = pool.take();
+                    CoveredRunner.Finished finished = runner.confirm(pool.take());
                     if (!isOver()) {
-                        strategy.learn(finished.tried);
-                        tally.add(finished.tried, finished.checks);
+                        strategy.learn(finished.tried());
+                        tally.add(finished);
                         listener.ran(soFar());
                     }
                 }
@@ -68,24 +63,5 @@ final class Explorer implements Hunter {
     private boolean isOver() {
         return isStopped
                 || (plan.budget() != null && tally.hasPassed(plan.budget().toNanos()));
-    }
-
-    private record Finished(Tried tried, List<CheckResult> checks) {}
-
-    private Finished carryOut(Scenario scenario, long seed) {
-        Coverage coverage = new Coverage(scenario.cluster());
-        Run run = Runner.prepare(scenario, seed, List.of(coverage));
-        StopWatch watch = StopWatch.start();
-        Run.Checked checked = run.check(run.stoppingWhen(this::isOver));
-        Tried tried = new Tried(
-                scenario,
-                run.resolvedFaults(),
-                run.administration(),
-                seed,
-                run.simulation().events(),
-                watch.cpuSeconds(),
-                coverage.states(),
-                checked.violation().map(violation -> Capsule.of(run, violation)).orElse(null));
-        return new Finished(tried, checked.checks());
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.scenario.CheckSummary;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param findings one for each kind of failure, in the order in which they were found
  * @param scope how much of a small scope was searched; null where there is none
  * @param checks the outcome of each check over all runs
+ * @param coverage what the runs reached; empty for an exhaustive search
  */
 public record Hunt(
         long runs,
@@ -26,7 +28,32 @@ public record Hunt(
         boolean isInterrupted,
         List<Finding> findings,
         @Nullable Scope scope,
-        CheckSummary checks) {
+        CheckSummary checks,
+        CoverageSummary coverage) {
+
+    /** An exploration without coverage. */
+    public Hunt(
+            long runs,
+            long events,
+            long states,
+            double wallSeconds,
+            double cpuSeconds,
+            boolean isInterrupted,
+            List<Finding> findings,
+            @Nullable Scope scope,
+            CheckSummary checks) {
+        this(
+                runs,
+                events,
+                states,
+                wallSeconds,
+                cpuSeconds,
+                isInterrupted,
+                findings,
+                scope,
+                checks,
+                CoverageSummary.EMPTY);
+    }
 
     /** An exploration whose check outcomes were not recorded: its runs without a failure count as undecided. */
     public Hunt(
@@ -65,6 +92,10 @@ public record Hunt(
     /** Copies the list. */
     public Hunt {
         findings = List.copyOf(findings);
+    }
+
+    Hunt withCoverage(CoverageSummary other) {
+        return new Hunt(runs, events, states, wallSeconds, cpuSeconds, isInterrupted, findings, scope, checks, other);
     }
 
     /** The summary of runs of which only the failures are known. */

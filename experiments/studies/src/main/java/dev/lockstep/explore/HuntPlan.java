@@ -5,6 +5,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Seeds;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param depth how many messages and timers are put in order, where all orders are tried
  * @param crashes how many servers crash at most, where all orders are tried
  * @param workers number of runs at the same time
+ * @param cover the packages or classes whose branches are measured; empty for the default, null for none
  */
 public record HuntPlan(
         Scenario scenario,
@@ -27,10 +29,24 @@ public record HuntPlan(
         @Nullable Duration budget,
         int depth,
         int crashes,
-        int workers) {
+        int workers,
+        @Nullable List<String> cover) {
 
     /** As many as a search comes to an end with in good time. */
     public static final int USUAL_DEPTH = 8;
+
+    /** A plan with the default branch coverage. */
+    public HuntPlan(
+            Scenario scenario,
+            Pins pins,
+            StrategyName strategy,
+            Seeds seeds,
+            @Nullable Duration budget,
+            int depth,
+            int crashes,
+            int workers) {
+        this(scenario, pins, strategy, seeds, budget, depth, crashes, workers, List.of());
+    }
 
     /** Checks that there is some time, and something to put in order. */
     public HuntPlan {

@@ -1,5 +1,6 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.ProgressListener;
@@ -33,6 +34,7 @@ final class Tally {
     private long events;
     private double cpuSeconds;
     private CheckSummary checks;
+    private CoverageSummary coverage;
 
     /** Goes on from where a hunt was. */
     Tally(Trail before, HuntListener listener) {
@@ -41,6 +43,7 @@ final class Tally {
         Hunt hunt = before.hunt();
         runs = hunt.runs();
         checks = hunt.checks();
+        coverage = hunt.coverage();
         events = hunt.events();
         cpuSeconds = hunt.cpuSeconds();
         secondsBefore = hunt.wallSeconds();
@@ -71,13 +74,23 @@ final class Tally {
         return states;
     }
 
+    /** Adds a run and its coverage. */
+    void add(CoveredRunner.Finished run) {
+        coverage = coverage.plus(run.coverage());
+        add(run.tried(), run.states(), run.checks());
+    }
+
     /** Takes in a run, and tells the listener of a failure that looks like none before. */
     void add(Tried tried, List<CheckResult> outcomes) {
+        add(tried, tried.states(), outcomes);
+    }
+
+    private void add(Tried tried, Set<Long> seen, List<CheckResult> outcomes) {
         checks = checks.plus(outcomes);
         runs++;
         events += tried.events();
         cpuSeconds += tried.cpuSeconds();
-        states.addAll(tried.states());
+        states.addAll(seen);
         Capsule failure = tried.failure();
         if (failure != null) {
             Integer known = positions.putIfAbsent(FailureShape.of(failure.violation()), findings.size());
@@ -117,6 +130,7 @@ final class Tally {
                 isInterrupted,
                 List.copyOf(findings),
                 scope,
-                checks);
+                checks,
+                coverage);
     }
 }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param seed of the run
  * @param events number of events
  * @param cpuSeconds CPU time that it took
- * @param states abstract states that it passed
+ * @param states its features: abstract states, branches with their hit-count buckets, and "sometimes" assertions
  * @param failure replays the check that failed; null if all held
  */
 public record Tried(

@@ -1,0 +1,212 @@
+package dev.lockstep.instrument;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Label;
+import org.objectweb.asm.MethodVisitor;
+import org.objectweb.asm.Opcodes;
+
+/** The control flow of a method, and its references to other code. Other instructions are left out. */
+final class MethodCode extends MethodVisitor {
+
+    /** The class, by its internal name. */
+    final String owner;
+
+    /** The name followed by the descriptor. */
+    final String signature;
+
+    final int access;
+    final List<Step> steps = new ArrayList<>();
+    int locals;
+
+    private final Map<Label, Integer> positions = new HashMap<>();
+    private final BitSet failing = new BitSet();
+    private final BitSet asserted = new BitSet();
+    private int line;
+
+    /**
+     * An instruction.
+     *
+     * @param owner of the method or field, or the class that is instantiated
+     * @param member the signature of a method, the name and descriptor of a field, or a string constant
+     * @param targets of a jump or switch, the default first
+     * @param keys of a switch, one for each target after the default
+     */
+    record Step(int opcode, int line, String owner, String member, List<Label> targets, List<Integer> keys) {
+
+        boolean isSwitch() {
+            return opcode == Opcodes.LOOKUPSWITCH;
+        }
+
+        boolean isCondition() {
+            return targets.size() == 1 && opcode != Opcodes.GOTO && opcode != Opcodes.JSR && !isSwitch();
+        }
+
+        boolean isCall() {
+            return opcode >= Opcodes.INVOKEVIRTUAL && opcode <= Opcodes.INVOKEDYNAMIC;
+        }
+    }
+
+    MethodCode(String owner, String signature, int access) {
+        super(Opcodes.ASM9);
+        this.owner = owner;
+        this.signature = signature;
+        this.access = access;
+    }
+
+    String name() {
+        return signature.substring(0, signature.indexOf('('));
+    }
+
+    int position(Label label) {
+        return Objects.requireNonNull(positions.get(label));
+    }
+
+    /** Whether a step only serves to detect or report a failure. */
+    boolean isIgnored(int step) {
+        return failing.get(step) || asserted.get(step);
+    }
+
+    /** Whether a step can only lead to an exception. */
+    boolean isFailing(int step) {
+        return failing.get(step);
+    }
+
+    /** Treats a step as one that throws, and so all steps that can only lead to such steps. */
+    void fail(int step) {
+        failing.set(step);
+        for (int i = step - 1; i >= 0; i--) {
+            List<Integer> next = successors(i);
+            if (!next.isEmpty() && next.stream().allMatch(failing::get)) {
+                failing.set(i);
+            }
+        }
+    }
+
+    List<Integer> successors(int index) {
+        Step step = steps.get(index);
+        List<Integer> next = new ArrayList<>();
+        step.targets.forEach(target -> next.add(position(target)));
+        if (step.opcode != Opcodes.GOTO && !step.isSwitch() && !ends(step.opcode)) {
+            next.add(index + 1);
+        }
+        return next;
+    }
+
+    private static boolean ends(int opcode) {
+        return opcode == Opcodes.ATHROW || (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN);
+    }
+
+    private void add(int opcode, String type, String member) {
+        steps.add(new Step(opcode, line, type, member, List.of(), List.of()));
+    }
+
+    @Override
+    public void visitLabel(Label label) {
+        positions.put(label, steps.size());
+    }
+
+    @Override
+    public void visitLineNumber(int number, Label start) {
+        line = number;
+    }
+
+    @Override
+    public void visitInsn(int opcode) {
+        if (ends(opcode) || opcode == Opcodes.ICONST_0 || opcode == Opcodes.ICONST_1) {
+            add(opcode, "", "");
+        }
+    }
+
+    @Override
+    public void visitLdcInsn(Object value) {
+        if (value instanceof String text) {
+            add(Opcodes.LDC, "", text);
+        }
+    }
+
+    @Override
+    public void visitVarInsn(int opcode, int variable) {
+        // separates a constant from a call that takes a variable instead
+        if (opcode == Opcodes.ALOAD && !steps.isEmpty() && steps.get(steps.size() - 1).opcode == Opcodes.LDC) {
+            add(opcode, "", "");
+        }
+    }
+
+    @Override
+    public void visitTypeInsn(int opcode, String type) {
+        if (opcode == Opcodes.NEW) {
+            add(opcode, type, "");
+        }
+    }
+
+    @Override
+    public void visitFieldInsn(int opcode, String type, String name, String descriptor) {
+        if (opcode == Opcodes.GETSTATIC) {
+            add(opcode, type, name + ":" + descriptor);
+        }
+    }
+
+    @Override
+    public void visitMethodInsn(int opcode, String type, String name, String descriptor, boolean isInterface) {
+        add(opcode, type, name + descriptor);
+    }
+
+    @Override
+    public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
+        Handle lambda = null;
+        for (Object argument : arguments) {
+            if (argument instanceof Handle handle && handle.getTag() >= Opcodes.H_INVOKEVIRTUAL) {
+                lambda = handle;
+            }
+        }
+        add(
+                Opcodes.INVOKEDYNAMIC,
+                lambda == null ? "java/lang/Object" : lambda.getOwner(),
+                lambda == null ? "" : lambda.getName() + lambda.getDesc());
+    }
+
+    @Override
+    public void visitJumpInsn(int opcode, Label target) {
+        steps.add(new Step(opcode, line, "", "", List.of(target), List.of()));
+    }
+
+    @Override
+    public void visitTableSwitchInsn(int min, int max, Label otherwise, Label... cases) {
+        visitLookupSwitchInsn(otherwise, IntStream.rangeClosed(min, max).toArray(), cases);
+    }
+
+    @Override
+    public void visitLookupSwitchInsn(Label otherwise, int[] keys, Label[] cases) {
+        List<Label> targets = new ArrayList<>(List.of(otherwise));
+        targets.addAll(List.of(cases));
+        steps.add(new Step(
+                Opcodes.LOOKUPSWITCH,
+                line,
+                "",
+                "",
+                targets,
+                IntStream.of(keys).boxed().toList()));
+    }
+
+    @Override
+    public void visitMaxs(int maxStack, int maxLocals) {
+        locals = maxLocals;
+        int assertion = -1;
+        for (int i = 0; i < steps.size(); i++) {
+            if (steps.get(i).member.equals("$assertionsDisabled:Z")) {
+                assertion = i;
+            } else if (steps.get(i).opcode == Opcodes.ATHROW) {
+                fail(i);
+                asserted.set(assertion < 0 ? i : assertion + 1, i);
+                assertion = -1;
+            }
+        }
+    }
+}

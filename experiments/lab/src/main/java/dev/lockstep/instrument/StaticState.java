@@ -1,0 +1,63 @@
+package dev.lockstep.instrument;
+
+import dev.lockstep.coverage.Instrumenter.NotInstrumentedException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Collection;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Detects static fields that were changed in the ordinary classes, such as a switch by which a test enables a bug. The copy
+ * would not see the change, and could pass where the original fails.
+ */
+final class StaticState {
+
+    private StaticState() {}
+
+    /** Throws a {@link NotInstrumentedException} if a mutable static field of a class differs in its copy. */
+    static void requireEqual(Class<?> original, ClassLoader copies) throws ReflectiveOperationException {
+        for (Field field : original.getDeclaredFields()) {
+            if (Modifier.isStatic(field.getModifiers()) && !field.isSynthetic() && mayChange(field)) {
+                Field copy = copies.loadClass(original.getName()).getDeclaredField(field.getName());
+                field.setAccessible(true);
+                copy.setAccessible(true);
+                if (!describe(field.get(null)).equals(describe(copy.get(null)))) {
+                    throw new NotInstrumentedException("the static field " + original.getName() + "." + field.getName()
+                            + " was changed, which instrumented classes would not see");
+                }
+            }
+        }
+    }
+
+    private static boolean mayChange(Field field) {
+        return !Modifier.isFinal(field.getModifiers())
+                || field.getType().getPackageName().startsWith("java.util");
+    }
+
+    /** As much of a value as can be compared between class loaders. */
+    private static String describe(@Nullable Object value) {
+        if (value instanceof AtomicReference<?> reference) {
+            return describe(reference.get());
+        } else if (value instanceof Map<?, ?> map) {
+            return describe(map.keySet()) + describe(map.values());
+        } else if (value instanceof Collection<?> elements) {
+            return elements.stream()
+                    .map(StaticState::describe)
+                    .sorted()
+                    .toList()
+                    .toString();
+        }
+        boolean isPrintable = value instanceof Comparable
+                || value instanceof Number
+                || value instanceof AtomicBoolean
+                || value instanceof Record;
+        String text = isPrintable || value == null
+                ? String.valueOf(value)
+                : value.getClass().getName();
+        // identity hashes and the numbers of lambdas differ between the two
+        return text.replaceAll("@\\p{XDigit}+|\\$\\$Lambda[^,\\]]*", "");
+    }
+}

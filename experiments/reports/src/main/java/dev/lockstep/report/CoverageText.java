@@ -1,0 +1,110 @@
+package dev.lockstep.report;
+
+import dev.lockstep.coverage.CoverageSummary;
+import dev.lockstep.coverage.CoverageSummary.Branches;
+import dev.lockstep.coverage.CoverageSummary.Items;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+
+/** The coverage of an exploration: briefly for the terminal, and in full as JSON. */
+final class CoverageText {
+
+    /** The number of characters of names in one line, unless the first name is longer. */
+    private static final int NAMES_WIDTH = 60;
+
+    private CoverageText() {}
+
+    /** One line for each kind of goal, with the first names that were not reached. */
+    static List<String> lines(CoverageSummary coverage, long allRuns) {
+        if (coverage.runs() == 0) {
+            return List.of();
+        }
+        List<String> rows = new ArrayList<>();
+        Branches branches = coverage.branches();
+        if (branches != null && branches.total() > 0) {
+            List<String> places = branches.unreached().stream()
+                    .map(name -> name.substring(0, name.indexOf(' ')).replaceFirst(".*/", ""))
+                    .distinct()
+                    .toList();
+            String figure = String.format(
+                    Locale.ROOT, "%.1f%% (%,d of %,d)", percent(branches), branches.reached(), branches.total());
+            rows.add(row("branches", figure + measuredIn(branches.runs(), coverage.runs()), "never", places));
+        }
+        add(rows, "assertions", coverage.assertions());
+        add(rows, "message types", coverage.messages());
+        add(rows, "option values", coverage.options());
+        List<String> constant = coverage.neverVaried();
+        int numbers = coverage.numbers().size();
+        if (numbers > 0) {
+            rows.add(row("other options", numbers - constant.size() + " of " + numbers + " varied", "fixed", constant));
+        }
+        add(rows, "fault kinds", coverage.faults());
+        rows.add("--json lists everything that was not reached" + measuredIn(coverage.runs(), allRuns));
+        List<String> lines = new ArrayList<>();
+        rows.forEach(row -> lines.add(String.format(Locale.ROOT, "%-13s%s", lines.isEmpty() ? "coverage" : "", row)));
+        lines.addAll(warnings(coverage));
+        return lines;
+    }
+
+    /** Why branch coverage is missing for some or all runs. */
+    static List<String> warnings(CoverageSummary coverage) {
+        String which = coverage.branches() == null ? "" : " in some runs";
+        return coverage.notes().stream()
+                .map(reason -> "note: no branch coverage" + which + ": " + reason)
+                .toList();
+    }
+
+    static Map<String, Object> toJson(CoverageSummary coverage) {
+        Map<String, Object> json = new LinkedHashMap<>();
+        json.put("runs", coverage.runs());
+        Branches branches = coverage.branches();
+        if (branches != null) {
+            Map<String, Object> measured = new LinkedHashMap<>();
+            measured.put("runs", branches.runs());
+            if (branches.total() > 0) {
+                measured.put("percent", percent(branches));
+            }
+            measured.put("total", branches.total());
+            measured.put("unreached", branches.unreached());
+            json.put("branches", measured);
+        }
+        json.put("assertions", coverage.assertions());
+        json.put("messages", coverage.messages());
+        json.put("options", coverage.options());
+        json.put("neverVaried", coverage.neverVaried());
+        json.put("faults", coverage.faults());
+        json.put("notes", coverage.notes());
+        return json;
+    }
+
+    /** Rounded down, so that 100% means all. */
+    private static double percent(Branches branches) {
+        return Math.floor(1000.0 * branches.reached() / branches.total()) / 10;
+    }
+
+    private static String measuredIn(long runs, long allRuns) {
+        return runs >= allRuns
+                ? ""
+                : String.format(Locale.ROOT, " in the %,d of %,d runs with coverage", runs, allRuns);
+    }
+
+    private static void add(List<String> rows, String kind, Items items) {
+        if (items.total() > 0) {
+            rows.add(row(kind, items.reached().size() + " of " + items.total(), "never", items.unreached()));
+        }
+    }
+
+    private static String row(String kind, String figure, String label, List<String> missed) {
+        int shown = 0;
+        int width = 0;
+        while (shown < missed.size() && (shown == 0 || width + missed.get(shown).length() <= NAMES_WIDTH)) {
+            width += missed.get(shown++).length() + 2;
+        }
+        return String.format(Locale.ROOT, "%-15s%s", kind, figure)
+                + (shown == 0 ? "" : "; " + label + ": " + String.join(", ", missed.subList(0, shown)))
+                + (shown == missed.size() ? "" : " and " + (missed.size() - shown) + " more");
+    }
+}

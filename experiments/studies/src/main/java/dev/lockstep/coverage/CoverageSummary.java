@@ -1,0 +1,127 @@
+package dev.lockstep.coverage;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What some runs reached, and what they did not. For runs of the same code, {@link #plus} is associative and commutative.
+ *
+ * @param runs the number of runs
+ * @param branches null if no run was instrumented
+ * @param assertions a "sometimes" assertion is reached if its condition was true
+ * @param messages a message type is reached if a node created or sent it
+ * @param options the values of booleans and enums as {@code path=value}, and optional settings as {@code path=present}
+ * @param numbers the one value of every other option, or {@value #VARIED}
+ * @param faults a fault kind is reached if it had an effect
+ * @param notes why branches were not measured
+ */
+public record CoverageSummary(
+        long runs,
+        @Nullable Branches branches,
+        Items assertions,
+        Items messages,
+        Items options,
+        Map<String, String> numbers,
+        Items faults,
+        List<String> notes) {
+
+    /** The summary of no runs. */
+    public static final CoverageSummary EMPTY =
+            new CoverageSummary(0, null, Items.NONE, Items.NONE, Items.NONE, Map.of(), Items.NONE, List.of());
+
+    private static final String VARIED = "(varied)";
+
+    /**
+     * Branch coverage.
+     *
+     * @param codeHash identifies the code
+     * @param runs the number of instrumented runs
+     * @param total the number of branches in node code
+     * @param unreached in source order
+     */
+    public record Branches(String codeHash, long runs, int total, List<String> unreached) {
+
+        /** The number of branches that were taken. */
+        public int reached() {
+            return total - unreached.size();
+        }
+
+        private Branches plus(Branches other) {
+            Set<String> missed = new HashSet<>(other.unreached);
+            return new Branches(
+                    codeHash,
+                    runs + other.runs,
+                    total,
+                    unreached.stream().filter(missed::contains).toList());
+        }
+    }
+
+    /** Named goals of one kind, sorted. */
+    public record Items(List<String> reached, List<String> unreached) {
+
+        private static final Items NONE = new Items(List.of(), List.of());
+
+        /** The known goals, and those that were reached, whether or not they were known. */
+        public static Items of(Collection<String> known, Collection<String> reached) {
+            SortedSet<String> done = new TreeSet<>(reached);
+            SortedSet<String> missed = new TreeSet<>(known);
+            missed.removeAll(done);
+            return new Items(List.copyOf(done), List.copyOf(missed));
+        }
+
+        /** The number of goals. */
+        public int total() {
+            return reached.size() + unreached.size();
+        }
+
+        private Items plus(Items other) {
+            return of(concat(unreached, other.unreached), concat(reached, other.reached));
+        }
+    }
+
+    /** The summary of these and later runs. If the code has changed in between, only the later ones count. */
+    public CoverageSummary plus(CoverageSummary later) {
+        Branches both = later.branches == null ? branches : later.branches;
+        if (branches != null && later.branches != null) {
+            if (!branches.codeHash.equals(later.branches.codeHash)) {
+                return later;
+            }
+            both = branches.plus(later.branches);
+        }
+        SortedMap<String, String> values = new TreeMap<>(numbers);
+        later.numbers.forEach((path, value) -> values.merge(path, value, (a, b) -> a.equals(b) ? a : VARIED));
+        return new CoverageSummary(
+                runs + later.runs,
+                both,
+                assertions.plus(later.assertions),
+                messages.plus(later.messages),
+                options.plus(later.options),
+                values,
+                faults.plus(later.faults),
+                List.copyOf(new TreeSet<>(concat(notes, later.notes))));
+    }
+
+    /** The options other than booleans and enums that had the same value in all runs, as {@code path=value}. */
+    public List<String> neverVaried() {
+        return numbers.entrySet().stream()
+                .filter(option -> !option.getValue().equals(VARIED))
+                .map(option -> option.getKey() + "=" + option.getValue())
+                .sorted()
+                .toList();
+    }
+
+    private static List<String> concat(List<String> first, List<String> second) {
+        List<String> both = new ArrayList<>(first);
+        both.addAll(second);
+        return both;
+    }
+}

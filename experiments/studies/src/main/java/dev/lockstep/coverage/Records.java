@@ -1,0 +1,95 @@
+package dev.lockstep.coverage;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Method;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/** Reads and copies the immutable values that a protocol defines: its options and administrative actions. */
+public final class Records {
+
+    private static final ClassValue<List<Method>> ACCESSORS = new ClassValue<>() {
+        @Override
+        protected List<Method> computeValue(Class<?> type) {
+            List<Method> accessors = Arrays.stream(type.getRecordComponents())
+                    .map(RecordComponent::getAccessor)
+                    .toList();
+            accessors.forEach(accessor -> accessor.setAccessible(true));
+            return accessors;
+        }
+    };
+
+    private Records() {}
+
+    /** An equal value that consists of the classes of another loader. */
+    @SuppressWarnings("unchecked") // T is a supertype that both loaders share
+    public static <T> T copy(T value, ClassLoader loader) {
+        try {
+            return (T) copyOf(value, loader);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot copy " + value + " to another class loader", e);
+        }
+    }
+
+    static List<Method> accessors(Record record) {
+        return ACCESSORS.get(record.getClass());
+    }
+
+    static @Nullable Object read(Method accessor, Record record) {
+        try {
+            return accessor.invoke(record);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot read " + accessor, e);
+        }
+    }
+
+    private static Object copyOf(Object value, ClassLoader loader) throws ReflectiveOperationException {
+        if (value instanceof Record record) {
+            return copyRecord(record, loader);
+        } else if (value instanceof Enum<?> constant) {
+            return loader.loadClass(constant.getDeclaringClass().getName()).getEnumConstants()[constant.ordinal()];
+        } else if (value instanceof Collection<?> elements) {
+            Collection<Object> copy = value instanceof SortedSet
+                    ? new TreeSet<>()
+                    : value instanceof Set ? new LinkedHashSet<>() : new ArrayList<>();
+            for (Object element : elements) {
+                copy.add(copyOf(element, loader));
+            }
+            return copy;
+        } else if (value instanceof Map<?, ?> entries) {
+            Map<Object, Object> copy = value instanceof SortedMap ? new TreeMap<>() : new LinkedHashMap<>();
+            for (Map.Entry<?, ?> entry : entries.entrySet()) {
+                copy.put(copyOf(entry.getKey(), loader), copyOf(entry.getValue(), loader));
+            }
+            return copy;
+        }
+        return value instanceof Optional<?> optional ? optional.map(present -> copy(present, loader)) : value;
+    }
+
+    private static Object copyRecord(Record record, ClassLoader loader) throws ReflectiveOperationException {
+        Class<?> type = loader.loadClass(record.getClass().getName());
+        List<Method> accessors = accessors(record);
+        @Nullable Object[] components = new Object[accessors.size()];
+        for (int i = 0; i < components.length; i++) {
+            Object component = read(accessors.get(i), record);
+            components[i] = component == null ? null : copyOf(component, loader);
+        }
+        Constructor<?> canonical = type.getDeclaredConstructor(
+                ACCESSORS.get(type).stream().map(Method::getReturnType).toArray(Class<?>[]::new));
+        canonical.setAccessible(true);
+        return canonical.newInstance(components);
+    }
+}

@@ -1,0 +1,115 @@
+package dev.lockstep.coverage;
+
+import dev.lockstep.coverage.CoverageSummary.Branches;
+import dev.lockstep.coverage.CoverageSummary.Items;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.fault.FaultType;
+import dev.lockstep.node.ContentHash;
+import dev.lockstep.scenario.Run;
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** Collects what one run reaches. */
+public final class RunCoverage {
+
+    private static final List<String> FAULT_KINDS = Arrays.stream(FaultType.values())
+            .map(type -> kind(type.faultClass()))
+            .toList();
+
+    private final Run run;
+    private final Set<Long> features = new HashSet<>();
+    private final Set<String> assertions = new HashSet<>();
+    private final Set<String> satisfied = new HashSet<>();
+    private final List<String> messages = new ArrayList<>();
+    private final List<String> created = new ArrayList<>();
+    private final List<String> choices = new ArrayList<>();
+    private final List<String> chosen = new ArrayList<>();
+    private final Map<String, String> numbers = new TreeMap<>();
+    private @Nullable Branches branches;
+
+    /** Observes a run that has not begun. */
+    public RunCoverage(Run run) {
+        this.run = run;
+        run.simulation().onSometimes((name, condition) -> (condition ? satisfied : assertions).add(name));
+        addOptions("", run.scenario().options());
+    }
+
+    /** Adds the counters of the finished run. */
+    public void add(InstrumentedProtocol protocol, int[] hits) {
+        branches = protocol.evaluate(hits, features);
+        assertions.addAll(protocol.assertions());
+        protocol.messages().forEach((name, counter) -> (hits[counter] == 0 ? messages : created).add(name));
+    }
+
+    /** A stable value for each branch with its hit-count bucket, and for each "sometimes" assertion that was true. */
+    public Set<Long> features() {
+        satisfied.forEach(
+                name -> features.add(ContentHash.of("sometimes").add(name).value()));
+        return features;
+    }
+
+    /** The summary of the finished run. */
+    public CoverageSummary summary(List<String> notes) {
+        run.simulation().traffic().kinds().forEach(kind -> created.add(kind.name()));
+        List<String> faults = run.effectiveFaults().faults().stream()
+                .map(fault -> kind(fault.getClass()))
+                .toList();
+        return new CoverageSummary(
+                1,
+                branches,
+                Items.of(assertions, satisfied),
+                Items.of(messages, created),
+                Items.of(choices, chosen),
+                numbers,
+                Items.of(FAULT_KINDS, faults),
+                notes);
+    }
+
+    private void addOptions(String prefix, Record group) {
+        for (Method accessor : Records.accessors(group)) {
+            String path = prefix + accessor.getName();
+            Object value = Records.read(accessor, group);
+            Class<?> type = accessor.getReturnType();
+            if (type.isEnum()) {
+                for (Object constant : type.getEnumConstants()) {
+                    addChoice(path, ((Enum<?>) constant).name(), constant.equals(value));
+                }
+            } else if (type == boolean.class || type == Boolean.class) {
+                addChoice(path, "true", Boolean.TRUE.equals(value));
+                addChoice(path, "false", Boolean.FALSE.equals(value));
+            } else {
+                addOther(path, accessor, value);
+            }
+        }
+    }
+
+    private void addOther(String path, Method accessor, @Nullable Object value) {
+        if (value == null || accessor.getAnnotatedReturnType().isAnnotationPresent(Nullable.class)) {
+            addChoice(path, "present", value != null);
+        }
+        if (value instanceof Record group) {
+            addOptions(path + ".", group);
+        } else if (value != null) {
+            numbers.put(path, value instanceof Duration time ? DurationText.format(time) : value.toString());
+        }
+    }
+
+    private void addChoice(String path, String value, boolean isChosen) {
+        (isChosen ? chosen : choices).add(path + "=" + value);
+    }
+
+    /** The name of a fault in scenario files. */
+    private static String kind(Class<?> fault) {
+        String name = fault.getSimpleName();
+        return name.substring(0, 1).toLowerCase(Locale.ROOT) + name.substring(1);
+    }
+}

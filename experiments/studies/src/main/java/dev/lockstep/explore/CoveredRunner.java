@@ -1,0 +1,153 @@
+package dev.lockstep.explore;
+
+import dev.lockstep.coverage.CoverageSummary;
+import dev.lockstep.coverage.InstrumentedProtocol;
+import dev.lockstep.coverage.Instrumenter;
+import dev.lockstep.coverage.Instrumenter.NotInstrumentedException;
+import dev.lockstep.coverage.Records;
+import dev.lockstep.coverage.RunCoverage;
+import dev.lockstep.execution.CountingThread;
+import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.StopWatch;
+import dev.lockstep.shrink.FailureShape;
+import dev.lockstep.store.Capsule;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.ServiceLoader;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Executes the runs of an exploration with an instrumented copy of the protocol. The copy's classes never leave this class:
+ * scenarios and results consist of the ordinary ones.
+ *
+ * <p>The copy has its own static state, so it might behave differently. The first run and the first failure of each shape are
+ * therefore repeated with the ordinary classes. After a difference, all runs use those.
+ */
+final class CoveredRunner {
+
+    private final ClassLoader ordinary = Thread.currentThread().getContextClassLoader();
+    private final BooleanSupplier isOver;
+    private final Set<Optional<FailureShape>> confirmed = new HashSet<>();
+    private volatile @Nullable InstrumentedProtocol instrumented;
+    private volatile List<String> notes = List.of();
+
+    /**
+     * A finished run.
+     *
+     * @param tried for the strategy; its states include the coverage features
+     * @param states the abstract states alone
+     */
+    record Finished(
+            Tried tried, Set<Long> states, List<CheckResult> checks, CoverageSummary coverage, String fingerprint) {
+
+        private Optional<FailureShape> shape() {
+            return Optional.ofNullable(tried.failure()).map(capsule -> FailureShape.of(capsule.violation()));
+        }
+    }
+
+    /** An unconfirmed run; without a result if the instrumented classes threw an exception. */
+    record Attempt(Scenario scenario, long seed, @Nullable Finished result) {}
+
+    CoveredRunner(HuntPlan plan, BooleanSupplier isOver) {
+        this.isOver = isOver;
+        if (plan.cover() == null) {
+            disable("it is switched off");
+            return;
+        }
+        try {
+            instrumented = ServiceLoader.load(Instrumenter.class)
+                    .findFirst()
+                    .orElseThrow(
+                            () -> new NotInstrumentedException("the module dev.lockstep:lab is not on the class path"))
+                    .instrument(Protocols.named(plan.scenario().protocol()).getClass(), plan.cover());
+        } catch (NotInstrumentedException e) {
+            disable(String.valueOf(e.getMessage()));
+        }
+    }
+
+    /** Executes a run on a worker thread. */
+    Attempt attempt(Scenario scenario, long seed) {
+        InstrumentedProtocol protocol = instrumented;
+        if (protocol == null) {
+            return new Attempt(scenario, seed, execute(scenario, seed, null));
+        }
+        Thread.currentThread().setContextClassLoader(protocol.loader());
+        try {
+            return new Attempt(scenario, seed, execute(scenario, seed, protocol));
+        } catch (RuntimeException | LinkageError e) {
+            // if the instrumentation is not the cause, the ordinary classes throw it again
+            return new Attempt(scenario, seed, null);
+        } finally {
+            CountingThread.finish();
+            Thread.currentThread().setContextClassLoader(ordinary);
+        }
+    }
+
+    /** The result of an attempt. One thread calls this in the order of the seeds, so the worker count has no effect. */
+    Finished confirm(Attempt attempt) {
+        Finished result = attempt.result;
+        if (result != null
+                && (result.coverage.branches() == null || (instrumented != null && !confirmed.add(result.shape())))) {
+            return result;
+        }
+        Finished expected = execute(attempt.scenario, attempt.seed, null);
+        if (instrumented == null || isOver.getAsBoolean()) {
+            return expected;
+        }
+        if (result != null
+                && result.fingerprint.equals(expected.fingerprint)
+                && result.shape().equals(expected.shape())) {
+            return result;
+        }
+        disable("seed " + attempt.seed + " ran differently with instrumented classes;"
+                + " the protocol may depend on static state or be nondeterministic");
+        return execute(attempt.scenario, attempt.seed, null);
+    }
+
+    private void disable(String reason) {
+        notes = List.of(reason);
+        instrumented = null;
+    }
+
+    private Finished execute(Scenario scenario, long seed, @Nullable InstrumentedProtocol protocol) {
+        Coverage states = new Coverage(scenario.cluster());
+        Run run =
+                Runner.prepare(protocol == null ? scenario : copy(scenario, protocol.loader()), seed, List.of(states));
+        RunCoverage coverage = new RunCoverage(run);
+        StopWatch watch = StopWatch.start();
+        int[] hits = new int[protocol == null ? 0 : protocol.counters()];
+        if (protocol != null) {
+            CountingThread.start(hits);
+        }
+        Run.Checked checked = run.check(run.stoppingWhen(isOver));
+        if (protocol != null) {
+            coverage.add(protocol, hits);
+        }
+        Set<Long> features = coverage.features();
+        features.addAll(states.states());
+        Tried tried = new Tried(
+                scenario,
+                run.resolvedFaults(),
+                protocol == null ? run.administration() : Records.copy(run.administration(), ordinary),
+                seed,
+                run.simulation().events(),
+                watch.cpuSeconds(),
+                features,
+                checked.violation().map(violation -> Capsule.of(run, violation)).orElse(null));
+        return new Finished(tried, states.states(), checked.checks(), coverage.summary(notes), run.fingerprint());
+    }
+
+    private static Scenario copy(Scenario scenario, ClassLoader loader) {
+        return scenario.toBuilder()
+                .options(Records.copy(scenario.options(), loader))
+                .administration(Records.copy(scenario.administration(), loader))
+                .unvalidated();
+    }
+}
