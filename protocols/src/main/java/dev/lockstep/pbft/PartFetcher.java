@@ -7,6 +7,7 @@ import dev.lockstep.pbft.StateMessage.Fetch;
 import dev.lockstep.pbft.StateMessage.MetaData;
 import dev.lockstep.pbft.StateMessage.Refusal;
 import dev.lockstep.pbft.ViewMessage.Held;
+import dev.lockstep.statemachine.KeyValuePart;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -159,6 +160,9 @@ final class PartFetcher {
     }
 
     private boolean isRight(NodeContext context, Wanted wanted, StateMessage answer) {
+        if (answer instanceof MetaData malformed && malformed.digests().length != KeyValuePart.CHILDREN) {
+            return false;
+        }
         if (answer instanceof MetaData metaData) {
             context.charge(CpuWork.DIGEST, 1);
             return StatePart.digest(wanted.id, answer.sequence(), metaData.digests()) == wanted.digest

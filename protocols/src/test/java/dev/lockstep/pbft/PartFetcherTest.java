@@ -322,6 +322,16 @@ class PartFetcherTest {
         assertThat(fetcher.wrong()).isEqualTo(1);
     }
 
+    @Test
+    void metaDataWithTooFewDigestsIsAWrongAnswer() {
+        begin(SomeState.of(0, 0), SomeState.of(3000, 1000));
+        int peer = mail.remove().to();
+        take(
+                peer,
+                new MetaData(8, PartId.ROOT, new long[1], peer, Key.of(context).codes(1)));
+        assertThat(fetcher.wrong()).isEqualTo(1);
+    }
+
     private void begin(ServiceState own, ServiceState state) {
         serve(state);
         context.clearEffects();
