@@ -197,6 +197,14 @@ class ByzantineInvariantsTest {
     }
 
     @Test
+    void aNewViewNeedsTheViewChangesOfDistinctReplicas() {
+        ViewChange repeated = viewChange(0, List.of());
+        assertThatThrownBy(() -> observe(3, accepted(repeated, repeated, viewChange(2, List.of()))))
+                .hasMessageStartingWith(
+                        "new-view-is-proved: replica 3 entered view 1 with view changes for it only from replicas 0, 2");
+    }
+
+    @Test
     void aCheckpointIsStableWhenAQuorumHasItOrAViewBeginsFromIt() {
         observe(0, new PbftEvent.CheckpointTaken(8, 5));
         observe(1, new PbftEvent.CheckpointTaken(8, 5));

@@ -66,6 +66,7 @@ public final class PbftInvariants implements Invariant {
                 new OrderedByPrimary(replicas, faulty),
                 new NewViewFollows(replicas, quorums.faulty(), faulty),
                 new RemembersCommits(evidence, faulty),
+                new NewViewIsProved(replicas, quorums.faulty()),
                 new RepliesOfQuorums(options, replicas, quorums.faulty()));
         byEvent = new ClassTable<>(kind -> invariants.stream()
                 .filter(invariant -> invariant.events().contains(kind))
