@@ -103,7 +103,7 @@ final class Architecture {
         // protocols never see network-models, nor what runs them
         arrow("statemachine", "protocol", "node", "random");
         arrow("raft", "statemachine", "protocol", "check", "host", "node", "random");
-        arrow("pbft", "statemachine", "protocol", "check", "host", "node", "random");
+        arrow("pbft", "statemachine", "byzantine", "protocol", "check", "host", "node", "random");
         arrow("gossip", "protocol", "check", "host", "node", "random");
     }
 

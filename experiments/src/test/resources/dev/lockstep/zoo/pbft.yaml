@@ -273,3 +273,75 @@ mutants:
       - in: pbft/Ordering
         replace: "&& slot.commits.has(replica.id)) {"
         by: ") {"
+
+  # validation of nested proofs
+  - name: new-view-counts-duplicates
+    fault: counts the same view change several times in a signed new-view
+    known: model of OSDI'99 §4.4
+    edits:
+      - in: pbft/SignedNewViews
+        replace: return distinct >= replica.quorums.quorum() && distinct == message.viewChanges().size();
+        by: return message.viewChanges().size() >= replica.quorums.quorum();
+  - name: new-view-names-duplicates
+    fault: counts the same sender several times among the view changes that a new-view names
+    known: model of TOCS §4.5.4
+    edits:
+      - in: pbft/AcknowledgedNewViews
+        replace: return senders.cardinality() >= replica.quorums.quorum() && senders.cardinality() == named.size();
+        by: return named.size() >= replica.quorums.quorum();
+  - name: new-view-of-other-views
+    fault: accepts view changes for other views in a new-view
+    known: model of OSDI'99 §4.4
+    edits:
+      - in: pbft/SignedNewViews
+        replace: if (viewChange.view() != message.view() || !replica.quorums.contains(from)) {
+        by: if (!replica.quorums.contains(from)) {
+  - name: certificate-counts-duplicates
+    fault: counts the same prepare several times in a certificate
+    known: model of OSDI'99 §4.4
+    edits:
+      - in: pbft/Certificate
+        replace: backups.set(prepare.replica());
+        by: backups.set(backups.length());
+  - name: certificate-of-any-view
+    fault: does not compare the view of a certificate with the claimed one
+    known: model of OSDI'99 §4.4
+    edits:
+      - in: pbft/Certificate
+        replace: return prePrepare.view() == view && prePrepare.sequence() == sequence
+        by: return prePrepare.sequence() == sequence
+  - name: certificate-of-any-sequence
+    fault: does not compare the sequence number of a certificate with the claimed one
+    known: model of OSDI'99 §4.4
+    edits:
+      - in: pbft/Certificate
+        replace: '&& prePrepare.sequence() == sequence'
+        by: '&& true'
+  - name: certificate-of-any-digest
+    fault: does not compare the digest of a certificate with the claimed one
+    known: model of OSDI'99 §4.4
+    edits:
+      - in: pbft/Certificate
+        replace: '&& prePrepare.digest() == digest'
+        by: '&& true'
+  - name: certificate-of-any-prepares
+    fault: counts prepares for other batches in a certificate
+    known: model of OSDI'99 §4.4
+    edits:
+      - in: pbft/Certificate
+        replace: '&& prepare.digest() == prePrepare.digest()'
+        by: '&& true'
+  - name: proof-counts-duplicates
+    fault: counts the same checkpoint message several times in the proof of a stable checkpoint
+    known: model of OSDI'99 §4.3
+    edits:
+      - in: pbft/CertificateRule
+        replace: replicas.set(message.replica());
+        by: replicas.set(replicas.length());
+  - name: proof-of-any-digest
+    fault: does not compare the digests in the proof of a stable checkpoint with the claimed one
+    known: model of OSDI'99 §4.3
+    edits:
+      - in: pbft/CertificateRule
+        replace: '&& message.digest() == stable.digest()'
+        by: '&& true'

@@ -23,9 +23,14 @@ public final class Behaviours {
             }
             all.add(behaviour);
         }
-        all.add(new Medley(ofProtocol));
+        all.add(new Medley(ofProtocol.stream()
+                .filter(behaviour -> !(behaviour instanceof StructuralMutation))
+                .toList()));
         if (!names().contains(ForgedValues.NAME)) {
             all.add(new ForgedValues());
+        }
+        if (!names().contains(StructuralMutation.NAME)) {
+            all.add(StructuralMutation.of(MessageSchema.EMPTY));
         }
     }
 
@@ -43,7 +48,7 @@ public final class Behaviours {
     @Internal
     public List<ByzantineBehaviour> generated() {
         return all.stream()
-                .filter(behaviour -> !(behaviour instanceof ForgedValues))
+                .filter(behaviour -> !(behaviour instanceof ForgedValues || behaviour instanceof StructuralMutation))
                 .toList();
     }
 

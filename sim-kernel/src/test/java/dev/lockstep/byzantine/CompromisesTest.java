@@ -222,7 +222,8 @@ final class CompromisesTest {
         assertThatThrownBy(() -> new Behaviours(List.of(new Shout(), new Shout())))
                 .hasMessage("behaviour=shout must be registered only once");
         assertThatThrownBy(() -> new Behaviours(List.of()).named("lie"))
-                .hasMessage("behaviour=lie must be one of: silent, replay, twins, outdated, medley, forged-values");
+                .hasMessage(
+                        "behaviour=lie must be one of: silent, replay, twins, outdated, medley, forged-values, structural");
     }
 
     private void hear(String text, int from) {

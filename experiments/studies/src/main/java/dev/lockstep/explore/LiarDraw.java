@@ -1,8 +1,9 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.byzantine.Behaviours;
+import dev.lockstep.byzantine.StructuralMutation;
 import dev.lockstep.fault.ByzantineIntensity;
 import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.protocol.KeyedDraw;
@@ -13,13 +14,18 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Draws who lies, and how much. In half of the runs with liars these have an answer to all that happens, from the beginning to
- * the end of the run; else they tell a few kinds of lies at a few times.
+ * Generates Byzantine faults. In most runs that have them, as many replicas as the protocol tolerates are Byzantine from start to end,
+ * with structural mutation or a mixture of the protocol's behaviours. In the others, single behaviours are active in a few windows.
  */
 final class LiarDraw {
 
     private static final double HALF = 0.5;
     private static final String ALL_KINDS = "medley";
+    private static final double STRUCTURAL = 0.4;
+    // in units of the shortest timeout
+    private static final int LONGEST_OUTAGE = 5;
+    private static final int SHORTEST_FAULT_PHASE = 20;
+
     private static final List<Double> SHARES = List.of(0.1, 0.5, 1.0, 1.0);
 
     private final KeyedDraw draw;
@@ -45,9 +51,14 @@ final class LiarDraw {
                         .filter(node -> draw.happens("victim " + node, HALF))
                         .mapToObj(NodeTarget::node)
                         .toList();
-        double share = draw.oneOf("share", SHARES);
+        // structural mutation selects its messages itself
+        double share = isStructural() ? 1 : draw.oneOf("share", SHARES);
+        String behaviour = isStructural() ? StructuralMutation.NAME : ALL_KINDS;
         for (int liar : replicas.subList(0, deployment.survivedByzantine())) {
-            liars.add(new NodeFault.Byzantine(NodeTarget.node(liar), from, null, ALL_KINDS, share, victims));
+            liars.add(new NodeFault.Byzantine(NodeTarget.node(liar), from, null, behaviour, share, victims));
+        }
+        if (isStructural()) {
+            liars.addAll(outages(from));
         }
         return liars;
     }
@@ -70,8 +81,32 @@ final class LiarDraw {
     }
 
     private boolean isAlways() {
-        return areThere()
-                && new Behaviours(deployment.protocol().behaviours()).names().contains(ALL_KINDS)
-                && draw.happens("always lying", HALF);
+        return isStructural() || (areThere() && draw.happens("always lying", HALF));
+    }
+
+    private boolean isStructural() {
+        return areThere() && draw.happens("structural", STRUCTURAL);
+    }
+
+    /**
+     * Certificates and proofs are sent only when a leader is replaced or a replica catches up. Consecutive outages cause both, and move
+     * the leadership to and from the Byzantine replicas.
+     */
+    private List<Fault> outages(Duration from) {
+        String leader = deployment.roles().leaderRole();
+        Duration timeout = TimeoutScale.of(deployment).shortest();
+        List<Fault> outages = new ArrayList<>();
+        int begin = 1 + (int) draw.below("first outage", LONGEST_OUTAGE);
+        for (int i = 0; begin + LONGEST_OUTAGE < SHORTEST_FAULT_PHASE; i++) {
+            int lasts = LONGEST_OUTAGE - (int) draw.below("outage " + i, LONGEST_OUTAGE / 2);
+            NodeTarget target = leader == null || draw.happens("outage of any replica " + i, 0.25)
+                    ? NodeTarget.node((int)
+                            draw.below("outage of " + i, deployment.cluster().replicas()))
+                    : NodeTarget.role(leader);
+            outages.add(
+                    new LinkFault.Isolate(target, from.plus(timeout.multipliedBy(begin)), timeout.multipliedBy(lasts)));
+            begin += lasts + 1;
+        }
+        return outages;
     }
 }

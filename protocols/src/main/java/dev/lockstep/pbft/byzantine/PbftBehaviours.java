@@ -1,5 +1,6 @@
 package dev.lockstep.pbft.byzantine;
 
+import dev.lockstep.byzantine.StructuralMutation;
 import dev.lockstep.pbft.byzantine.Equivocation.Subject;
 import dev.lockstep.protocol.ByzantineBehaviour;
 import java.util.EnumSet;
@@ -90,6 +91,7 @@ public final class PbftBehaviours {
                 replica("outdated-replies", "returns stale results for reads", OutdatedReplies::new),
                 replica("censorship", "ignores requests from clients among the victims", Censorship::new),
                 replica("mutations", "slightly mutates one field of each message", () -> Mutation::mutate),
+                StructuralMutation.perNode(PbftSchema::of),
                 client(
                         "bad-authenticators",
                         "sends requests with MACs that only some replicas can verify",

@@ -1,0 +1,212 @@
+package dev.lockstep.byzantine;
+
+import dev.lockstep.byzantine.RecordType.Field;
+import dev.lockstep.node.LookupOnly;
+import dev.lockstep.node.Message;
+import dev.lockstep.random.Draws;
+import dev.lockstep.random.Mix;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A bounded sample of the messages that a node has sent and received, and of their parts. Objects are filed by class. Numbers, flags and
+ * strings are filed by class and field name, so that a view is replaced with a view.
+ */
+@LookupOnly("pools are found by class and field name")
+final class Material {
+
+    /** A pool holds this many recent values, and as many sampled from the whole run. */
+    private static final int POOL_HALF = 16;
+    /** Parts of one message that are examined. */
+    private static final int MAX_PARTS = 256;
+    /** Elements of a longer container are sampled. */
+    private static final int MAX_ELEMENTS = 8;
+
+    private static final int FILTER_BITS = 1 << 16;
+
+    private final MessageSchema schema;
+    private final Map<Object, Pool> pools = new HashMap<>();
+    /** Whole messages that this node sent, or received from a replica. */
+    private final Map<Class<?>, Pool> messages = new HashMap<>();
+
+    private final List<Class<?>> typesFromReplicas = new ArrayList<>();
+    private final Set<Class<?>> typesFromClients = new HashSet<>();
+    /** A Bloom filter of the lists of messages that arrived inside other messages. */
+    private final BitSet receivedLists = new BitSet();
+    /** Whether a received message was too large to examine, so that the filter is incomplete. */
+    private boolean hasMissedLists;
+
+    private long observed;
+    private int partsLeft;
+
+    Material(MessageSchema schema) {
+        this.schema = schema;
+    }
+
+    void sent(Message message) {
+        messages.computeIfAbsent(message.getClass(), unseen -> new Pool()).add(message);
+        file(message, false);
+    }
+
+    void received(Message message, boolean isFromReplica) {
+        Class<?> type = message.getClass();
+        if (!isFromReplica) {
+            typesFromClients.add(type);
+        } else {
+            messages.computeIfAbsent(type, unseen -> new Pool()).add(message);
+            if (!typesFromReplicas.contains(type)) {
+                typesFromReplicas.add(type);
+            }
+        }
+        file(message, true);
+    }
+
+    /** A value of this class that was seen in a field like this, or null. */
+    @Nullable
+    Object sample(Field field, Class<?> type, long bits) {
+        Pool pool = pools.get(key(field.name(), type));
+        return pool == null ? null : pool.sample(bits);
+    }
+
+    /** A whole message of this class, or null. */
+    @Nullable
+    Message message(Class<?> type, long bits) {
+        Pool pool = messages.get(type);
+        return pool == null ? null : (Message) pool.sample(bits);
+    }
+
+    /** A whole message of a class that only replicas send to replicas, or null. */
+    @Nullable
+    Message messageForReplica(long bits) {
+        if (typesFromReplicas.isEmpty()) {
+            return null;
+        }
+        Class<?> type = typesFromReplicas.get((int) Draws.below(bits, typesFromReplicas.size()));
+        return typesFromClients.contains(type) ? null : message(type, Mix.mix64(bits));
+    }
+
+    /**
+     * Whether this node itself collected these elements, as it does the votes of a certificate: each is a message between replicas that
+     * it sent or received directly, and it never received the list. No other node can have signed such a list.
+     */
+    boolean isCollectedHere(List<?> elements) {
+        for (Object element : elements) {
+            Pool pool = element == null ? null : messages.get(element.getClass());
+            if (pool == null || typesFromClients.contains(element.getClass()) || !pool.contains(element)) {
+                return false;
+            }
+        }
+        return !elements.isEmpty() && !hasMissedLists && !receivedLists.get(filterBit(elements));
+    }
+
+    static boolean isScalar(Class<?> type) {
+        return Number.class.isAssignableFrom(type) || type == Boolean.class || type == String.class;
+    }
+
+    private void file(Message message, boolean isReceived) {
+        observed++;
+        partsLeft = MAX_PARTS;
+        file("", message, isReceived);
+    }
+
+    private void file(String name, @Nullable Object value, boolean isReceived) {
+        if (value == null) {
+            return;
+        } else if (partsLeft-- <= 0) {
+            hasMissedLists |= isReceived;
+            return;
+        }
+        List<?> elements = Containers.elements(value);
+        if (elements != null) {
+            fileElements(name, elements, isReceived);
+            return;
+        }
+        pools.computeIfAbsent(key(name, value.getClass()), unseen -> new Pool()).add(value);
+        Record parts = value instanceof Number ? null : schema.partsOf(value);
+        if (parts != null) {
+            RecordType type = RecordType.of(parts);
+            @Nullable Object[] values = type.values(parts);
+            for (int i = 0; i < values.length; i++) {
+                file(type.fields().get(i).name(), values[i], isReceived);
+            }
+        }
+    }
+
+    private void fileElements(String name, List<?> elements, boolean isReceived) {
+        int size = elements.size();
+        if (size == 0) {
+            return;
+        } else if (isReceived && elements.get(0) instanceof Message) {
+            receivedLists.set(filterBit(elements));
+        }
+        hasMissedLists |=
+                isReceived && size > MAX_ELEMENTS && elements.get(0) instanceof Record first && hasList(first);
+        int first = (int) Draws.below(Mix.mix64(observed), size);
+        for (int i = 0; i < Math.min(size, MAX_ELEMENTS); i++) {
+            file(name, elements.get((first + i) % size), isReceived);
+        }
+    }
+
+    /** Whether a record may contain a list, directly or in a nested record. */
+    private static boolean hasList(Record value) {
+        for (Object part : RecordType.of(value).values(value)) {
+            if (part instanceof Record nested ? hasList(nested) : part != null && Containers.elements(part) != null) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static int filterBit(List<?> elements) {
+        long hash = 0;
+        for (Object element : elements) {
+            hash += element instanceof Message message ? Mix.mix64(message.contentHash()) : 0;
+        }
+        return (int) Draws.below(hash, FILTER_BITS);
+    }
+
+    private static Object key(String name, Class<?> type) {
+        return isScalar(type) || type == Containers.Entry.class ? new NamedType(name, type) : type;
+    }
+
+    private record NamedType(String name, Class<?> type) {}
+
+    /** A ring of recent values and a reservoir sample of all (Vitter, 1985). */
+    private static final class Pool {
+
+        private final List<Object> recent = new ArrayList<>();
+        private final List<Object> reservoir = new ArrayList<>();
+        private long count;
+
+        void add(Object value) {
+            if (count > 0 && value instanceof Number && value.equals(recent.get((int) ((count - 1) % POOL_HALF)))) {
+                return;
+            }
+            if (count < POOL_HALF) {
+                recent.add(value);
+                reservoir.add(value);
+            } else {
+                recent.set((int) (count % POOL_HALF), value);
+                long place = Draws.below(Mix.mix64(count), count + 1);
+                if (place < POOL_HALF) {
+                    reservoir.set((int) place, value);
+                }
+            }
+            count++;
+        }
+
+        Object sample(long bits) {
+            return ((bits & 1) == 0 ? recent : reservoir).get((int) Draws.below(bits, recent.size()));
+        }
+
+        boolean contains(Object value) {
+            return recent.contains(value) || reservoir.contains(value);
+        }
+    }
+}

@@ -1,0 +1,303 @@
+package dev.lockstep.byzantine;
+
+import dev.lockstep.byzantine.MessageSchema.Converted;
+import dev.lockstep.byzantine.MessageSchema.Declaration;
+import dev.lockstep.byzantine.MessageSchema.Fixed;
+import dev.lockstep.byzantine.MessageSchema.Signed;
+import dev.lockstep.byzantine.RecordType.Field;
+import dev.lockstep.node.Message;
+import dev.lockstep.random.Draws;
+import dev.lockstep.random.Mix;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Mutates one message: follows a random path into it, edits the part at the end, and rebuilds the records along the path. Every record
+ * is built by {@link #rebuild}, which enforces the schema. A method that cannot change a part returns the same object.
+ */
+final class Mutator {
+
+    private static final int ATTEMPTS = 6;
+    /** How much more often a path enters a field that has parts than one that has none. */
+    private static final int NESTED_WEIGHT = 4;
+
+    private final MessageSchema schema;
+    private final Material material;
+    private final int self;
+    private final long key;
+    private long draws;
+
+    private enum ListEdit {
+        REMOVE,
+        TRUNCATE,
+        REPEAT,
+        OVERWRITE,
+        FILL,
+        SWAP,
+        INSERT,
+        REPLACE
+    }
+
+    Mutator(MessageSchema schema, Material material, int self, long key) {
+        this.schema = schema;
+        this.material = material;
+        this.self = self;
+        this.key = key;
+    }
+
+    /** A message that differs by one or more edits, or null if none was found. */
+    @Nullable
+    Message mutate(Message original) {
+        for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
+            try {
+                Object mutant = editRecord(original);
+                while (oneIn(3)) {
+                    mutant = editRecord(mutant);
+                }
+                if (mutant instanceof Message message
+                        && message.contentHash() != original.contentHash()
+                        && message.sizeBytes() >= 0) {
+                    return message;
+                }
+            } catch (RuntimeException unrepresentable) {
+                // a message that cannot be built, hashed or sized cannot be sent either
+            }
+        }
+        return null;
+    }
+
+    /** Edits the value of a field, or an element, that this node may choose freely. */
+    private @Nullable Object edit(Field field, @Nullable Object value) {
+        if (value == null) {
+            return material.sample(field, field.type(), bits());
+        } else if (field.isNullable() && oneIn(NESTED_WEIGHT)) {
+            return null;
+        }
+        List<?> elements = Containers.elements(value);
+        if (elements != null) {
+            return Containers.like(value, editList(field.element(), elements));
+        }
+        Object edited = schema.partsOf(value) == null || oneIn(NESTED_WEIGHT) ? value : editRecord(value);
+        return edited != value ? edited : replacement(field, value);
+    }
+
+    private Object editRecord(Object value) {
+        Record parts = schema.partsOf(value);
+        if (parts == null) {
+            return value;
+        } else if (!isEditable(value)) {
+            return schema.of(value) == null ? editCollected(value, parts) : value;
+        }
+        RecordType type = RecordType.of(parts);
+        @Nullable Object[] values = type.values(parts);
+        int index = chooseField(values);
+        if (index < 0) {
+            return value;
+        }
+        Field field = type.fields().get(index);
+        Object old = values[index];
+        Object edited = edit(field, old);
+        if (old != null && edited != null && isLeaf(old) && oneIn(2)) {
+            return substitute(value, new Substitution(field.name(), old, edited, oneIn(2)));
+        }
+        values[index] = edited;
+        return rebuild(value, type, values);
+    }
+
+    /** In a record of an undeclared type, only lists that this node collected itself can be edited. */
+    private Object editCollected(Object value, Record parts) {
+        RecordType type = RecordType.of(parts);
+        @Nullable Object[] values = type.values(parts);
+        int first = below(Math.max(1, values.length));
+        for (int i = 0; i < values.length; i++) {
+            int index = (first + i) % values.length;
+            Object old = values[index];
+            List<?> elements = old == null ? null : Containers.elements(old);
+            if (old != null && elements != null && material.isCollectedHere(elements)) {
+                values[index] =
+                        Containers.like(old, editList(type.fields().get(index).element(), elements));
+            } else if (old instanceof Record nested && !(old instanceof Message) && schema.of(old) == null) {
+                values[index] = editCollected(old, nested);
+            }
+            if (values[index] != old) {
+                return rebuild(value, type, values);
+            }
+        }
+        return value;
+    }
+
+    private List<Object> editList(Field element, List<?> original) {
+        List<Object> list = new ArrayList<>(original);
+        int size = list.size();
+        // the end of a log or of a list of certificates is the part that is still undecided
+        int at = size == 0 || oneIn(3) ? size - 1 : below(size);
+        Object chosen = size == 0 ? null : list.get(at);
+        if (chosen == null) {
+            Object added = material.sample(element, element.type(), bits());
+            return added == null ? list : new ArrayList<>(List.of(added));
+        } else if (oneIn(2)) {
+            list.set(at, Objects.requireNonNullElse(edit(element, chosen), chosen));
+            return list;
+        }
+        switch (ListEdit.values()[below(ListEdit.values().length)]) {
+            case REMOVE -> list.remove(at);
+            case TRUNCATE -> list.subList(at, size).clear();
+            case REPEAT -> list.add(at, chosen);
+            case OVERWRITE -> list.set(below(size), chosen);
+            case FILL -> Collections.fill(list, chosen);
+            case SWAP -> Collections.swap(list, at, below(size));
+            case INSERT -> list.add(at + below(2), replacement(element, chosen));
+            case REPLACE -> list.set(at, replacement(element, chosen));
+        }
+        return list;
+    }
+
+    /** Another value of the same class: one that was seen, or a neighbouring number. */
+    private Object replacement(Field field, Object value) {
+        if (value instanceof Boolean flag) {
+            return !flag;
+        } else if (value instanceof Enum<?> constant) {
+            Object[] constants = constant.getDeclaringClass().getEnumConstants();
+            return constants[below(constants.length)];
+        } else if (schema.of(value) instanceof Fixed) {
+            return value;
+        }
+        Object seen = Objects.requireNonNullElse(material.sample(field, value.getClass(), bits()), value);
+        if (seen.equals(value) || oneIn(NESTED_WEIGHT)) {
+            int step = oneIn(2) ? 1 : -1;
+            if (value instanceof Long number) {
+                return number + step;
+            } else if (value instanceof Integer number) {
+                return number + step;
+            }
+        }
+        return seen;
+    }
+
+    /**
+     * Replaces a value wherever it occurs in fields of one name, so that a claim and its proof stay consistent.
+     *
+     * @param repeatsOwn whether this node's changed element of a list also overwrites those of other signers
+     */
+    private record Substitution(String name, Object from, Object to, boolean repeatsOwn) {}
+
+    private Object substitute(Object value, Substitution substitution) {
+        List<?> elements = Containers.elements(value);
+        if (elements != null) {
+            return substituteAll(value, elements, substitution);
+        }
+        Record parts = schema.partsOf(value);
+        if (parts == null || !isEditable(value)) {
+            return value;
+        }
+        RecordType type = RecordType.of(parts);
+        @Nullable Object[] values = type.values(parts);
+        boolean isChanged = false;
+        for (int i = 0; i < values.length; i++) {
+            Object old = values[i];
+            if (old != null) {
+                boolean matches =
+                        type.fields().get(i).name().equals(substitution.name()) && old.equals(substitution.from());
+                values[i] = matches ? substitution.to() : substitute(old, substitution);
+                isChanged |= values[i] != old;
+            }
+        }
+        return isChanged ? rebuild(value, type, values) : value;
+    }
+
+    private Object substituteAll(Object container, List<?> elements, Substitution substitution) {
+        List<Object> list = new ArrayList<>(elements);
+        Object own = null;
+        boolean isChanged = false;
+        for (int i = 0; i < list.size(); i++) {
+            Object old = list.get(i);
+            Object changed = old == null ? null : substitute(old, substitution);
+            if (changed != null && changed != old) {
+                list.set(i, changed);
+                isChanged = true;
+                own = schema.of(changed) instanceof Signed && !isForeign(changed) ? changed : own;
+            }
+        }
+        for (int i = 0; own != null && substitution.repeatsOwn() && i < list.size(); i++) {
+            if (list.get(i) != null && isForeign(list.get(i))) {
+                list.set(i, own);
+            }
+        }
+        return isChanged ? Containers.like(container, list) : container;
+    }
+
+    /** The value with other parts, signed if it is this node's; the original if that would be a forgery or is rejected. */
+    private Object rebuild(Object original, RecordType type, @Nullable Object[] values) {
+        Record built = type.create(values);
+        Declaration declaration = schema.of(original);
+        if (built == null) {
+            return original;
+        } else if (declaration instanceof Converted converted) {
+            return converted.fromParts().apply(built);
+        } else if (declaration instanceof Signed signed) {
+            UnaryOperator<Object> sign = signed.sign();
+            if (isForeign(built)) {
+                return sign == null ? original : built;
+            }
+            return sign == null ? built : sign.apply(built);
+        }
+        return built;
+    }
+
+    private boolean isEditable(Object value) {
+        Declaration declaration = schema.of(value);
+        if (declaration instanceof Signed signed) {
+            return signed.sign() != null || !isForeign(value);
+        }
+        return declaration == null ? value instanceof Containers.Entry : !(declaration instanceof Fixed);
+    }
+
+    private boolean isForeign(Object value) {
+        return schema.of(value) instanceof Signed signed && signed.signer().applyAsInt(value) != self;
+    }
+
+    private boolean isLeaf(Object value) {
+        return Containers.elements(value) == null && (schema.partsOf(value) == null || schema.of(value) == null);
+    }
+
+    /** The index of a field, or -1 if none can change. */
+    private int chooseField(@Nullable Object[] values) {
+        int chosen = -1;
+        int total = 0;
+        for (int i = 0; i < values.length; i++) {
+            int weight = weight(values[i]);
+            total += weight;
+            if (weight > 0 && below(total) < weight) {
+                chosen = i;
+            }
+        }
+        return chosen;
+    }
+
+    private int weight(@Nullable Object value) {
+        if (value == null) {
+            return 1;
+        }
+        List<?> elements = Containers.elements(value);
+        if (elements != null) {
+            return elements.isEmpty() ? 1 : NESTED_WEIGHT;
+        }
+        return schema.of(value) instanceof Fixed ? 0 : isLeaf(value) ? 1 : NESTED_WEIGHT;
+    }
+
+    private boolean oneIn(int count) {
+        return below(count) == 0;
+    }
+
+    private int below(int bound) {
+        return (int) Draws.below(bits(), bound);
+    }
+
+    private long bits() {
+        return Mix.mix(key, draws++);
+    }
+}

@@ -1,0 +1,160 @@
+package dev.lockstep.byzantine;
+
+import dev.lockstep.node.ContentHash;
+import dev.lockstep.node.Damaged;
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.Message;
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.protocol.ByzantineBehaviour;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Deviation;
+import dev.lockstep.protocol.Outbox;
+import dev.lockstep.random.Draws;
+import dev.lockstep.random.Mix;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The behaviour {@code structural}: removes, repeats, swaps and splices the parts of outgoing messages, using parts of messages that the
+ * node has sent or received. Every protocol has it with {@link MessageSchema#EMPTY}. To let it change more, return one with a schema from
+ * {@link dev.lockstep.protocol.Protocol#behaviours}.
+ */
+public final class StructuralMutation implements ByzantineBehaviour {
+
+    /** The name in fault plans. */
+    @Internal
+    public static final String NAME = "structural";
+
+    private final BiFunction<NodeContext, Cluster, MessageSchema> schemas;
+
+    private StructuralMutation(BiFunction<NodeContext, Cluster, MessageSchema> schemas) {
+        this.schemas = schemas;
+    }
+
+    /** The behaviour for messages of this schema. */
+    public static StructuralMutation of(MessageSchema schema) {
+        return new StructuralMutation((context, cluster) -> schema);
+    }
+
+    /** The behaviour with a schema for each Byzantine node, for signing that needs the node's key. The context must not be kept. */
+    public static StructuralMutation perNode(BiFunction<NodeContext, Cluster, MessageSchema> schemas) {
+        return new StructuralMutation(schemas);
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public String description() {
+        return "removes, repeats, swaps and splices parts of messages that it has seen";
+    }
+
+    @Override
+    public Deviation begin(NodeContext context, Cluster cluster) {
+        return new Mutating(schemas.apply(context, cluster), cluster.replicas());
+    }
+
+    /**
+     * A node that corrupts everything is no more than a crashed one, and never reaches the states in which its rare messages matter. So
+     * each fault leaves most frequent message types intact. A rare message is sent in several variants, of which a receiver keeps
+     * the first that passes its validation.
+     */
+    private static final class Mutating implements Deviation {
+
+        /** A type is rare if at most one in this many messages has it. */
+        private static final int RARE = 16;
+
+        private static final int MAX_VARIANTS = 8;
+        private static final int FREQUENT_TYPE_ONE_IN = 3;
+        private static final int WHOLE_MESSAGE_ONE_IN = 8;
+
+        private final MessageSchema schema;
+        private final int replicas;
+        private final Material material;
+        private final Map<String, Long> sentByType = new TreeMap<>();
+        private long sent;
+
+        // of the message that is being sent, possibly to several receivers
+        private @Nullable Message current;
+        private int variants;
+        private @Nullable List<Message> sharedMutants;
+        private boolean equivocates;
+
+        Mutating(MessageSchema schema, int replicas) {
+            this.schema = schema;
+            this.replicas = replicas;
+            material = new Material(schema);
+        }
+
+        @Override
+        public boolean onReceive(Outbox outbox, int from, Message message) {
+            if (from != NodeContext.ENVIRONMENT && !(message instanceof Damaged)) {
+                material.received(message, from < replicas);
+            }
+            return true;
+        }
+
+        @Override
+        public void onSend(Outbox outbox, int to, Message message) {
+            if (message != current) {
+                beginMessage(outbox, message);
+            }
+            if (variants == 0) {
+                outbox.send(to, message);
+                return;
+            }
+            List<Message> mutants = sharedMutants;
+            if (mutants == null || equivocates || to >= replicas) {
+                mutants = mutants(outbox, to, message);
+                sharedMutants = mutants;
+            }
+            mutants.forEach(mutant -> outbox.send(to, mutant));
+        }
+
+        private void beginMessage(Outbox outbox, Message message) {
+            current = message;
+            sharedMutants = null;
+            material.sent(message);
+            String type = message.kindName();
+            long ofType = sentByType.merge(type, 1L, Long::sum);
+            if ((ofType - 1) * RARE <= sent++) {
+                variants = 1 + (int) Draws.below(outbox.draw(), MAX_VARIANTS);
+            } else {
+                variants = Draws.below(outbox.agreed(ContentHash.hash(type)), FREQUENT_TYPE_ONE_IN) == 0 ? 1 : 0;
+            }
+            equivocates = variants > 0 && (outbox.draw() & 1) == 0;
+        }
+
+        /** What to send instead of a message. In half of the cases the original follows its mutants. */
+        private List<Message> mutants(Outbox outbox, int to, Message message) {
+            List<Message> mutants = new ArrayList<>();
+            for (int i = 0; i < variants; i++) {
+                long bits = outbox.draw();
+                Message mutant = Draws.below(bits, WHOLE_MESSAGE_ONE_IN) == 0
+                        ? null
+                        : new Mutator(schema, material, outbox.self(), bits).mutate(message);
+                mutant = mutant == null ? wholeMessage(to, message, Mix.mix64(bits)) : mutant;
+                if (mutant != null) {
+                    mutants.add(mutant);
+                }
+            }
+            if (mutants.isEmpty() || (outbox.draw() & 1) == 0) {
+                mutants.add(message);
+            }
+            return mutants;
+        }
+
+        /** A genuine message of this or another node, of a type that the receiver expects. */
+        private @Nullable Message wholeMessage(int to, Message like, long bits) {
+            return to < replicas && (bits & 2) == 0
+                    ? material.messageForReplica(bits)
+                    : material.message(like.getClass(), bits);
+        }
+    }
+}
