@@ -40,3 +40,17 @@ mutants:
       - in: gossip/antientropy/Exchange
         replace: if (mine == null || (!mine.isNewerThan(other) && mine.contentHash() != other.hash())) {
         by: if (mine == null) {
+  - name: version-from-the-clock-alone
+    fault: acknowledges a write whose version is below the stored one, and drops it
+    known: model of Demers et al. 1987, section 1.1
+    edits:
+      - in: gossip/antientropy/ReplicaMap
+        replace: "new Version(Math.max(clockNanos, newestNanos + 1), node)"
+        by: "new Version(clockNanos, node)"
+  - name: append-overwrites
+    fault: all replicas agree on a value that lacks earlier appends
+    known: model of Demers et al. 1987, section 1.1
+    edits:
+      - in: gossip/antientropy/AntiEntropyNode
+        replace: "found == null ? append.value() : found.append(append.value())"
+        by: "append.value()"

@@ -56,3 +56,17 @@ mutants:
       - in: gossip/broadcast/BroadcastNode
         replace: "delivered.put(gossip.id(), gossip);"
         by: "if (delivered.size() >= 4) { delivered.clear(); } delivered.put(gossip.id(), gossip);"
+  - name: acknowledges-without-neighbours
+    fault: a node without neighbours acknowledges a message and drops it
+    known: model of Plumtree, section 3.3
+    edits:
+      - in: gossip/broadcast/BroadcastNode
+        replace: "if (!delivered.containsKey(publish.item())) {"
+        by: "if (overlay.active().size() > 0 && !delivered.containsKey(publish.item())) {"
+  - name: keeps-the-first-neighbour
+    fault: the failure detector skips one slot of the active view
+    known: model of HyParView, section 4.3
+    edits:
+      - in: gossip/broadcast/Overlay
+        replace: "options.patience(); for (int i = 0;"
+        by: "options.patience(); for (int i = 1;"

@@ -60,3 +60,45 @@ mutants:
       - in: gossip/swim/SwimNode
         replace: askAnother(context); } }
         by: "} }"
+  - name: relays-no-ack
+    fault: a helper does not forward the ack of an indirect probe
+    known: model of SWIM §3.1
+    edits:
+      - in: gossip/swim/SwimNode
+        replace: "context.send(ack.prober(), new Ack(ack.prober(), ack.probe(), member.newsFor(ack.prober())));"
+        by: ""
+  - name: ignores-some-acks
+    fault: ignores the ack of every 64th probe
+    known: model of SWIM §3.1
+    edits:
+      - in: gossip/swim/Prober
+        replace: "if (ofProbe == probe && target != NOBODY && !answered) {"
+        by: "if (ofProbe == probe && (probe & 63) != 0 && target != NOBODY && !answered) {"
+  - name: counts-a-witness-twice
+    fault: repeated confirmations of one member shorten a suspicion
+    known: model of Lifeguard, dynamic suspicion
+    edits:
+      - in: gossip/swim/Suspicion
+        replace: "if (by[i] == another) {"
+        by: "if (by[i] < 0) {"
+  - name: leaves-silently
+    fault: a member leaves without announcing it
+    known: model of SWIM §3.2
+    edits:
+      - in: gossip/swim/Member
+        replace: "dissemination.add(Update.of(self, Status.LEFT, incarnation, self));"
+        by: ""
+  - name: syncs-the-dead-as-departed
+    fault: a state sync turns a death into a departure
+    known: model of SWIM §3.2
+    edits:
+      - in: gossip/swim/Member
+        replace: "doubted ? Status.SUSPECT : Update.status(update),"
+        by: "doubted ? Status.LEFT : Update.status(update),"
+  - name: joins-once
+    fault: does not repeat a join request that got no response
+    known: model of SWIM §3.2
+    edits:
+      - in: gossip/swim/SwimNode
+        replace: "context.setTimer(SwimTimer.RECONNECT, options.period());"
+        by: ""

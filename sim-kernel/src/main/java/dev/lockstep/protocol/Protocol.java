@@ -254,6 +254,16 @@ public interface Protocol<O extends Record> {
         return List.of();
     }
 
+    /**
+     * What must hold at all times while no message is lost or late, such as that a failure detector suspects no live node; fresh for
+     * one run. These checks do not run on a lossy network.
+     *
+     * @param oneLinkDown whether the link between one pair of nodes may lose all messages nevertheless
+     */
+    default List<Invariant> accuracy(O options, Cluster cluster, Synchrony synchrony, boolean oneLinkDown) {
+        return List.of();
+    }
+
     /** How long what {@link #convergence} promises may take from the end of the last disturbance on; zero if nothing is promised. */
     default Duration convergenceBound(O options, Cluster cluster, Synchrony synchrony) {
         return Duration.ZERO;

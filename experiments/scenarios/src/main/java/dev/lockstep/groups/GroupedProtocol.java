@@ -149,6 +149,15 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     }
 
     @Override
+    public List<Invariant> accuracy(O options, Cluster cluster, Synchrony synchrony, boolean oneLinkDown) {
+        GroupIds ids = ids(cluster);
+        return together(
+                ids,
+                group -> protocol.accuracy(options, ids.one(group), synchrony, oneLinkDown),
+                GroupObservers.OfInvariant::new);
+    }
+
+    @Override
     public @Nullable Milestones milestones(O options, Cluster cluster) {
         GroupIds ids = ids(cluster);
         return first(

@@ -287,12 +287,21 @@ final class Assembly {
 
     /** When all faults are over and nothing waits any longer because of one; empty if one never ends. */
     Optional<Duration> healed() {
+        return healed(plannedFaults);
+    }
+
+    /** When all faults are over except the last one that cuts a single link; empty if there is no such fault. */
+    Optional<Duration> healedExceptOneLink() {
+        return FaultTimes.withoutLastLinkCut(plannedFaults).flatMap(this::healed);
+    }
+
+    private Optional<Duration> healed(FaultPlan faults) {
         if (isStepped) {
             return Optional.empty();
         }
-        Duration settled = FaultTimes.settled(plannedFaults, network::settling);
+        Duration settled = FaultTimes.settled(faults, network::settling);
         return FaultTimes.healed(
-                        plannedFaults,
+                        faults,
                         cluster,
                         deployment.survivedByzantine(),
                         deployment.recoversByReboot(),

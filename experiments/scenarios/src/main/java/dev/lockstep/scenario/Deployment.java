@@ -224,6 +224,17 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
         return guarantees;
     }
 
+    List<Invariant> accuracy(Synchrony synchrony, boolean oneLinkDown) {
+        return protocol.accuracy(options, cluster, synchrony, oneLinkDown);
+    }
+
+    /** Whether the protocol has checks that only a run with a single broken link exercises. */
+    @Internal
+    public boolean toleratesBrokenLink() {
+        return !accuracy(new Synchrony(Duration.ZERO, Duration.ofNanos(1)), true)
+                .isEmpty();
+    }
+
     List<ByzantineBehaviour> behaviours() {
         return protocol.behaviours();
     }

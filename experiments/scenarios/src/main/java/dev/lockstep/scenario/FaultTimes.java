@@ -5,6 +5,7 @@ import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.measure.Reach;
 import dev.lockstep.protocol.Cluster;
@@ -83,6 +84,26 @@ final class FaultTimes {
         }
         Duration last = lastArrival(ofLinks, ends);
         return last.compareTo(settled) > 0 ? last : settled;
+    }
+
+    /** The plan without the last fault that cuts the link between just two nodes; empty if it has none. */
+    static Optional<FaultPlan> withoutLastLinkCut(FaultPlan plan) {
+        return plan.faults().stream()
+                .filter(FaultTimes::cutsOneLink)
+                .max(Comparator.comparing(Fault::at))
+                .map(cut -> {
+                    List<Fault> others = new ArrayList<>(plan.faults());
+                    others.remove(cut);
+                    return new FaultPlan(others);
+                });
+    }
+
+    private static boolean cutsOneLink(Fault fault) {
+        return fault instanceof LinkFault.OneWay oneWay
+                ? oneWay.from().size() == 1 && oneWay.to().size() == 1
+                : fault instanceof LinkFault.Partition partition
+                        && partition.groups().size() == 2
+                        && partition.targets().size() == 2;
     }
 
     /** When the last message arrives that left as a delay ended, held up by all that were in effect then. */

@@ -51,6 +51,39 @@ final class RunChecks {
         active.forEach(check -> safety.add(check.name()));
         addProgress();
         addLiveness();
+        addAccuracy(false);
+        addAccuracy(true);
+    }
+
+    /** Adds the checks of what must hold whenever no message is lost or late. */
+    private void addAccuracy(boolean oneLinkDown) {
+        Duration hop = settings.synchronousHop();
+        if (hop == null || monitor == null) {
+            return; // the ledger has an entry for all checks that need a synchronous hop
+        }
+        Optional<Duration> since = oneLinkDown ? assembly.healedExceptOneLink() : assembly.healed();
+        Synchrony synchrony = new Synchrony(since.orElse(assembly.scenario().duration()), hop);
+        for (Invariant check : deployment.accuracy(synchrony, oneLinkDown)) {
+            String obstacle;
+            if (since.isPresent()) {
+                obstacle = whyAccuracyDoesNotApply(hop);
+            } else {
+                obstacle = oneLinkDown ? "a single broken link is never the only fault" : assembly.whyNotHealed();
+            }
+            if (obstacle == null) {
+                add(monitor.guard(check), null);
+            } else {
+                skip(check.name(), obstacle);
+            }
+        }
+    }
+
+    private @Nullable String whyAccuracyDoesNotApply(Duration hop) {
+        boolean isTimely = new Environment(assembly.scenario())
+                .synchronousHop()
+                .filter(actual -> actual.compareTo(hop) <= 0)
+                .isPresent();
+        return isTimely ? whyBoundsDoNotApply() : "messages may be lost or take longer than checks.synchronousHop";
     }
 
     /** The invariants that the host must run. */

@@ -3,6 +3,7 @@ package dev.lockstep.explore;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.DiskFate;
@@ -36,6 +37,7 @@ record Trouble(
 
     private static final double HALF = 0.5;
     private static final double SUCCESSIONS = 0.2;
+    private static final double BROKEN_LINK = 0.2;
     private static final double CLOCKS_APART = 0.3;
     /** Where promises rest on clocks. */
     private static final double CLOCKS_APART_IF_TRUSTED = 0.7;
@@ -83,6 +85,7 @@ record Trouble(
         faults.addAll(new LiarDraw(draw, deployment).always(from));
         faults.addAll(bursts.faults());
         faults.addAll(goneForGood(draw, cluster, healAt));
+        faults.addAll(brokenLink(draw, deployment, from, healAt));
         return new Trouble(new FaultPlan(faults), random, bursts.actions(), administration);
     }
 
@@ -115,9 +118,28 @@ record Trouble(
         int first = (int) draw.below("first gone", replicas);
         for (int i = 0; i < gone; i++) {
             NodeTarget node = NodeTarget.node((first + i) % replicas);
-            crashes.add(new NodeFault.Crash(node, healAt.plusMillis(1), null, DiskFate.KEEP));
+            Duration at = healAt.plusMillis(1);
+            crashes.add(
+                    deployment.protocol().stopsGracefully() && draw.happens("leaves " + i, HALF)
+                            ? new NodeFault.Stop(node, at, null, healAt)
+                            : new NodeFault.Crash(node, at, null, DiskFate.KEEP));
         }
         return crashes;
+    }
+
+    /** One link that breaks when all other faults have healed, for as long as those lasted. */
+    private static List<Fault> brokenLink(KeyedDraw draw, Deployment<?> deployment, Duration from, Duration healAt) {
+        int replicas = deployment.cluster().replicas();
+        if (replicas < 2 || !deployment.toleratesBrokenLink() || !draw.happens("broken link", BROKEN_LINK)) {
+            return List.of();
+        }
+        int sender = (int) draw.below("link from", replicas);
+        int receiver = (sender + 1 + (int) draw.below("link to", replicas - 1)) % replicas;
+        return List.of(new LinkFault.OneWay(
+                healAt.plusMillis(1),
+                healAt.minus(from),
+                List.of(NodeTarget.node(sender)),
+                List.of(NodeTarget.node(receiver))));
     }
 
     private static @Nullable RandomAdministration administration(

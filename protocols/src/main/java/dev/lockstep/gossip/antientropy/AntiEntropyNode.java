@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class AntiEntropyNode implements Node {
 
     /** Newer ones of the beginning; the others have time 0. */
-    private static final Version SEEDED_NEWER = new Version(1, 0);
+    static final Version SEEDED_NEWER = new Version(1, 0);
 
     private static final Version SEEDED = new Version(0, 0);
 
@@ -100,6 +100,7 @@ final class AntiEntropyNode implements Node {
             context.emit(new AntiEntropyEvent.CertificatesForgotten(expired.forgotten()));
         }
         if (expired.asleep() + expired.forgotten() > 0) {
+            context.emit(new CertificatesExpired(context.clockNanos()));
             context.emit(new AntiEntropyEvent.DigestChanged(map.tree().root()));
         }
     }

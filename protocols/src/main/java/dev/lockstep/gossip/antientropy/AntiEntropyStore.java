@@ -15,6 +15,7 @@ import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -58,16 +59,21 @@ abstract class AntiEntropyStore implements Protocol<AntiEntropyOptions> {
 
     @Override
     public List<Invariant> invariants(AntiEntropyOptions options, Cluster cluster) {
-        return List.of(new VersionsAdvance(cluster, options.certificates().areForEver()));
+        Certificates certificates = options.certificates();
+        List<Invariant> checks = new ArrayList<>(
+                List.of(new VersionsAdvance(cluster, certificates.areForEver()), new RightValues(options, cluster)));
+        if (!certificates.areForEver()) {
+            checks.add(new DeletionsHold(certificates, cluster));
+        }
+        return checks;
     }
 
     @Override
     public List<Invariant> convergence(AntiEntropyOptions options, Cluster cluster, Synchrony synchrony) {
-        return List.of(new ConvergesWithin(
-                "replicas-become-equal",
-                new EqualReplicas(cluster),
-                synchrony,
-                convergenceBound(options, cluster, synchrony)));
+        Duration bound = convergenceBound(options, cluster, synchrony);
+        return List.of(
+                new ConvergesWithin("replicas-become-equal", new EqualReplicas(cluster), synchrony, bound),
+                new ConvergesWithin("newest-write-wins", new NewestValues(cluster), synchrony, bound));
     }
 
     @Override

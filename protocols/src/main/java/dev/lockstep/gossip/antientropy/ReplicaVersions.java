@@ -35,6 +35,12 @@ final class ReplicaVersions {
         return previous;
     }
 
+    @Nullable
+    Version get(int replica, String key) {
+        @Nullable Version[] versions = byKey.get(key);
+        return versions == null ? null : versions[replica];
+    }
+
     /** Removes all versions of a node; a client has none. */
     void clear(int node) {
         if (node < replicas) {

@@ -48,6 +48,11 @@ final class ActiveViews {
         return neighbours[node].intersects(up);
     }
 
+    /** Whether a node has a neighbour that is down. */
+    boolean hasDeadNeighbour(int node) {
+        return neighbours[node].stream().anyMatch(neighbour -> !up.get(neighbour));
+    }
+
     /** Whether a node has another one for a neighbour that does not take it for one, both being up. */
     boolean isOneSided(int node, int neighbour) {
         return up.get(node) && up.get(neighbour) && neighbours[node].get(neighbour) && !neighbours[neighbour].get(node);

@@ -2,6 +2,7 @@ package dev.lockstep.gossip.broadcast;
 
 import dev.lockstep.check.Invariant;
 import dev.lockstep.gossip.ConvergesWithin;
+import dev.lockstep.gossip.DeliversWhatWasPublished;
 import dev.lockstep.gossip.NoDuplicateDelivery;
 import dev.lockstep.gossip.PublishingClient;
 import dev.lockstep.gossip.RequestMilestones;
@@ -98,7 +99,7 @@ public final class BroadcastProtocol implements Protocol<BroadcastOptions> {
 
     @Override
     public List<Invariant> invariants(BroadcastOptions options, Cluster cluster) {
-        return List.of(new NoDuplicateDelivery());
+        return List.of(new NoDuplicateDelivery(), new DeliversWhatWasPublished());
     }
 
     @Override
@@ -114,6 +115,8 @@ public final class BroadcastProtocol implements Protocol<BroadcastOptions> {
         } else {
             promises.add(Invariant.notApplicable("reaches-neighbours", "dissemination by rumor may miss nodes"));
         }
+        promises.add(new ConvergesWithin(
+                "no-dead-neighbours", new LiveNeighbours(cluster), synchrony, RepairBound.ofNeighbours(options)));
         return promises;
     }
 

@@ -2,6 +2,7 @@ package dev.lockstep.gossip.rumor;
 
 import dev.lockstep.check.Invariant;
 import dev.lockstep.gossip.ConvergesWithin;
+import dev.lockstep.gossip.DeliversWhatWasPublished;
 import dev.lockstep.gossip.EverybodyHears;
 import dev.lockstep.gossip.NoDuplicateDelivery;
 import dev.lockstep.gossip.PublishingClient;
@@ -95,7 +96,11 @@ public final class RumorProtocol implements Protocol<RumorOptions> {
 
     @Override
     public List<Invariant> invariants(RumorOptions options, Cluster cluster) {
-        return List.of(new NoDuplicateDelivery());
+        DeliversWhatWasPublished published = new DeliversWhatWasPublished();
+        for (int i = 0; i < options.seeding().rumors(); i++) {
+            published.seed(Rumor.seeded(i, options.seeding().sizeBytes()).id());
+        }
+        return List.of(new NoDuplicateDelivery(), published);
     }
 
     /** A rumor that nobody drops gets everywhere; any other one comes to an end, wherever it got. */

@@ -243,6 +243,9 @@ final class Member {
 
     private void change(
             NodeContext context, int member, Status status, int newIncarnation, int from, boolean isOwnFinding) {
+        if (isOwnFinding && status == Status.DEAD) {
+            context.emit(new MemberEvent.DeclaredDead(member, newIncarnation, context.monotonicNanos()));
+        }
         Status before = view.status(member);
         if (before == Status.SUSPECT) {
             suspicions.end(member);
@@ -257,6 +260,7 @@ final class Member {
                     options.suspicionNanos(view.present()),
                     options.lifeguard(),
                     view.present()));
+            context.emit(new MemberEvent.Suspected(member, newIncarnation, view.present(), context.monotonicNanos()));
         }
         if (status == Status.DEAD && !options.gossip().interval().isZero()) {
             diedNanos.put(member, context.monotonicNanos());

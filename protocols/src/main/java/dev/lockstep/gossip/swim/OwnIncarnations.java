@@ -4,17 +4,23 @@ import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
+import java.util.Arrays;
 
-/** Nobody believes in an incarnation that the member itself has not taken (§4.2). */
+/** No view contains an incarnation that the member has not used (§4.2), or a departure that it has not announced. */
 final class OwnIncarnations implements Invariant {
 
     /** The highest incarnation that each member has taken, in all its lives. */
     private final int[] taken;
 
+    /** The highest incarnation in which each member has announced that it leaves; -1 if it never has. */
+    private final int[] left;
+
     private long updates;
 
     OwnIncarnations(Cluster cluster) {
         taken = new int[cluster.replicas()];
+        left = new int[cluster.replicas()];
+        Arrays.fill(left, -1);
     }
 
     @Override
@@ -33,6 +39,8 @@ final class OwnIncarnations implements Invariant {
             taken[node] = Math.max(taken[node], refuted.incarnation());
         } else if (event instanceof SwimEvent.Joining joining) {
             taken[node] = Math.max(taken[node], joining.incarnation());
+        } else if (event instanceof MemberEvent.Leaving leaving) {
+            left[node] = Math.max(left[node], leaving.incarnation());
         } else if (event instanceof SwimEvent.BeliefChanged changed) {
             updates++;
             if (changed.incarnation() > taken[changed.member()]) {
@@ -41,6 +49,13 @@ final class OwnIncarnations implements Invariant {
                         .rule("unknown-incarnation")
                         .nodes(node, changed.member())
                         .term(changed.incarnation(), taken[changed.member()]);
+            }
+            if (changed.now() == Status.LEFT && changed.incarnation() > left[changed.member()]) {
+                throw violation("node " + node + " has recorded that member " + changed.member()
+                                + " left in incarnation " + changed.incarnation() + ", which it never announced")
+                        .rule("unannounced-departure")
+                        .nodes(node, changed.member())
+                        .term(changed.incarnation());
             }
         }
     }

@@ -8,25 +8,20 @@ import dev.lockstep.protocol.Cluster;
 import java.util.Arrays;
 
 /**
- * Who takes a member for dead or gone takes it back only when it comes alive in a higher incarnation (§4.2): old news and
- * suspicions that are still on their way do not bring it back.
+ * A view changes only in the order of precedence of §4.2: to a higher incarnation, or within one from alive to suspect to dead to
+ * departed. A member that is dead or departed returns only as alive, so no stale update or suspicion resurrects it.
  */
 final class Precedence implements Invariant {
+    private static final int[] UNCHANGED = {};
 
-    private static final int PRESENT = -1;
-    private static final int[] NEVER_ABSENT = {};
-
-    /**
-     * By member and then node, the incarnation in which the node takes the member for dead or gone. A member gets its row when
-     * the first node does, and the news then reaches all others.
-     */
-    private final int[][] absent;
+    /** By member and then node, the incarnation of the last change. A member gets its row when it leaves incarnation 0. */
+    private final int[][] incarnations;
 
     private long updates;
 
     Precedence(Cluster cluster) {
-        absent = new int[cluster.replicas()][];
-        Arrays.fill(absent, NEVER_ABSENT);
+        incarnations = new int[cluster.replicas()][];
+        Arrays.fill(incarnations, UNCHANGED);
     }
 
     @Override
@@ -41,17 +36,16 @@ final class Precedence implements Invariant {
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        if (event instanceof NodeLifecycle.Crashed && node >= 0 && node < absent.length) {
-            for (int[] row : absent) {
+        if (event instanceof NodeLifecycle.Crashed && node >= 0 && node < incarnations.length) {
+            for (int[] row : incarnations) {
                 if (row.length > 0) {
-                    row[node] = PRESENT;
+                    row[node] = 0;
                 }
             }
         } else if (event instanceof SwimEvent.BeliefChanged changed) {
             updates++;
-            boolean isPresent = changed.now().isPresent();
-            int before = replace(changed.member(), node, isPresent ? PRESENT : changed.incarnation());
-            if (isPresent && before != PRESENT && (changed.now() != Status.ALIVE || changed.incarnation() <= before)) {
+            int before = replace(changed.member(), node, changed.incarnation());
+            if (!takesPrecedence(changed, before)) {
                 throw violation("node " + node + " marks member " + changed.member() + " as " + changed.now()
                                 + " in incarnation " + changed.incarnation() + ", overriding " + changed.before()
                                 + " in incarnation " + before)
@@ -62,16 +56,23 @@ final class Precedence implements Invariant {
         }
     }
 
+    private static boolean takesPrecedence(SwimEvent.BeliefChanged changed, int before) {
+        return switch (changed.now()) {
+            case ALIVE -> changed.incarnation() > before;
+            case SUSPECT, DEAD -> changed.before().isPresent() && changed.incarnation() >= before;
+            case LEFT -> changed.incarnation() >= before;
+        };
+    }
+
     private int replace(int member, int node, int incarnation) {
-        if (absent[member].length == 0) {
-            if (incarnation == PRESENT) {
-                return PRESENT;
+        if (incarnations[member].length == 0) {
+            if (incarnation == 0) {
+                return 0;
             }
-            absent[member] = new int[absent.length];
-            Arrays.fill(absent[member], PRESENT);
+            incarnations[member] = new int[incarnations.length];
         }
-        int before = absent[member][node];
-        absent[member][node] = incarnation;
+        int before = incarnations[member][node];
+        incarnations[member][node] = incarnation;
         return before;
     }
 }

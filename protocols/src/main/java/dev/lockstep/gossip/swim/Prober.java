@@ -44,6 +44,11 @@ final class Prober {
         this.order = new ProbeOrder(ids);
     }
 
+    /** The probability that a member with an accurate view of this many members finds no helper. */
+    static double probabilityOfNoHelper(SwimOptions options, int ids, int members) {
+        return StrictMath.pow(1 - Math.max(0, members - 2) / (double) ids, (double) options.helpers(ids) * TRIES);
+    }
+
     TcpExchange fallback() {
         return fallback;
     }

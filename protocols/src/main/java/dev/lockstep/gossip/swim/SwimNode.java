@@ -209,6 +209,7 @@ final class SwimNode implements Node {
         if (state == State.MEMBER) {
             state = State.LEAVING;
             member.leave();
+            context.emit(new MemberEvent.Leaving(member.incarnation()));
         } else if (state != State.LEAVING) {
             context.emit(new Shutdown.Ready());
         }
@@ -223,6 +224,7 @@ final class SwimNode implements Node {
                 contact = join.contact();
                 member.join();
                 context.emit(new SwimEvent.Joining(member.incarnation()));
+                context.emit(new MemberEvent.Contacting(contact));
             }
             if (state == State.JOINING) {
                 askToJoin(context);
@@ -232,6 +234,7 @@ final class SwimNode implements Node {
         } else if (state == State.MEMBER) {
             state = State.LEAVING;
             member.leave();
+            context.emit(new MemberEvent.Leaving(member.incarnation()));
         } else if (state == State.OUTSIDE) {
             finish(context);
         }

@@ -272,6 +272,11 @@ public record SwimOptions(
         return Math.max(0, Math.min(k, members - NEITHER_SIDE));
     }
 
+    /** An upper bound on the true time that a probe takes: in the worst local health, on a clock that runs at half speed. */
+    long longestProbeNanos() {
+        return 2 * period.toNanos() * lifeguard.longestStretch();
+    }
+
     /** How long a member is suspected at least, in nanoseconds. */
     long suspicionNanos(int members) {
         return (long) (suspicionMultiplier * Math.max(1, StrictMath.log10(Math.max(1, members))) * period.toNanos());

@@ -2,6 +2,7 @@ package dev.lockstep.gossip.swim;
 
 import dev.lockstep.check.Invariant;
 import dev.lockstep.gossip.ConvergesWithin;
+import dev.lockstep.gossip.DeliversWhatWasPublished;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.AdministrativeAction;
@@ -99,7 +100,17 @@ public final class SwimProtocol implements Protocol<SwimOptions> {
 
     @Override
     public List<Invariant> invariants(SwimOptions options, Cluster cluster) {
-        return List.of(new FoundedDeaths(cluster), new OwnIncarnations(cluster), new Precedence(cluster));
+        List<Invariant> checks = new ArrayList<>(List.of(
+                new FoundedDeaths(cluster),
+                new OwnIncarnations(cluster),
+                new Precedence(cluster),
+                options.suspicion()
+                        ? new SuspicionTimeout(options, cluster)
+                        : Invariant.notApplicable(SuspicionTimeout.NAME, "options.suspicion is false")));
+        if (options.extensions().userEvents().enabled()) {
+            checks.add(new DeliversWhatWasPublished());
+        }
+        return checks;
     }
 
     @Override
@@ -114,7 +125,21 @@ public final class SwimProtocol implements Protocol<SwimOptions> {
         if (options.extensions().userEvents().enabled()) {
             checks.add(new UserEventsSpread(options, cluster, synchrony));
         }
+        Duration bound = convergenceBound(options, cluster, synchrony);
+        checks.add(new ConvergesWithin("joins-complete", new CompletedJoins(), synchrony, bound));
+        // the last wrong view may have started a suspicion
+        int replicas = cluster.replicas();
+        long suspicionNanos =
+                (long) (options.suspicionNanos(replicas) * options.lifeguard().factor(replicas));
+        checks.add(new ConvergesWithin(
+                "suspicions-end", new NoSuspects(cluster), synchrony, bound.plusNanos(suspicionNanos)));
         return checks;
+    }
+
+    @Override
+    public List<Invariant> accuracy(SwimOptions options, Cluster cluster, Synchrony synchrony, boolean oneLinkDown) {
+        Invariant probes = new AccurateProbes(options, cluster, synchrony, oneLinkDown);
+        return oneLinkDown ? List.of(probes) : List.of(probes, new DeparturesAreSeen(options, cluster, synchrony));
     }
 
     @Override

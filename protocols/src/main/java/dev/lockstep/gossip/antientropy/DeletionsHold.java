@@ -1,0 +1,79 @@
+package dev.lockstep.gossip.antientropy;
+
+import dev.lockstep.check.Examined;
+import dev.lockstep.check.Invariant;
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.Cluster;
+import java.time.Duration;
+import java.util.Arrays;
+
+/**
+ * Where death certificates expire, a replica goes back to an older version of a key only after its certificate of that key has
+ * expired: at a retention site, after the dormant phase, too. {@link VersionsAdvance} covers certificates that never expire.
+ */
+final class DeletionsHold implements Invariant {
+    private final Certificates rule;
+    private final ReplicaVersions versions;
+    private final ReplicaVersions deletions;
+
+    /** By replica, the latest time of its clock at which it retired certificates. */
+    private final long[] expiredNanos;
+
+    private long updates;
+
+    DeletionsHold(Certificates rule, Cluster cluster) {
+        this.rule = rule;
+        this.versions = new ReplicaVersions(cluster);
+        this.deletions = new ReplicaVersions(cluster);
+        this.expiredNanos = new long[cluster.replicas()];
+        Arrays.fill(expiredNanos, Long.MIN_VALUE);
+    }
+
+    @Override
+    public String name() {
+        return "deletions-hold";
+    }
+
+    @Override
+    public Examined examined() {
+        return Examined.of(updates, "updates");
+    }
+
+    @Override
+    public void observe(long timeNanos, int node, ProtocolEvent event) {
+        if (event instanceof AntiEntropyEvent.Stored stored) {
+            updates++;
+            store(node, stored);
+        } else if (event instanceof CertificatesExpired expired) {
+            expiredNanos[node] = Math.max(expiredNanos[node], expired.clockNanos());
+        } else if (event instanceof NodeLifecycle.Crashed && node < expiredNanos.length) {
+            versions.clear(node);
+            deletions.clear(node);
+            expiredNanos[node] = Long.MIN_VALUE;
+        }
+    }
+
+    private void store(int node, AntiEntropyEvent.Stored stored) {
+        String key = stored.key();
+        Version before = versions.put(node, key, stored.version());
+        boolean wasDeleted = deletions.put(node, key, stored.isCertificate() ? stored.version() : null) != null;
+        if (before == null || before.compareTo(stored.version()) <= 0) {
+            return;
+        }
+        if (!wasDeleted || !mayHaveExpired(node, new Entry(key, before, null))) {
+            throw violation("node " + node + " replaced " + (wasDeleted ? "the unexpired death certificate " : "")
+                            + before + " of key " + key + " by the older " + stored.version())
+                    .rule(wasDeleted ? "resurrected" : "older-version")
+                    .nodes(node)
+                    .key(key);
+        }
+    }
+
+    private boolean mayHaveExpired(int node, Entry certificate) {
+        Duration life = rule.isRetentionSite(certificate, node, expiredNanos.length)
+                ? rule.lifetime().plus(rule.dormantLifetime())
+                : rule.lifetime();
+        return certificate.version().timeNanos() + life.toNanos() <= expiredNanos[node];
+    }
+}

@@ -1,0 +1,194 @@
+package dev.lockstep.gossip.antientropy;
+
+import dev.lockstep.check.Examined;
+import dev.lockstep.check.Invariant;
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.LookupOnly;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.Outcome;
+import dev.lockstep.protocol.Value;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replicas store the writes that they acknowledge, and respond with the value that a client wrote in the version that they hold. The
+ * values come from the clients' operations, so this also finds a wrong or lost value on which all replicas agree.
+ */
+@LookupOnly("operations are found by id, and writes by key")
+final class RightValues implements Invariant {
+    /** Bounds the memory per key. A response from a replica that lags by more writes is not checked. */
+    private static final int REMEMBERED_WRITES = 8;
+
+    private final boolean isSeeded;
+
+    /** The version of each value on each replica; null if the key is absent or deleted. */
+    private final ReplicaVersions versions;
+
+    private final Map<String, Deque<Write>> writes = new HashMap<>();
+    private final Map<Long, Request> requests = new HashMap<>();
+
+    /** By replica, the request that it executed last. */
+    private final @Nullable Request[] executing;
+
+    /** By replica, the time of the highest version that it has written. */
+    private final long[] latestWriteNanos;
+
+    private long responses;
+
+    /** A value that a client wrote; null if it is unknown. */
+    private record Write(Version version, @Nullable Value value) {}
+
+    /** An operation in flight. A retry or a duplicate executes it again, so it may have several correct outcomes. */
+    private static final class Request {
+        final KeyValueOperation operation;
+        final List<Outcome> outcomes = new ArrayList<>(1);
+        boolean isUnknown;
+        int replica = -1;
+
+        /** What its last execution must store, unless that is a deletion or unknown. */
+        @Nullable
+        Value update;
+
+        /** Whether its last execution must write, and has not done so yet. */
+        boolean owesWrite;
+
+        Request(KeyValueOperation operation) {
+            this.operation = operation;
+        }
+    }
+
+    RightValues(AntiEntropyOptions options, Cluster cluster) {
+        isSeeded = options.seeding().keys() > 0;
+        versions = new ReplicaVersions(cluster);
+        executing = new Request[cluster.replicas()];
+        latestWriteNanos = new long[cluster.replicas()];
+    }
+
+    @Override
+    public String name() {
+        return "right-values";
+    }
+
+    @Override
+    public Examined examined() {
+        return Examined.of(responses, "responses");
+    }
+
+    @Override
+    public void observe(long timeNanos, int node, ProtocolEvent event) {
+        if (event instanceof AntiEntropyEvent.Stored stored) {
+            versions.put(node, stored.key(), stored.isCertificate() ? null : stored.version());
+            if (stored.isWrite()) {
+                write(node, stored);
+            }
+        } else if (event instanceof AntiEntropyEvent.Asked asked) {
+            Request request = requests.get(asked.operationId());
+            executing[node] = request;
+            if (request != null) {
+                execute(node, request);
+            }
+        } else if (event instanceof ClientEvent.Invoked invoked) {
+            if (invoked.operation() instanceof KeyValueOperation operation) {
+                requests.put(invoked.operationId(), new Request(operation));
+            }
+        } else if (event instanceof ClientEvent completed) {
+            Request request = requests.remove(completed.operationId());
+            if (request != null && completed instanceof ClientEvent.Succeeded succeeded) {
+                check(request, succeeded);
+            }
+        } else if (event instanceof NodeLifecycle.Crashed) {
+            versions.clear(node);
+        }
+    }
+
+    /** Works out what the replica must respond and store. */
+    private void execute(int replica, Request request) {
+        KeyValueOperation operation = request.operation;
+        Version version = versions.get(replica, operation.key());
+        Value found = version == null ? null : valueOf(operation.key(), version);
+        boolean isKnown = version == null ? !(isSeeded && operation.key().startsWith("seed")) : found != null;
+        Outcome outcome = Outcome.DONE;
+        request.update = null;
+        if (operation instanceof KeyValueOperation.Put put) {
+            request.update = put.value();
+        } else if (operation instanceof KeyValueOperation.Append append && isKnown) {
+            request.update = found == null ? append.value() : found.append(append.value());
+        } else if (operation instanceof KeyValueOperation.CompareAndSet set) {
+            outcome = new Outcome(Objects.equals(found, set.expected()), found);
+            request.update = isKnown && Objects.equals(found, set.expected()) ? set.update() : null;
+            request.isUnknown |= !isKnown;
+        } else if (operation instanceof KeyValueOperation.Get) {
+            outcome = new Outcome(true, found);
+            request.isUnknown |= !isKnown;
+        }
+        request.replica = replica;
+        request.owesWrite =
+                request.update != null || (operation instanceof KeyValueOperation.Delete && version != null);
+        request.outcomes.add(outcome);
+    }
+
+    private void write(int replica, AntiEntropyEvent.Stored stored) {
+        Request request = executing[replica];
+        Value value = null;
+        if (request != null && request.replica == replica) {
+            value = request.update;
+            boolean isDelete = request.operation instanceof KeyValueOperation.Delete;
+            request.owesWrite &= !stored.key().equals(request.operation.key()) || stored.isCertificate() != isDelete;
+        }
+        // after a restart, a clock that has gone back can repeat a version, which then does not identify a value
+        boolean isUnique = stored.version().timeNanos() > latestWriteNanos[replica];
+        latestWriteNanos[replica] =
+                Math.max(latestWriteNanos[replica], stored.version().timeNanos());
+        Deque<Write> recent = writes.computeIfAbsent(stored.key(), key -> new ArrayDeque<>(1));
+        recent.addFirst(new Write(stored.version(), isUnique ? value : null));
+        if (recent.size() > REMEMBERED_WRITES) {
+            recent.removeLast();
+        }
+    }
+
+    private @Nullable Value valueOf(String key, Version version) {
+        Deque<Write> recent = writes.get(key);
+        if (recent != null) {
+            for (Write write : recent) {
+                if (write.version.equals(version)) {
+                    return write.value;
+                }
+            }
+        }
+        return null;
+    }
+
+    private void check(Request request, ClientEvent.Succeeded response) {
+        KeyValueOperation operation = request.operation;
+        // a second execution may still be in progress
+        if (request.owesWrite && request.outcomes.size() == 1) {
+            throw violation("node " + request.replica + " acknowledged the " + operation.kind() + " of key "
+                            + operation.key() + " without storing it")
+                    .rule("lost-write")
+                    .nodes(request.replica)
+                    .operation(response.operationId())
+                    .key(operation.key());
+        }
+        if (request.isUnknown) {
+            return;
+        }
+        responses++;
+        if (!request.outcomes.contains(response.outcome())) {
+            throw violation("the " + operation.kind() + " of key " + operation.key() + " returned " + response.outcome()
+                            + ", but the writes that node " + request.replica + " holds give " + request.outcomes)
+                    .rule("wrong-response")
+                    .nodes(request.replica)
+                    .operation(response.operationId())
+                    .key(operation.key());
+        }
+    }
+}

@@ -1,0 +1,49 @@
+package dev.lockstep.gossip.broadcast;
+
+import dev.lockstep.gossip.Agreement;
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.Cluster;
+import java.util.BitSet;
+
+/** Whether no active view contains a node that is down. Crashes and starts disturb that. */
+final class LiveNeighbours implements Agreement {
+    private final ActiveViews views;
+    private final BitSet stale = new BitSet();
+
+    /** The nodes to examine again, which is put off until the result is needed. */
+    private final BitSet changed = new BitSet();
+
+    LiveNeighbours(Cluster cluster) {
+        views = new ActiveViews(cluster);
+    }
+
+    @Override
+    public boolean observe(int node, ProtocolEvent event) {
+        if (!views.follow(node, event)) {
+            return false;
+        }
+        boolean isLifecycle = event instanceof NodeLifecycle;
+        changed.set(isLifecycle ? 0 : node, isLifecycle ? views.size() : node + 1);
+        return isLifecycle;
+    }
+
+    @Override
+    public boolean holds() {
+        for (int node = changed.nextSetBit(0); node >= 0; node = changed.nextSetBit(node + 1)) {
+            stale.set(node, views.hasDeadNeighbour(node));
+        }
+        changed.clear();
+        return stale.isEmpty();
+    }
+
+    @Override
+    public BitSet dissenters() {
+        return (BitSet) stale.clone();
+    }
+
+    @Override
+    public String problem() {
+        return "nodes " + stale + " still have neighbours that are down";
+    }
+}

@@ -1,0 +1,109 @@
+package dev.lockstep.gossip.swim;
+
+import dev.lockstep.check.Examined;
+import dev.lockstep.check.Invariant;
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Synchrony;
+import java.time.Duration;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * While no message is lost or late, no probe of a live member fails, so no new suspicion of one arises. If one link is down, the same
+ * holds through indirect probes (§3.1), provided that the views from which helpers are chosen are accurate.
+ */
+final class AccurateProbes implements Invariant {
+    private static final double NANOS_PER_SECOND = 1e9;
+    private static final double FALSE_ALARM_PROBABILITY = 1e-9;
+    private static final long NEVER = Long.MAX_VALUE;
+
+    /** To the helper, to the target, and back. */
+    private static final int INDIRECT_HOPS = 4;
+
+    private final SwimOptions options;
+    private final Synchrony synchrony;
+    private final long probeNanos;
+
+    /** The backlog that faults leave may delay responses, but not for as long as a suspicion lasts. */
+    private final long timelyFromNanos;
+
+    /** By replica, when it became a member; {@link #NEVER} while it is none. */
+    private final long[] joinedNanos;
+
+    /** Null unless a link is down. */
+    private final @Nullable RightViews views;
+
+    private long viewsAccurateFromNanos;
+    private long nowNanos;
+
+    AccurateProbes(SwimOptions options, Cluster cluster, Synchrony synchrony, boolean oneLinkDown) {
+        this.options = options;
+        this.synchrony = synchrony;
+        this.probeNanos = options.longestProbeNanos();
+        this.timelyFromNanos = synchrony.since().toNanos() + options.suspicionNanos(cluster.replicas());
+        this.joinedNanos = new long[cluster.replicas()];
+        this.views = oneLinkDown ? new RightViews(options, cluster) : null;
+        Arrays.fill(joinedNanos, NEVER);
+    }
+
+    @Override
+    public String name() {
+        return views == null ? "accurate-probes" : "indirect-probes";
+    }
+
+    @Override
+    public Examined examined() {
+        if (views != null && !hasHelpers(views)) {
+            return Examined.nothing("too few members or too short a period to guarantee an indirect probe");
+        }
+        long checkedNanos = nowNanos - Math.max(timelyFromNanos, viewsAccurateFromNanos) - probeNanos;
+        return Examined.of(Math.max(0, checkedNanos / options.period().toNanos()), "synchronous periods");
+    }
+
+    @Override
+    public void observe(long timeNanos, int node, ProtocolEvent event) {
+        nowNanos = timeNanos;
+        if (views != null) {
+            boolean wereAccurate = views.holds();
+            if (views.observe(node, event) || !wereAccurate) {
+                viewsAccurateFromNanos = timeNanos;
+            }
+        }
+        if (event instanceof SwimEvent.ProbeFailed failed) {
+            check(node, failed.target());
+        } else if (event instanceof SwimEvent.Joined) {
+            joinedNanos[node] = timeNanos;
+        } else if ((event instanceof SwimEvent.Departed || event instanceof NodeLifecycle.Crashed)
+                && node < joinedNanos.length) {
+            joinedNanos[node] = NEVER;
+        }
+    }
+
+    @Override
+    public void finish(long endNanos) {
+        nowNanos = endNanos;
+        if (views != null && !views.holds()) {
+            viewsAccurateFromNanos = endNanos;
+        }
+    }
+
+    private void check(int prober, int target) {
+        long owedFromNanos = Math.max(joinedNanos[target], Math.max(timelyFromNanos, viewsAccurateFromNanos));
+        if (nowNanos - probeNanos > owedFromNanos && (views == null || hasHelpers(views))) {
+            throw violation("node " + prober + " failed to probe member " + target + ", although that is up and "
+                            + (views == null ? "no message has been lost or late" : "at most one link has been down")
+                            + " since " + synchrony.since().toNanos() / NANOS_PER_SECOND + " s")
+                    .rule("live-member-suspected")
+                    .nodes(prober, target);
+        }
+    }
+
+    private boolean hasHelpers(RightViews accurate) {
+        Duration left = options.period().minus(options.pingTimeout());
+        return left.compareTo(synchrony.hop().multipliedBy(INDIRECT_HOPS)) >= 0
+                && Prober.probabilityOfNoHelper(options, joinedNanos.length, accurate.members())
+                        < FALSE_ALARM_PROBABILITY;
+    }
+}

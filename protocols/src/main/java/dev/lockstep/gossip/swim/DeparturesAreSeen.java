@@ -1,0 +1,99 @@
+package dev.lockstep.gossip.swim;
+
+import dev.lockstep.check.Examined;
+import dev.lockstep.check.Invariant;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Synchrony;
+
+/**
+ * A member that leaves a group with accurate views, while no message is lost and no other member comes or goes, is recorded as
+ * departed. That is certain only for the first member that it notifies: dissemination may miss others, which then find it dead.
+ */
+final class DeparturesAreSeen implements Invariant {
+    private static final int NOBODY = -1;
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final SwimOptions options;
+    private final long sinceNanos;
+    private final RightViews views;
+
+    /** The highest incarnation of each member. After a restart it may announce a lower one, which the others rightly ignore. */
+    private final int[] incarnations;
+
+    private long lastChangeNanos;
+
+    /** The member whose announcement no other has recorded yet. */
+    private int leaver = NOBODY;
+
+    private long dueNanos = NEVER;
+    private long departures;
+
+    DeparturesAreSeen(SwimOptions options, Cluster cluster, Synchrony synchrony) {
+        this.options = options;
+        this.sinceNanos = synchrony.since().toNanos();
+        this.views = new RightViews(options, cluster);
+        this.incarnations = new int[cluster.replicas()];
+    }
+
+    @Override
+    public String name() {
+        return "departures-are-seen";
+    }
+
+    @Override
+    public Examined examined() {
+        return Examined.of(departures, "undisturbed departures");
+    }
+
+    @Override
+    public void observe(long timeNanos, int node, ProtocolEvent event) {
+        finish(timeNanos);
+        if (views.observe(node, event)) {
+            lastChangeNanos = timeNanos;
+            if (node == leaver && event instanceof SwimEvent.Departed) {
+                dueNanos = timeNanos + options.longestProbeNanos();
+            } else if (node != leaver || dueNanos == NEVER || event instanceof SwimEvent.Joined) {
+                await(NOBODY);
+            }
+        }
+        if (event instanceof SwimEvent.BeliefChanged changed) {
+            if (changed.member() == leaver && changed.now() == Status.LEFT) {
+                departures++;
+                await(NOBODY);
+            }
+        } else if (event instanceof SwimEvent.Refuted refuted) {
+            incarnations[node] = Math.max(incarnations[node], refuted.incarnation());
+        } else if (event instanceof SwimEvent.Joining joining) {
+            incarnations[node] = Math.max(incarnations[node], joining.incarnation());
+        } else if (event instanceof MemberEvent.Leaving leaving
+                && leaving.incarnation() >= incarnations[node]
+                && isUndisturbed(timeNanos)) {
+            await(node);
+        }
+    }
+
+    @Override
+    public void finish(long endNanos) {
+        if (endNanos > dueNanos) {
+            throw violation("member " + leaver
+                            + " left while no message was lost, but no other member recorded its departure")
+                    .rule("departure-not-seen")
+                    .nodes(leaver);
+        }
+    }
+
+    private void await(int member) {
+        leaver = member;
+        dueNanos = NEVER;
+    }
+
+    /** Whether every announcement goes to a live member. Rounds of gossip also go to those that are dead. */
+    private boolean isUndisturbed(long timeNanos) {
+        return timeNanos >= sinceNanos
+                && timeNanos - lastChangeNanos > options.longestProbeNanos()
+                && views.holds()
+                && views.members() > 1
+                && (options.gossip().interval().isZero() || views.members() == incarnations.length);
+    }
+}
