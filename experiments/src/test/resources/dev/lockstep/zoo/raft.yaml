@@ -136,6 +136,20 @@ mutants:
       - in: raft/Server
         replace: return role instanceof Leader
         by: return role instanceof Leader && role.name() == null
+  - name: pre-vote-waits-for-every-voter
+    fault: starts an election only when all voters have granted their pre-vote, so never while one stays down
+    known: model of the dissertation, 9.6
+    edits:
+      - in: raft/Election
+        replace: campaign(context, RoleChange.MAJORITY_OF_PRE_VOTES);
+        by: if (candidate.votes.cardinality() >= server.configuration().voters().cardinality()) { campaign(context, RoleChange.MAJORITY_OF_PRE_VOTES); }
+  - name: client-stays-with-a-silent-server
+    fault: a client repeats its requests to a server that does not respond, instead of trying another
+    known: model of Raft §8
+    edits:
+      - in: raft/Conversation
+        replace: if (heardNanos < overdue.sentNanos) {
+        by: if (heardNanos < 0) {
   # replication
   - name: commits-older-terms-by-counting
     fault: a leader counts replicas of entries of older terms, and commits them

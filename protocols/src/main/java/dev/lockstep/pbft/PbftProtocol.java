@@ -8,6 +8,7 @@ import dev.lockstep.pbft.byzantine.PbftBehaviours;
 import dev.lockstep.pbft.invariants.ParticipantsKeepUp;
 import dev.lockstep.pbft.invariants.PatienceDoubles;
 import dev.lockstep.pbft.invariants.PbftInvariants;
+import dev.lockstep.pbft.invariants.PbftLiveness;
 import dev.lockstep.pbft.invariants.ReadsAreUpToDate;
 import dev.lockstep.pbft.invariants.ReplicasCatchUp;
 import dev.lockstep.pbft.measures.DowntimeMeasure;
@@ -23,11 +24,13 @@ import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExecutionOrder;
 import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.protocol.LivenessRule;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Narrator;
 import dev.lockstep.protocol.OperationKind;
+import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.protocol.Synchrony;
@@ -185,6 +188,17 @@ public final class PbftProtocol implements Protocol<PbftOptions> {
     @Override
     public boolean recoversByReboot(PbftOptions options, Cluster cluster) {
         return options.recovery().isOn();
+    }
+
+    /** Any behaviour of f replicas, unless proactive recovery reboots the others in turn. */
+    @Override
+    public Set<PermanentFault> toleratedFaults(PbftOptions options, Cluster cluster) {
+        return options.recovery().isOn() ? EnumSet.noneOf(PermanentFault.class) : EnumSet.allOf(PermanentFault.class);
+    }
+
+    @Override
+    public LivenessRule livenessRule(PbftOptions options, Cluster cluster) {
+        return new PbftLiveness(options.quorums(cluster.replicas()));
     }
 
     @Override

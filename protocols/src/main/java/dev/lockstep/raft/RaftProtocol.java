@@ -9,11 +9,13 @@ import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExecutionOrder;
 import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.protocol.LivenessRule;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Narrator;
 import dev.lockstep.protocol.OperationKind;
+import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.QuorumRule;
 import dev.lockstep.protocol.Roles;
@@ -22,6 +24,7 @@ import dev.lockstep.protocol.Tunable;
 import dev.lockstep.protocol.Tunable.Limit;
 import dev.lockstep.raft.invariants.MembersCatchUp;
 import dev.lockstep.raft.invariants.RaftInvariants;
+import dev.lockstep.raft.invariants.RaftLiveness;
 import dev.lockstep.raft.invariants.SteadyLeadership;
 import dev.lockstep.raft.invariants.WitnessQuorums;
 import dev.lockstep.raft.measures.AppliedOrder;
@@ -242,6 +245,16 @@ public final class RaftProtocol implements Protocol<RaftOptions> {
     @Override
     public @Nullable QuorumRule quorumRule(RaftOptions options, Cluster cluster) {
         return options.witnesses().isEmpty() ? null : new WitnessQuorums(options, cluster);
+    }
+
+    @Override
+    public Set<PermanentFault> toleratedFaults(RaftOptions options, Cluster cluster) {
+        return RaftLiveness.tolerated(options);
+    }
+
+    @Override
+    public LivenessRule livenessRule(RaftOptions options, Cluster cluster) {
+        return new RaftLiveness(options, cluster, options.membership().initial(cluster));
     }
 
     @Override

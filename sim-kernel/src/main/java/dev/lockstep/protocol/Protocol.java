@@ -6,6 +6,7 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.node.Storage;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -219,6 +220,19 @@ public interface Protocol<O extends Record> {
 
     /** A new rule for one run, if not every set of {@link #quorum} replicas can make progress; otherwise null. */
     default @Nullable QuorumRule quorumRule(O options, Cluster cluster) {
+        return null;
+    }
+
+    /**
+     * The faults that replicas outside a healthy quorum may have for ever, while every client of that quorum is still served.
+     * Exploration leaves only these in place. By default, a protocol with a {@link #quorum} above 1 tolerates crashes.
+     */
+    default Set<PermanentFault> toleratedFaults(O options, Cluster cluster) {
+        return quorum(options, cluster) > 1 ? EnumSet.of(PermanentFault.CRASH) : EnumSet.noneOf(PermanentFault.class);
+    }
+
+    /** A new rule for one run, if the progress that a healthy quorum owes depends on its state; otherwise null. */
+    default @Nullable LivenessRule livenessRule(O options, Cluster cluster) {
         return null;
     }
 

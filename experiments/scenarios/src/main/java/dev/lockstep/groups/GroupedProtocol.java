@@ -10,11 +10,13 @@ import dev.lockstep.node.Storage;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExecutionOrder;
 import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.protocol.LivenessRule;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Narrator;
 import dev.lockstep.protocol.OperationKind;
+import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.QuorumRule;
 import dev.lockstep.protocol.Roles;
@@ -243,6 +245,17 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     @Override
     public @Nullable QuorumRule quorumRule(O options, Cluster cluster) {
         return protocol.quorumRule(options, ids(cluster).one());
+    }
+
+    @Override
+    public Set<PermanentFault> toleratedFaults(O options, Cluster cluster) {
+        return protocol.toleratedFaults(options, ids(cluster).one());
+    }
+
+    /** A rule for one group, in that group's ids. */
+    @Override
+    public @Nullable LivenessRule livenessRule(O options, Cluster cluster) {
+        return protocol.livenessRule(options, ids(cluster).one());
     }
 
     @Override

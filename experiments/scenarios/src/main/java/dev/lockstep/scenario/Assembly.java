@@ -285,6 +285,11 @@ final class Assembly {
         return FaultTimes.whyNotHealed(plannedFaults, cluster, isQuorumKnown ? deployment.quorum() : 0);
     }
 
+    /** When links have recovered from the faults that end by a given time; not before that time. */
+    Duration settledAfter(Duration time) {
+        return FaultTimes.settledAfter(time, plannedFaults, network::settling);
+    }
+
     /** When all faults are over and nothing waits any longer because of one; empty if one never ends. */
     Optional<Duration> healed() {
         return healed(plannedFaults);

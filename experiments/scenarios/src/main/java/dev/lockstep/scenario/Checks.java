@@ -29,6 +29,7 @@ import org.jspecify.annotations.Nullable;
  *     {@link NodeFailures#VIOLATION}, if that is a violation
  * @param restartFailedAfter how long a node that crashed because its code threw stays down; null if only a fault of the plan
  *     starts it again. Takes {@link NodeFailures#CRASH}
+ * @param liveness progress for each client while a minority may stay faulty; null if that is not checked
  */
 public record Checks(
         boolean invariants,
@@ -38,7 +39,30 @@ public record Checks(
         @Nullable Duration synchronousHop,
         @Nullable UndecidedChecks undecided,
         @Nullable NodeFailures nodeFailures,
-        @Nullable Duration restartFailedAfter) {
+        @Nullable Duration restartFailedAfter,
+        @Nullable Liveness liveness) {
+
+    /** Checks without {@link #liveness}. */
+    public Checks(
+            boolean invariants,
+            @Nullable Duration watchdog,
+            @Nullable Duration recovery,
+            boolean linearizability,
+            @Nullable Duration synchronousHop,
+            @Nullable UndecidedChecks undecided,
+            @Nullable NodeFailures nodeFailures,
+            @Nullable Duration restartFailedAfter) {
+        this(
+                invariants,
+                watchdog,
+                recovery,
+                linearizability,
+                synchronousHop,
+                undecided,
+                nodeFailures,
+                restartFailedAfter,
+                null);
+    }
 
     /** Checks without a bound that follows from synchrony. */
     public Checks(
@@ -57,6 +81,7 @@ public record Checks(
     }
 
     /** Checks that the durations are above zero. */
+    @Internal
     public Checks {
         // one way to say the same: a scenario that spells the default out is no other scenario
         undecided = undecided == UndecidedChecks.REPORT ? null : undecided;
@@ -104,7 +129,8 @@ public record Checks(
                 synchronousHop,
                 undecided,
                 nodeFailures,
-                restartFailedAfter);
+                restartFailedAfter,
+                liveness);
     }
 
     /** None of these checks; what a failed node means stays. */
@@ -123,7 +149,8 @@ public record Checks(
                 synchronousHop,
                 undecided,
                 nodeFailures,
-                restartFailedAfter);
+                restartFailedAfter,
+                liveness);
     }
 
     /** These checks with a limit of the time in which operations succeed again once the last fault has healed. */
@@ -136,19 +163,55 @@ public record Checks(
                 synchronousHop,
                 undecided,
                 nodeFailures,
-                restartFailedAfter);
+                restartFailedAfter,
+                liveness);
     }
 
     /** These checks and that of the answers that clients got. */
     public Checks withLinearizability() {
         return new Checks(
-                invariants, watchdog, recovery, true, synchronousHop, undecided, nodeFailures, restartFailedAfter);
+                invariants,
+                watchdog,
+                recovery,
+                true,
+                synchronousHop,
+                undecided,
+                nodeFailures,
+                restartFailedAfter,
+                liveness);
     }
 
     /** These checks with the bounds that follow from the longest hop between correct nodes after the last fault. */
     public Checks withSynchronousHop(Duration longest) {
         return new Checks(
-                invariants, watchdog, recovery, linearizability, longest, undecided, nodeFailures, restartFailedAfter);
+                invariants,
+                watchdog,
+                recovery,
+                linearizability,
+                longest,
+                undecided,
+                nodeFailures,
+                restartFailedAfter,
+                liveness);
+    }
+
+    /** These checks and progress for each client of the replicas that no fault affects from a given time on. */
+    public Checks withLiveness(Duration from, Duration within) {
+        return withLiveness(new Liveness(from, within, false));
+    }
+
+    /** These checks with another liveness check, or without one if it is null. */
+    public Checks withLiveness(@Nullable Liveness other) {
+        return new Checks(
+                invariants,
+                watchdog,
+                recovery,
+                linearizability,
+                synchronousHop,
+                undecided,
+                nodeFailures,
+                restartFailedAfter,
+                other);
     }
 
     /** These checks with another meaning of undecided ones. */
@@ -161,7 +224,8 @@ public record Checks(
                 synchronousHop,
                 meaning,
                 nodeFailures,
-                restartFailedAfter);
+                restartFailedAfter,
+                liveness);
     }
 
     /**
@@ -171,6 +235,14 @@ public record Checks(
      */
     public Checks withNodeFailures(NodeFailures meaning, @Nullable Duration restartAfter) {
         return new Checks(
-                invariants, watchdog, recovery, linearizability, synchronousHop, undecided, meaning, restartAfter);
+                invariants,
+                watchdog,
+                recovery,
+                linearizability,
+                synchronousHop,
+                undecided,
+                meaning,
+                restartAfter,
+                liveness);
     }
 }

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.groups.GroupedProtocol;
+import dev.lockstep.measure.CoreLiveness;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.protocol.AdministrativeAction;
@@ -13,12 +14,15 @@ import dev.lockstep.protocol.ExecutionOrder;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Milestones;
+import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.QuorumRule;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 
@@ -194,13 +198,31 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
         return protocol.quorumRule(options, cluster);
     }
 
+    /** The faults that replicas outside a healthy quorum may keep, in a fixed order. */
+    public Set<PermanentFault> toleratedFaults() {
+        Set<PermanentFault> tolerated = EnumSet.noneOf(PermanentFault.class);
+        tolerated.addAll(protocol.toleratedFaults(options, cluster));
+        return tolerated;
+    }
+
+    /** What a healthy core of one group owes, with new rules for one run. */
+    CoreLiveness.Guarantees guarantees() {
+        return new CoreLiveness.Guarantees(
+                quorum(),
+                survivedByzantine(),
+                protocol.servesReads(),
+                livenessBound(new Synchrony(Duration.ZERO, Duration.ofNanos(1))) != null,
+                toleratedFaults(),
+                quorumRule(),
+                protocol.livenessRule(options, cluster));
+    }
+
     boolean recoversByReboot() {
         return protocol.recoversByReboot(options, cluster);
     }
 
     /** The longest time that an operation may take under this synchrony, or null if the protocol states none. */
-    @Nullable
-    Duration livenessBound(Synchrony synchrony) {
+    public @Nullable Duration livenessBound(Synchrony synchrony) {
         return protocol.livenessBound(options, cluster, synchrony);
     }
 

@@ -159,7 +159,9 @@ public final class FaultModel {
             case DURABLE_DISKS ->
                 replicasLosingData() == 0
                         || replicasLosingData() + byzantineReplicas() <= deployment.survivedByzantine();
-            case HEALING -> safetyOnly || healed().isPresent();
+            // checks.liveness finds out by itself what the remaining faults excuse
+            case HEALING ->
+                (hop == null && scenario.checks().recovery() == null && watchdog() == null) || healed().isPresent();
             case SYNCHRONY ->
                 hop == null
                         || environment
@@ -207,7 +209,8 @@ public final class FaultModel {
     }
 
     private Optional<Duration> deadline() {
-        return Stream.of(scenario.checks().recovery(), watchdog())
+        Liveness liveness = scenario.checks().liveness();
+        return Stream.of(scenario.checks().recovery(), watchdog(), liveness == null ? null : liveness.within())
                 .filter(Objects::nonNull)
                 .min(Duration::compareTo);
     }

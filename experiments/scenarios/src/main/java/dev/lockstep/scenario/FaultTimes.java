@@ -106,6 +106,19 @@ final class FaultTimes {
                         && partition.targets().size() == 2;
     }
 
+    /** {@link #settled} for the faults that end by a given time; not before that time. */
+    static Duration settledAfter(Duration time, FaultPlan plan, UnaryOperator<Duration> settling) {
+        FaultEnds ends = new FaultEnds(plan);
+        List<Fault> earlier = plan.faults().stream()
+                .filter(fault -> {
+                    Duration end = ends.of(fault);
+                    return end != null && end.compareTo(time) <= 0;
+                })
+                .toList();
+        Duration settled = settled(new FaultPlan(earlier), settling);
+        return settled.compareTo(time) > 0 ? settled : time;
+    }
+
     /** When the last message arrives that left as a delay ended, held up by all that were in effect then. */
     private static Duration lastArrival(List<Fault> faults, FaultEnds ends) {
         TreeMap<Duration, Duration> beginning = new TreeMap<>();

@@ -5,6 +5,7 @@ import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.groups.GroupIds;
+import dev.lockstep.measure.CoreLiveness;
 import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.measure.Recovery;
 import dev.lockstep.measure.Watchdog;
@@ -51,6 +52,7 @@ final class RunChecks {
         active.forEach(check -> safety.add(check.name()));
         addProgress();
         addLiveness();
+        addCoreLiveness();
         addAccuracy(false);
         addAccuracy(true);
     }
@@ -205,6 +207,25 @@ final class RunChecks {
         if (convergence.isEmpty()) {
             skip(CONVERGENCE, hop == null ? "checks.synchronousHop is not set" : "the protocol declares none");
         }
+    }
+
+    private void addCoreLiveness() {
+        Liveness liveness = settings.liveness();
+        if (liveness == null) {
+            return;
+        }
+        CoreLiveness.Demand demand = new CoreLiveness.Demand(
+                liveness.from(), assembly.settledAfter(liveness.from()), liveness.within(), liveness.optional());
+        add(
+                groups.perGroup(group -> new CoreLiveness(
+                        groups.all(),
+                        groups.one(),
+                        node -> groups.inRun(group, node),
+                        deployment.guarantees(),
+                        demand)),
+                ReplicaSettings.differInOptions(assembly.scenario())
+                        ? "the faults that the protocol tolerates are unknown for replicas with different options"
+                        : null);
     }
 
     /** The protocol derives its bounds from one set of options. */

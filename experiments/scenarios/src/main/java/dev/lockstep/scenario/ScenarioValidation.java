@@ -36,6 +36,7 @@ final class ScenarioValidation {
         }
         ReplicaSettings.ofOverridden(scenario);
         checkSynchrony(scenario, deployment);
+        checkLiveness(scenario);
         checkWorkloadTimes(scenario);
         checkGroups(scenario);
         checkPreload(scenario, deployment);
@@ -116,6 +117,14 @@ final class ScenarioValidation {
         Duration hop = scenario.checks().synchronousHop();
         if (hop != null) {
             deployment.convergence(new Synchrony(Duration.ZERO, hop));
+        }
+    }
+
+    private static void checkLiveness(Scenario scenario) {
+        Liveness liveness = scenario.checks().liveness();
+        if (liveness != null && scenario.clients() == 0) {
+            throw new IllegalArgumentException(
+                    "clients=0 must be at least 1 with checks.liveness, which requires progress for each client");
         }
     }
 

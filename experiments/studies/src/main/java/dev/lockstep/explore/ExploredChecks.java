@@ -1,12 +1,15 @@
 package dev.lockstep.explore;
 
 import com.google.common.collect.Comparators;
+import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.FaultModel;
+import dev.lockstep.scenario.Liveness;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -17,7 +20,22 @@ final class ExploredChecks {
 
     private static final Synchrony INSTANT = new Synchrony(Duration.ZERO, Duration.ofNanos(1));
 
+    private static final double CORE_ONLY = 0.25;
+    private static final double LOADED = 0.1;
+
+    /** A run that leaves faults in place would conflict with these fields, or leave the checks among them undecided. */
+    private static final List<String> PINS_OF_QUIET_RUNS = List.of(
+            "faults",
+            "randomFaults",
+            "pauses",
+            "workload",
+            "duration",
+            "checks.watchdog",
+            "checks.recovery",
+            "checks.synchronousHop");
+
     private final Checks requested;
+    private final boolean endsQuietly;
 
     private final boolean linearizability;
     private final boolean clientsMayGiveUp;
@@ -32,6 +50,8 @@ final class ExploredChecks {
 
     ExploredChecks(Scenario base, Pins pins) {
         this.requested = base.checks();
+        this.endsQuietly =
+                requested.undecided() != null || PINS_OF_QUIET_RUNS.stream().anyMatch(pins::has);
 
         // a file can switch linearizability off only where it is presumed, as the protocol reports no execution order
         boolean declined = pins.statedChecks().contains("linearizability")
@@ -58,7 +78,7 @@ final class ExploredChecks {
 
     /** Whether the user sets a fixed deadline, which does not allow for a large backlog. */
     boolean hasDeadline() {
-        return watchdog != null || requested.recovery() != null;
+        return watchdog != null || requested.recovery() != null || requested.liveness() != null;
     }
 
     /**
@@ -112,6 +132,57 @@ final class ExploredChecks {
                         requested.nodeFailures(),
                         requested.restartFailedAfter()),
                 Stream.of(recovery, limit).filter(Objects::nonNull).reduce(horizon, Comparators::max));
+    }
+
+    /**
+     * How a run on this cluster ends.
+     *
+     * @param isSynchronous whether the network has a bound on a hop. If not, a bare quorum has none on its latency either
+     */
+    Ending ending(KeyedDraw draw, Scenario cluster, boolean isSynchronous) {
+        Deployment<?> deployment = cluster.deployment();
+        double choice = draw.unit("ending");
+        boolean servesClients = deployment.isLinearizable() || deployment.quorum() > 1;
+        if (endsQuietly || cluster.clients() == 0 || !servesClients || choice >= CORE_ONLY + LOADED) {
+            return Ending.QUIET;
+        } else if (choice >= CORE_ONLY) {
+            return Ending.LOADED;
+        }
+        boolean toleratesFaults =
+                deployment.quorum() > 1 && !deployment.toleratedFaults().isEmpty() && cluster.overrides() == null;
+        return isSynchronous && toleratesFaults ? Ending.CORE_ONLY : Ending.QUIET;
+    }
+
+    /**
+     * The checks of a run whose load never stops: those of {@link #plan} and progress for each client. Checks that assume a complete
+     * healing are left out if only a core heals.
+     *
+     * @param healed when the core has healed
+     */
+    Plan planUnderLoad(
+            Ending ending, Deployment<?> deployment, FaultModel model, Duration healed, Optional<Duration> hop) {
+        Plan complete = plan(deployment, model, healed, hop);
+        Duration within = Optional.ofNullable(requested.liveness())
+                .map(Liveness::within)
+                .or(() -> hop.filter(any -> hasLivenessBound(deployment))
+                        .map(longest -> deployment.livenessBound(new Synchrony(healed, longest))))
+                .orElseGet(() -> Comparators.max(model.recoveryBound(healed), complete.horizon()));
+        // the run itself decides who leads and who is a member, and so whether progress is owed
+        Liveness liveness = new Liveness(healed, within, true);
+        if (ending == Ending.LOADED) {
+            return new Plan(complete.checks().withLiveness(liveness), Comparators.max(complete.horizon(), within));
+        }
+        Checks safety = new Checks(
+                true,
+                null,
+                null,
+                linearizability,
+                null,
+                null,
+                requested.nodeFailures(),
+                requested.restartFailedAfter());
+        // a stall may begin some time after the healing
+        return new Plan(safety.withLiveness(liveness), within.plus(within.dividedBy(4)));
     }
 
     /** The protocol's own bound; empty if it has none, or none for these options and this hop. */

@@ -40,9 +40,13 @@ final class HangingDisks {
         if (hangsAlready) {
             return Optional.empty();
         }
-        double factor = Math.max(2, Math.rint((double) write.toNanos() / syncNanos));
-        NodeFault.Slow slow = new NodeFault.Slow(node, at, lasts, 1, factor);
+        NodeFault.Slow slow = new NodeFault.Slow(node, at, lasts, 1, factor(write));
         known.add(slow);
         return Optional.of(slow);
+    }
+
+    /** The disk factor at which a write takes this long. */
+    double factor(Duration write) {
+        return Math.max(2, Math.rint((double) write.toNanos() / syncNanos));
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.explore;
 
+import com.google.common.collect.Comparators;
 import dev.lockstep.data.ByteSize;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Environment;
@@ -74,6 +75,18 @@ final class LoadDraw {
                 Math.min(draw.oneOf("outstanding", List.of(1, 2, 8)), Math.max(1, MOST_WAITING / Math.max(1, clients)));
         Duration think = Duration.ofMillis((long) (1_000 * outstanding * clients / rate));
         return new ClosedLoop(outstanding, think, start, stop, operations());
+    }
+
+    /** A light load to the end of the run, under which every client sends about one request per timeout or more. */
+    Workload sustained(Duration start) {
+        Duration think = times.scale().draw(draw, "sustained think time", 0.25, 1);
+        Duration affordable = Duration.ofNanos((long) (1e9 * cluster.clients() / maxRate(start)));
+        return new ClosedLoop(
+                draw.oneOf("sustained outstanding", List.of(1, 1, 2)),
+                Comparators.max(think, Duration.ofMillis(2 * affordable.toMillis())),
+                start,
+                null,
+                operations());
     }
 
     /** One operation per client at this time. */

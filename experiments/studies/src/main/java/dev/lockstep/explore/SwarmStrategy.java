@@ -11,9 +11,11 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Environment;
 import dev.lockstep.scenario.FaultModel;
 import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
@@ -93,7 +95,12 @@ final class SwarmStrategy implements Strategy {
         Environment environment = model.environment();
         TimeoutScale scale = TimeoutScale.of(cluster.deployment());
         Duration from = scale.shortest().multipliedBy(2);
-        Duration healAt = from.plus(scale.draw(draw, "trouble", 20, 80));
+        Ending ending = isScheduled || isFaultFree(seed)
+                ? Ending.QUIET
+                : checks.ending(draw, cluster, environment.synchronousHop().isPresent());
+        // liveness bounds grow with the fault-injection phase, and load until they expire is expensive
+        Duration healAt = from.plus(
+                ending == Ending.QUIET ? scale.draw(draw, "trouble", 20, 80) : scale.draw(draw, "trouble", 8, 30));
         TimeoutScale delay = new TimeoutScale(environment.delay(), environment.delay());
         TroubleTimes times =
                 new TroubleTimes(scale, delay, healAt, environment.syncNanos(), environment.messageNanos());
@@ -103,47 +110,113 @@ final class SwarmStrategy implements Strategy {
                 .duration(healAt.plusSeconds(1))
                 .build();
 
-        return pins.applyTo(withLoadAndChecks(seed, draw, faulty, model, times), base);
+        return pins.applyTo(withLoadAndChecks(seed, draw, faulty, model, times, ending), base);
     }
 
     private Scenario withLoadAndChecks(
-            long seed, KeyedDraw draw, Scenario faulty, FaultModel model, TroubleTimes times) {
+            long seed, KeyedDraw draw, Scenario faulty, FaultModel model, TroubleTimes times, Ending ending) {
         Duration healAt = times.healAt();
-        Duration tail = times.scale().longest().multipliedBy(TAIL_TIMEOUTS);
+        Run run = Runner.prepare(faulty, seed);
         // delayed and retransmitted messages outlast the faults
-        Duration healed = Runner.prepare(faulty, seed).healedAt().orElse(healAt);
+        Duration healed = run.healedAt().orElse(healAt);
         List<Fault> faults = new ArrayList<>(faulty.faults().faults());
-        if (checks.needsGracePeriod() && !healed.isZero()) {
-            healed = Comparators.max(healed, healAt).plus(tail.multipliedBy(2));
+        if (ending != Ending.CORE_ONLY && checks.needsGracePeriod() && !healed.isZero()) {
+            healed = Comparators.max(healed, healAt).plus(tail(times).multipliedBy(2));
             faults.addAll(List.of(new Fault.Heal(healAt), new Fault.Heal(healed)));
         }
-        Duration settled = Comparators.max(healed, healAt);
-        ExploredChecks.Plan plan =
-                checks.plan(faulty.deployment(), model, healed, hop(model.environment(), times.scale()));
-        boolean isSilent = !checks.mustBeDecided() && draw.happens("silent", 0.3);
-        Duration loadStop = isSilent ? healAt : settled.plus(tail);
-        Duration end = Comparators.max(loadStop, settled).plus(plan.horizon()).plus(tail);
-        LoadDraw loads = new LoadDraw(draw, faulty, model.environment(), times);
+        ScenarioBuilder builder = faulty.toBuilder()
+                .faults(new FaultPlan(faults))
+                // recurring pauses never heal, which leaves liveness undecided
+                .pauses(
+                        ending != Ending.QUIET || checks.mustBeDecided() || draw.happens("no pauses", HALF)
+                                ? null
+                                : base.pauses())
+                .shuffleTies(draw.happens("ties", HALF))
+                .eventLimit(EVENT_LIMIT * Math.max(1, faulty.nodes() / NODES_PER_EVENT_LIMIT));
+        Healing healing = new Healing(draw, run, model, times, healed);
+        return (ending == Ending.QUIET ? endQuietly(builder, healing) : endUnderLoad(builder, healing, ending)).build();
+    }
+
+    /**
+     * The end of a run's fault-injection phase.
+     *
+     * @param run prepared with those faults, and never executed
+     * @param healed when they are over; zero if there are none
+     */
+    private record Healing(KeyedDraw draw, Run run, FaultModel model, TroubleTimes times, Duration healed) {
+
+        Duration settled() {
+            return Comparators.max(healed, times.healAt());
+        }
+
+        Optional<Duration> hop() {
+            return SwarmStrategy.hop(model.environment(), times.scale());
+        }
+
+        LoadDraw loads() {
+            return new LoadDraw(draw, run.scenario(), model.environment(), times);
+        }
+    }
+
+    private ScenarioBuilder endQuietly(ScenarioBuilder builder, Healing healing) {
+        TroubleTimes times = healing.times();
+        Deployment<?> deployment = healing.run().scenario().deployment();
+        Duration tail = tail(times);
+        ExploredChecks.Plan plan = checks.plan(deployment, healing.model(), healing.healed(), healing.hop());
+        boolean isSilent = !checks.mustBeDecided() && healing.draw().happens("silent", 0.3);
+        Duration loadStop = isSilent ? times.healAt() : healing.settled().plus(tail);
+        Duration end = Comparators.max(loadStop, healing.settled())
+                .plus(plan.horizon())
+                .plus(tail);
+        LoadDraw loads = healing.loads();
         Workload load = loads.between(times.scale().shortest(), loadStop, !isScheduled, checks.hasDeadline());
-        if (isSilent && faulty.deployment().isLinearizable() && !pins.has("workload")) {
+        if (isSilent && deployment.isLinearizable() && !pins.has("workload")) {
             // replicas have had to catch up without new requests; a last one shows whether they still serve clients
             load = new Phases(List.of(load, loads.probe(end)));
             end = end.plus(tail);
         }
-        return faulty.toBuilder()
-                .faults(new FaultPlan(faults))
-                .workload(OperationKinds.restrict(load, operations))
-                // recurring pauses never heal, which leaves liveness undecided
-                .pauses(checks.mustBeDecided() || draw.happens("no pauses", HALF) ? null : base.pauses())
+        return builder.workload(OperationKinds.restrict(load, operations))
                 .checks(plan.checks())
-                .shuffleTies(draw.happens("ties", HALF))
-                .eventLimit(EVENT_LIMIT * Math.max(1, faulty.nodes() / NODES_PER_EVENT_LIMIT))
-                .duration(end.plusSeconds(1))
-                .build();
+                .duration(end.plusSeconds(1));
+    }
+
+    private ScenarioBuilder endUnderLoad(ScenarioBuilder builder, Healing healing, Ending ending) {
+        TroubleTimes times = healing.times();
+        Scenario faulty = healing.run().scenario();
+        Duration settled = healing.settled();
+        // permanent faults replace the healing, or hit the cluster once it has a leader again
+        boolean isLate = ending == Ending.CORE_ONLY && healing.draw().happens("late", HALF);
+        Duration permanentAt =
+                isLate ? settled.plus(tail(times)) : times.healAt().plusMillis(1);
+        Duration from = Comparators.max(settled, permanentAt);
+        ExploredChecks.Plan plan =
+                checks.planUnderLoad(ending, faulty.deployment(), healing.model(), from, healing.hop());
+        Duration end = from.plus(plan.horizon()).plus(tail(times));
+        if (ending == Ending.CORE_ONLY) {
+            List<Fault> faults = new ArrayList<>(faulty.faults().faults());
+            faults.add(new Fault.Heal(times.healAt()));
+            faults.addAll(new PermanentFaultDraw(healing.draw(), faulty, times, permanentAt, end)
+                    .after(healing.run().resolvedFaults()));
+            builder.faults(new FaultPlan(faults));
+        }
+        LoadDraw loads = healing.loads();
+        Workload load = new Phases(List.of(
+                loads.between(times.scale().shortest(), from, true, checks.hasDeadline()), loads.sustained(from)));
+        return builder.workload(OperationKinds.restrict(load, operations))
+                .checks(plan.checks())
+                .duration(end);
+    }
+
+    private static Duration tail(TroubleTimes times) {
+        return times.scale().longest().multipliedBy(TAIL_TIMEOUTS);
+    }
+
+    private boolean isFaultFree(long seed) {
+        return checks.hasWatchdog() && seed % FAULT_FREE_EVERY == 2;
     }
 
     private Trouble trouble(long seed, KeyedDraw draw, Scenario cluster, Duration from, TroubleTimes times) {
-        if (checks.hasWatchdog() && seed % FAULT_FREE_EVERY == 2) {
+        if (isFaultFree(seed)) {
             return Trouble.NONE;
         }
         return isScheduled

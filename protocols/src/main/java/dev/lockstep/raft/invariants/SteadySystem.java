@@ -111,6 +111,11 @@ final class SteadySystem {
         return leader == NOBODY ? null : used[leader];
     }
 
+    /** The latest configuration in the log of a server. */
+    Configuration configurationOf(int server) {
+        return used[server];
+    }
+
     /** What to say of a check to which the run gave no time. */
     Undecided undecided(String check, long endNanos) {
         long disturbedUntilNanos = actions == 0 ? undisturbedSinceNanos : endNanos;

@@ -1,0 +1,300 @@
+package dev.lockstep.measure;
+
+import dev.lockstep.check.Examined;
+import dev.lockstep.check.Invariant;
+import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.check.Undecided;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.LivenessRule;
+import dev.lockstep.protocol.PermanentFault;
+import dev.lockstep.protocol.QuorumRule;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The check {@code liveness} for one group: a healthy core serves each of its clients, and its replicas catch up, whatever faults
+ * remain outside it. The core is derived from the faults that occur, so no edit of a scenario can make the check demand progress
+ * that is not owed. Deadlines restart whenever the core changes or owes nothing.
+ */
+@Internal
+public final class CoreLiveness implements Invariant {
+
+    /** Its name as a check. */
+    public static final String NAME = "liveness";
+
+    private static final int SAMPLES_PER_LIMIT = 32;
+    private static final long NEVER = Long.MAX_VALUE;
+
+    /**
+     * What the protocol declares, for one group and one run.
+     *
+     * @param quorum 0 if unknown; then every replica must be in the core
+     * @param completesEveryOperation whether clients retry even the operations that were lost before the core healed
+     */
+    public record Guarantees(
+            int quorum,
+            int survivedByzantine,
+            boolean servesReads,
+            boolean completesEveryOperation,
+            Set<PermanentFault> tolerated,
+            @Nullable QuorumRule quorumRule,
+            @Nullable LivenessRule rule) {}
+
+    /**
+     * What the scenario requires.
+     *
+     * @param from faults that end by this time do not affect the core
+     * @param settled when links have recovered from those faults; not before {@code from}
+     * @param isOptional whether a run that ends while no progress is owed counts as not run, instead of undecided
+     */
+    public record Demand(Duration from, Duration settled, Duration limit, boolean isOptional) {}
+
+    private final Cluster group;
+    private final boolean isOptional;
+    private final Guarantees guarantees;
+    private final long limitNanos;
+    private final LastingFaults faults;
+    private final ClientProgress[] clients;
+    private final long[] positions;
+
+    /** By replica: since when it has been behind another without advancing. */
+    private final long[] stuckNanos;
+
+    private GroupHealth.Found core;
+    private boolean haveFaultsChanged;
+    private @Nullable String obstacle = "the run ended before checks.liveness.from, or before links had settled";
+
+    /** Progress has been owed without interruption since this time. */
+    private long owedNanos;
+
+    private boolean hasBegun;
+    private long nextSampleNanos;
+    private long endNanos;
+    private long succeeded;
+
+    /**
+     * A check for one run.
+     *
+     * @param idInRun maps the id of a node in its group to the id that faults name
+     */
+    public CoreLiveness(Cluster run, Cluster group, IntUnaryOperator idInRun, Guarantees guarantees, Demand demand) {
+        this.group = group;
+        this.guarantees = guarantees;
+        limitNanos = demand.limit.toNanos();
+        isOptional = demand.isOptional;
+        faults = new LastingFaults(run, group, idInRun, demand.from.toNanos());
+        clients = Stream.generate(() -> new ClientProgress(guarantees.servesReads, guarantees.completesEveryOperation))
+                .limit(group.clients())
+                .toArray(ClientProgress[]::new);
+        positions = new long[group.replicas()];
+        stuckNanos = new long[group.replicas()];
+        Arrays.fill(stuckNanos, NEVER);
+        core = faults.health().core();
+        owedNanos = demand.settled.toNanos();
+        nextSampleNanos = owedNanos + 1;
+    }
+
+    @Override
+    public String name() {
+        return NAME;
+    }
+
+    @Override
+    public void observe(long timeNanos, int node, ProtocolEvent event) {
+        if (timeNanos >= nextSampleNanos) {
+            sample(timeNanos);
+        }
+        if (guarantees.rule != null) {
+            guarantees.rule.follow(timeNanos, node, event);
+        } else if (guarantees.quorumRule != null) {
+            guarantees.quorumRule.follow(node, event);
+        }
+        haveFaultsChanged |= faults.follow(timeNanos, node, event);
+        if (!group.isClient(node)) {
+            return;
+        }
+        if (event instanceof ClientEvent operation) {
+            progressOf(node).follow(timeNanos, operation);
+            succeeded += event instanceof ClientEvent.Succeeded && timeNanos >= owedNanos ? 1 : 0;
+        } else if (event instanceof NodeLifecycle.Crashed) {
+            progressOf(node).crash();
+        }
+    }
+
+    @Override
+    public void finish(long endNanos) {
+        this.endNanos = endNanos;
+        if (endNanos > owedNanos) {
+            sample(endNanos);
+        }
+    }
+
+    @Override
+    public Examined examined() {
+        return isOptional && obstacle != null
+                ? Examined.nothing("no progress is owed: " + obstacle)
+                : Examined.of(succeeded, "operations");
+    }
+
+    @Override
+    public List<Undecided> undecided() {
+        if (obstacle != null) {
+            return isOptional
+                    ? List.of()
+                    : List.of(new Undecided(NAME, "the end of the run", 0, "no progress is owed: " + obstacle));
+        }
+        String reason = openQuestion();
+        return reason == null
+                ? List.of()
+                : List.of(new Undecided(NAME, "the period since " + time(owedNanos), 0, reason));
+    }
+
+    /** A wait that has used half of its limit when the run ends does not count as progress. */
+    private @Nullable String openQuestion() {
+        InvariantViolation suspicion = overdue(endNanos, limitNanos / 2);
+        if (suspicion != null) {
+            return "the run ended before a deadline: " + suspicion.detail();
+        }
+        for (int client : core.clients().stream().toArray()) {
+            if (progressOf(client).isUnserved(owedNanos)) {
+                return "the run ended before an operation of client " + client + " succeeded or reached its deadline";
+            }
+        }
+        return succeeded == 0 ? "no operation was invoked" : null;
+    }
+
+    /** Looks at the state before an event, which has not changed since the previous one. */
+    private void sample(long nowNanos) {
+        boolean isFirst = !hasBegun;
+        hasBegun = true;
+        GroupHealth.Found previous = core;
+        boolean wasOwed = obstacle == null;
+        if (haveFaultsChanged) {
+            core = faults.health().core();
+            haveFaultsChanged = false;
+        }
+        obstacle = findObstacle();
+        if (obstacle != null || !(isFirst || (wasOwed && core.equals(previous)))) {
+            owedNanos = nowNanos;
+        }
+        if (isFirst || owedNanos == nowNanos) {
+            Arrays.stream(clients).forEach(ClientProgress::excuse);
+            Arrays.fill(stuckNanos, NEVER);
+        }
+        nextSampleNanos = nowNanos + 1 + limitNanos / SAMPLES_PER_LIMIT;
+        followPositions(nowNanos);
+        InvariantViolation violation = overdue(nowNanos, limitNanos);
+        if (violation != null) {
+            throw violation.withDetail(violation.detail() + ", although " + describeCore() + " has been healthy since "
+                    + time(owedNanos) + "; checks.liveness.within is " + time(limitNanos));
+        }
+    }
+
+    private @Nullable String findObstacle() {
+        BitSet members = core.replicas();
+        if (core.byzantine() > guarantees.survivedByzantine) {
+            return "more replicas are Byzantine than the protocol tolerates";
+        } else if (members.isEmpty()) {
+            return "faults affect every replica after checks.liveness.from";
+        } else if (core.clients().isEmpty()) {
+            return "no correct client is connected to the whole core";
+        }
+        for (int replica = 0; replica < group.replicas(); replica++) {
+            for (PermanentFault fault : core.faults().get(replica)) {
+                if (!guarantees.tolerated.contains(fault)) {
+                    return "replica " + replica + " has a permanent fault of kind " + fault
+                            + ", and with these options the protocol tolerates "
+                            + (guarantees.tolerated.isEmpty() ? "none" : "only " + guarantees.tolerated);
+                }
+            }
+        }
+        return guarantees.rule == null ? whyNoQuorum(members) : guarantees.rule.obstacle(core);
+    }
+
+    private @Nullable String whyNoQuorum(BitSet members) {
+        int quorum = guarantees.quorum == 0 ? group.replicas() : guarantees.quorum;
+        if (members.cardinality() < quorum) {
+            return describeCore() + " is smaller than a quorum of " + quorum;
+        }
+        QuorumRule rule = guarantees.quorumRule;
+        if (rule == null) {
+            return null;
+        }
+        boolean hasLeader = members.stream()
+                .anyMatch(leader -> members.stream()
+                                .filter(member -> rule.counts(member, leader))
+                                .count()
+                        >= quorum);
+        return hasLeader ? null : rule.obstacle();
+    }
+
+    private void followPositions(long nowNanos) {
+        LivenessRule rule = guarantees.rule;
+        if (rule == null) {
+            return;
+        }
+        long[] previous = positions.clone();
+        Arrays.setAll(
+                positions,
+                replica -> core.replicas().get(replica) ? rule.position(replica, core) : LivenessRule.EXEMPT);
+        long front = front();
+        for (int replica = 0; replica < positions.length; replica++) {
+            if (positions[replica] == LivenessRule.EXEMPT || positions[replica] == front) {
+                stuckNanos[replica] = NEVER;
+            } else if (positions[replica] != previous[replica] || stuckNanos[replica] == NEVER) {
+                stuckNanos[replica] = nowNanos;
+            }
+        }
+    }
+
+    private @Nullable InvariantViolation overdue(long nowNanos, long allowedNanos) {
+        for (int client : core.clients().stream().toArray()) {
+            ClientProgress.Wait wait = progressOf(client).overdue(owedNanos, nowNanos, allowedNanos);
+            if (wait != null) {
+                return violation("client " + client + " " + wait.symptom() + " since " + time(wait.sinceNanos()))
+                        .rule(wait.rule())
+                        .nodes(client)
+                        .operation(wait.operation());
+            }
+        }
+        LivenessRule rule = guarantees.rule;
+        for (int replica = 0; rule != null && replica < positions.length; replica++) {
+            if (nowNanos - stuckNanos[replica] > allowedNanos) {
+                return violation("the " + rule.positionName() + " of replica " + replica + " has stayed at "
+                                + positions[replica] + " since " + time(stuckNanos[replica])
+                                + " while others have reached " + front())
+                        .rule("replica-lags")
+                        .nodes(replica)
+                        .index(positions[replica], front());
+            }
+        }
+        return null;
+    }
+
+    private long front() {
+        return Arrays.stream(positions).max().orElseThrow();
+    }
+
+    private ClientProgress progressOf(int client) {
+        return clients[client - group.replicas()];
+    }
+
+    private String describeCore() {
+        return "the core " + core.replicas();
+    }
+
+    private static String time(long nanos) {
+        return DurationText.formatNanos(nanos);
+    }
+}

@@ -1,0 +1,114 @@
+package dev.lockstep.measure;
+
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultEvent;
+import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.LinkFault;
+import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.network.LinkSet;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.Cluster;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+
+/**
+ * The faults that affect one group at or after a given time. A fault is permanent while it has no end. One that ends is
+ * intermittent: its nodes and links never count as healthy again, because it may recur.
+ */
+final class LastingFaults {
+
+    private final Cluster run;
+    private final Cluster group;
+    private final IntUnaryOperator idInRun;
+    private final long fromNanos;
+
+    private final List<FaultEvent.Began> open = new ArrayList<>();
+    private final List<Fault> ended = new ArrayList<>();
+    private final BitSet byzantine = new BitSet();
+
+    /** Includes nodes that crashed without a fault, because their code threw. */
+    private final BitSet down = new BitSet();
+
+    LastingFaults(Cluster run, Cluster group, IntUnaryOperator idInRun, long fromNanos) {
+        this.run = run;
+        this.group = group;
+        this.idInRun = idInRun;
+        this.fromNanos = fromNanos;
+    }
+
+    /** Returns whether the event may have changed the {@link #health}. */
+    boolean follow(long timeNanos, int node, ProtocolEvent event) {
+        if (event instanceof FaultEvent.Began began) {
+            open.add(began);
+        } else if (event instanceof FaultEvent.Ended end) {
+            open.stream()
+                    .filter(began -> began.index() == end.index())
+                    .findFirst()
+                    .ifPresent(open::remove);
+            if (timeNanos > fromNanos) {
+                ended.add(end.fault());
+            }
+        } else if (event instanceof NodeLifecycle.Compromised) {
+            byzantine.set(node);
+        } else if (event instanceof NodeLifecycle.Crashed) {
+            down.set(node);
+        } else if (event instanceof NodeLifecycle.Started) {
+            down.clear(node);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /** The state of the group's nodes and links. */
+    GroupHealth health() {
+        GroupHealth health = new GroupHealth(group);
+        open.forEach(began -> apply(began.fault(), began.fault().window() == null, health));
+        ended.forEach(fault -> apply(fault, false, health));
+        byzantine.stream().forEach(health::compromise);
+        down.stream().filter(node -> !health.isDegraded(node)).forEach(health::stop);
+        return health;
+    }
+
+    private void apply(Fault fault, boolean isPermanent, GroupHealth health) {
+        FaultType type = FaultType.of(fault);
+        if (type.scope() == FaultType.Scope.LINKS) {
+            applyToLinks(fault, isPermanent, health);
+        } else if (type.end() != FaultType.End.INSTANT && type != FaultType.BYZANTINE) {
+            // a node with a failing disk may still respond
+            boolean isSilent =
+                    type.nodeState() == FaultType.NodeState.DOWN || type == FaultType.PAUSE || type == FaultType.STALL;
+            named(FaultType.subjects(fault)).stream().forEach(isSilent && isPermanent ? health::stop : health::degrade);
+        }
+    }
+
+    private void applyToLinks(Fault fault, boolean isPermanent, GroupHealth health) {
+        LinkSet cut = FaultType.handler(fault).cut(fault, run);
+        BitSet senders = namedOrAll(fault instanceof LinkFault.Degrade degrade ? degrade.from() : List.of());
+        BitSet receivers = namedOrAll(fault instanceof LinkFault.Degrade degrade ? degrade.to() : List.of());
+        for (int from : senders.stream().toArray()) {
+            for (int to : receivers.stream().toArray()) {
+                if (from != to && (cut == null || cut.contains(idInRun.applyAsInt(from), idInRun.applyAsInt(to)))) {
+                    health.impair(from, to, cut != null && isPermanent);
+                }
+            }
+        }
+    }
+
+    private BitSet namedOrAll(List<NodeTarget> targets) {
+        BitSet nodes = named(targets);
+        nodes.set(0, targets.isEmpty() ? group.size() : 0);
+        return nodes;
+    }
+
+    private BitSet named(List<NodeTarget> targets) {
+        BitSet nodes = new BitSet();
+        for (int node = 0; node < group.size(); node++) {
+            nodes.set(node, targets.contains(NodeTarget.node(idInRun.applyAsInt(node))));
+        }
+        return nodes;
+    }
+}

@@ -1,0 +1,132 @@
+package dev.lockstep.raft.invariants;
+
+import static dev.lockstep.raft.RaftMessage.NOBODY;
+
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Core;
+import dev.lockstep.protocol.LivenessRule;
+import dev.lockstep.protocol.PermanentFault;
+import dev.lockstep.protocol.Synchrony;
+import dev.lockstep.raft.Configuration;
+import dev.lockstep.raft.ElectionOptions;
+import dev.lockstep.raft.RaftEvent;
+import dev.lockstep.raft.RaftOptions;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** When Raft owes progress although some servers stay faulty. */
+@Internal
+public final class RaftLiveness implements LivenessRule {
+
+    private final RaftOptions options;
+    private final SteadySystem system;
+    private final WitnessQuorums witnesses;
+
+    /** The commit index, or the index of the last snapshot received if that is higher. */
+    private final long[] commitIndexes;
+
+    /** A rule for one run. */
+    public RaftLiveness(RaftOptions options, Cluster cluster, Configuration initial) {
+        this.options = options;
+        system = new SteadySystem(options, cluster.replicas(), initial, new Synchrony(Duration.ZERO, Duration.ZERO));
+        witnesses = new WitnessQuorums(options, cluster);
+        commitIndexes = new long[cluster.replicas()];
+    }
+
+    /** The faults of a minority under which these options keep the cluster available to every client. */
+    public static Set<PermanentFault> tolerated(RaftOptions options) {
+        Set<PermanentFault> tolerated = EnumSet.of(PermanentFault.CRASH);
+        if (options.requests().forwarding()) {
+            // a client stays with its member for as long as that responds, even if only with timeouts
+            return tolerated;
+        }
+        tolerated.add(PermanentFault.ISOLATION);
+        ElectionOptions elections = options.elections();
+        // without pre-votes a server that misses heartbeats deposes every leader (dissertation 9.6), and with
+        // priorities every
+        // leader may hand over to a server that cannot win
+        if (elections.preVote() && options.leaderPriorities().isEmpty()) {
+            tolerated.add(PermanentFault.DEGRADATION);
+            // otherwise the heartbeats of a leader that cannot commit suppress every election (dissertation 6.2)
+            if (elections.checkQuorum()) {
+                tolerated.add(PermanentFault.PARTIAL_CONNECTIVITY);
+            }
+        }
+        return tolerated;
+    }
+
+    @Override
+    public void follow(long timeNanos, int node, ProtocolEvent event) {
+        system.follow(timeNanos, node, event);
+        if (!options.witnesses().isEmpty()) {
+            witnesses.follow(node, event);
+        }
+        if (event instanceof RaftEvent.CommitAdvanced advanced) {
+            commitIndexes[node] = advanced.commitIndex();
+        } else if (event instanceof RaftEvent.SnapshotInstalled installed) {
+            commitIndexes[node] = Math.max(commitIndexes[node], installed.lastIndex());
+        } else if (event instanceof RaftEvent.Recovered recovered) {
+            commitIndexes[node] = recovered.snapshotIndex();
+        }
+    }
+
+    @Override
+    public @Nullable String obstacle(Core core) {
+        BitSet members = core.members();
+        int leader = system.leader();
+        if (leader != NOBODY && core.suffers(leader, PermanentFault.DEGRADATION)) {
+            return "server " + leader + " leads, and Raft does not replace a leader that is only degraded";
+        }
+        for (int server : members.stream().toArray()) {
+            Configuration configuration = system.configurationOf(server);
+            if (!Majorities.decide(configuration, members)) {
+                return "the core is no majority of the configuration " + configuration + " of server " + server;
+            } else if (mayBeDisrupted(configuration, members)) {
+                return "without pre-votes or stickiness, a removed server may depose every leader";
+            }
+        }
+        if (members.stream().noneMatch(server -> canLead(server, members))) {
+            return options.witnesses().isEmpty() ? "no server of the core is a voter" : witnesses.obstacle();
+        }
+        List<Integer> endpoints = options.requests().members();
+        return endpoints.isEmpty() || endpoints.stream().anyMatch(members::get)
+                ? null
+                : "no server of options.requests.members is in the core";
+    }
+
+    /** A leader outside the core may have a majority without reaching every server of the core. */
+    @Override
+    public long position(int replica, Core core) {
+        Configuration members = system.members();
+        boolean isOwed =
+                members != null && members.isMember(replica) && core.members().get(system.leader());
+        return isOwed ? commitIndexes[replica] : EXEMPT;
+    }
+
+    @Override
+    public String positionName() {
+        return "commit index";
+    }
+
+    private boolean mayBeDisrupted(Configuration configuration, BitSet core) {
+        ElectionOptions elections = options.elections();
+        return !elections.preVote()
+                && !elections.stickiness()
+                && core.stream()
+                        .anyMatch(server -> !Majorities.hasVote(configuration, server)
+                                && Majorities.hasVote(system.configurationOf(server), server));
+    }
+
+    private boolean canLead(int server, BitSet core) {
+        BitSet supporters = new BitSet();
+        core.stream().filter(member -> witnesses.counts(member, server)).forEach(supporters::set);
+        Configuration configuration = system.configurationOf(server);
+        return Majorities.hasVote(configuration, server) && Majorities.decide(configuration, supporters);
+    }
+}
