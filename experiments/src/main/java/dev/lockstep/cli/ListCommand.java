@@ -144,9 +144,10 @@ final class ListCommand extends Subcommand {
         type.path("required").forEach(field -> required.add(field.asText()));
         type.path("allOf")
                 .forEach(choice -> required.add(choice.at("/anyOf/0/required/0").asText()));
+        boolean repeats = type.path("properties").has("every");
         return type.path("properties").properties().stream()
                 .map(Map.Entry::getKey)
-                .filter(field -> !REPETITION.contains(field))
+                .filter(field -> !repeats || !REPETITION.contains(field))
                 .map(field -> required.contains(field) ? field : "[" + field + "]")
                 .collect(Collectors.joining(", "));
     }

@@ -86,6 +86,14 @@ public final class CommonRoles implements Roles {
         };
     }
 
+    /** Whether a running node has a role, or is one of the equal candidates for it. */
+    boolean isCandidate(int node, String role) {
+        if (roles.names().contains(role) || !(role.equals(ANY) || role.equals(FOLLOWER))) {
+            return nodeIn(role) == node;
+        }
+        return node < replicas && (role.equals(ANY) || nodeIn(LEADER) != node);
+    }
+
     private int liveReplica(String role, int excluded) {
         int first = (int) Draws.below(Mix.mix(host.seed(), ContentHash.hash("role " + role)), replicas);
         for (int offset = 0; offset < replicas; offset++) {

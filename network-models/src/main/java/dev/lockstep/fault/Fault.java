@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A window begins at {@code at}, in true time since the run began, and ends after {@link #window()}, or never except
  * by a {@link Heal}. When it ends, what it did is undone. Windows may overlap; {@link FaultInjector} says what then.
  */
-public sealed interface Fault permits NodeFault, LinkFault, Fault.Heal, Fault.Overload {
+public sealed interface Fault permits NodeFault, LinkFault, Trigger, Fault.Heal, Fault.Overload {
 
     /** When it begins. */
     Duration at();

@@ -5,6 +5,7 @@ import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.network.LinkSet;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -54,6 +55,22 @@ public abstract class FaultHandler<F extends Fault> {
     /** See {@link FaultType#subjects}. */
     List<NodeTarget> subjects(F fault) {
         return fault.targets();
+    }
+
+    /** The targets that must have a node when the fault begins. */
+    public List<NodeTarget> requiredAtStart(F fault) {
+        return fault.targets();
+    }
+
+    /** See {@link FaultType#span}. */
+    @Nullable
+    Duration span(F fault) {
+        return fault.window();
+    }
+
+    /** The most faults that it can inject, with their relative times and targets. */
+    public List<Fault> mayInject(F fault) {
+        return List.of();
     }
 
     /** Why the fault is invalid in a cluster, as {@code name=value must ...}, or null. Targets are checked by the plan. */

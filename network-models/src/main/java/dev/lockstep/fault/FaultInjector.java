@@ -1,6 +1,7 @@
 package dev.lockstep.fault;
 
 import dev.lockstep.byzantine.Behaviours;
+import dev.lockstep.data.RecordCopy;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
 import dev.lockstep.host.SyncedData;
@@ -14,12 +15,10 @@ import dev.lockstep.protocol.Roles;
 import dev.lockstep.random.Mix;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +41,7 @@ import org.jspecify.annotations.Nullable;
  *       independent chances.
  *   <li>A heal closes all windows that are open, but for those of Byzantine nodes, in the order in which they were opened. Windows that begin at the same
  *       instant, but later in the plan, are not touched.
+ *   <li>A {@link Trigger} is a window, too. What it injects has windows of its own, and a heal cancels what has not begun.
  *   <li>At one instant, faults begin before others end, so that windows back to back leave no gap.
  * </ul>
  *
@@ -50,22 +50,20 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FaultInjector {
 
-    private static final Supplier<@Nullable String> NOT_BEGUN = () -> "the run ended before it";
-
-    private FaultPlan plan;
     private final Cluster cluster;
     private final Roles roles;
     private final ModeledNetwork network;
     private final Host host;
     private final NodeEffects nodeEffects;
     private final ByzantineEffects byzantineEffects;
-    private final List<Fault> resolved;
-    private int[] ranks;
+    private final Triggers triggers;
     private final Behaviours behaviours;
     private final OpenWindows open = new OpenWindows();
 
-    /** By position in the plan: why the fault has had no effect, or null if it has had one. */
-    private final List<Supplier<@Nullable String>> outcomes;
+    /** The plan, followed by the faults that were added or injected since. A fault's position is its index here. */
+    private final List<PlanEntry> entries = new ArrayList<>();
+
+    private final Map<KindAndTime, Integer> entryCounts = new LinkedHashMap<>();
 
     /** By position in the plan and node: the backups that were taken and are not restored yet. */
     private final Map<Integer, Map<Integer, SyncedData.Backup>> backups = new TreeMap<>();
@@ -73,8 +71,9 @@ public final class FaultInjector {
     /** By position in the plan: the synced data that the fault destroyed, in words. */
     private final Map<Integer, String> losses = new TreeMap<>();
 
+    private record KindAndTime(String kind, Duration at) {}
+
     private FaultInjector(
-            FaultPlan plan,
             Cluster cluster,
             Roles roles,
             Adversary adversary,
@@ -82,16 +81,13 @@ public final class FaultInjector {
             ModeledNetwork network,
             Host host) {
         this.cluster = cluster;
-        this.plan = plan;
         this.roles = roles;
         this.network = network;
         this.host = host;
         this.nodeEffects = new NodeEffects(host, open, hindrances);
         this.byzantineEffects = new ByzantineEffects(host, adversary);
         this.behaviours = adversary.behaviours();
-        this.resolved = new ArrayList<>(plan.faults());
-        this.ranks = ranks(plan.faults());
-        this.outcomes = new ArrayList<>(Collections.nCopies(plan.size(), NOT_BEGUN));
+        this.triggers = new Triggers(host, roles, this::beginInjected);
     }
 
     /**
@@ -105,7 +101,7 @@ public final class FaultInjector {
      */
     public static FaultInjector install(
             FaultPlan plan, Cluster cluster, Roles roles, Adversary adversary, ModeledNetwork network, Host host) {
-        for (Fault fault : plan.faults()) {
+        for (Fault fault : plan.flattened().toList()) {
             if (FaultType.of(fault).wrapper() == FaultType.Wrapper.HINDERED) {
                 throw new IllegalArgumentException(
                         "fault=" + fault.text() + " must be injected through a scenario, which wraps the nodes");
@@ -129,14 +125,13 @@ public final class FaultInjector {
             ModeledNetwork network,
             Host host) {
         plan.validate(cluster, roles.names(), adversary.behaviours());
-        FaultInjector injector = new FaultInjector(plan, cluster, roles, adversary, hindrances, network, host);
+        FaultInjector injector = new FaultInjector(cluster, roles, adversary, hindrances, network, host);
         hindrances.onEnding(node -> host.schedule(host.nowNanos(), at -> injector.nodeEffects.endProcess(node)));
         hindrances.onReadyToExit(
                 node -> host.schedule(host.nowNanos(), at -> injector.nodeEffects.exitIfStopping(node)));
-        for (int i = 0; i < plan.size(); i++) {
-            int index = i;
-            injector.prepare(plan.faults().get(i), index);
-            host.schedule(plan.faults().get(i).at().toNanos(), at -> injector.begin(index));
+        for (Fault fault : plan.faults()) {
+            int index = injector.enter(fault, fault, null);
+            host.schedule(fault.at().toNanos(), at -> injector.begin(index));
         }
         return injector;
     }
@@ -150,19 +145,28 @@ public final class FaultInjector {
     @Internal
     public HostAction add(Fault fault) {
         FaultPlan.of(fault).validate(cluster, roles.names(), behaviours);
-        int index = plan.size();
-        prepare(fault, index);
-        plan = plan.with(fault);
-        ranks = ranks(plan.faults());
-        resolved.add(fault);
-        outcomes.add(NOT_BEGUN);
+        int index = enter(fault, fault, null);
         return at -> begin(index);
     }
 
-    /** The plan as it was installed, followed by the faults that were added. */
+    /** All faults by position, resolved as in {@link #resolvedPlan}: also those that triggers have injected. */
     @Internal
-    public FaultPlan plan() {
-        return plan;
+    public FaultPlan allFaults() {
+        return new FaultPlan(entries.stream().map(entry -> entry.resolved).toList());
+    }
+
+    /** The position of the trigger that injected the fault at this position, or else that position itself. */
+    @Internal
+    public int origin(int index) {
+        FaultEvent.Fired firing = entries.get(index).firing;
+        return firing == null ? index : firing.index();
+    }
+
+    /** The fault at this position in one line that is the same for all seeds. */
+    @Internal
+    public String plannedText(int index) {
+        PlanEntry entry = entries.get(index);
+        return entry.firing == null ? entry.listed.text() : "triggered " + TriggerHandler.relativeText(entry.listed);
     }
 
     /** The faults that have begun and are not over, with their roles resolved. */
@@ -173,10 +177,30 @@ public final class FaultInjector {
 
     /**
      * The plan with ids in place of roles for all faults that have begun; running it gives the same run. A fault that was
-     * skipped stays as it was.
+     * skipped stays as it was, and so does a trigger.
      */
     public FaultPlan resolvedPlan() {
-        return new FaultPlan(resolved);
+        return new FaultPlan(entries.stream()
+                .filter(entry -> entry.firing == null)
+                .map(entry -> entry.resolved)
+                .toList());
+    }
+
+    /**
+     * The resolved plan with the faults that its triggers have injected, instead of the triggers. It gives a similar run, but not the
+     * same: a planned fault precedes the other events of its instant, so one that followed an event begins a nanosecond later.
+     */
+    @Internal
+    public FaultPlan unwrappedPlan() {
+        List<Fault> faults = new ArrayList<>();
+        for (PlanEntry entry : entries) {
+            if (entry.firing != null && !entry.isSkipped) {
+                faults.add(startingAt(entry.resolved.at().plusNanos(1), entry.resolved));
+            } else if (entry.firing == null && !(entry.resolved instanceof Trigger)) {
+                faults.add(entry.resolved);
+            }
+        }
+        return new FaultPlan(faults);
     }
 
     /** Number of faults that have begun and are not over. */
@@ -191,9 +215,8 @@ public final class FaultInjector {
      */
     @Internal
     public @Nullable String whyNoEffect(int index) {
-        Fault fault = plan.faults().get(index);
-        return FaultType.handler(fault)
-                .whyNoEffect(fault, index, outcomes.get(index).get(), this);
+        PlanEntry entry = entries.get(index);
+        return FaultType.handler(entry.planned).whyNoEffect(entry.planned, index, entry.outcome.get(), this);
     }
 
     /** The synced data that the fault at this position of the plan destroyed, in words; null if none. */
@@ -227,6 +250,10 @@ public final class FaultInjector {
         return network;
     }
 
+    Triggers triggers() {
+        return triggers;
+    }
+
     NodeEffects nodes() {
         return nodeEffects;
     }
@@ -243,12 +270,13 @@ public final class FaultInjector {
                 () -> host.changeNetwork(() -> network.deactivate(active)), active::wasApplied, whyNoEffect);
     }
 
-    /** Closes all windows that a heal ends, and returns whether any of them had an effect. */
-    boolean heal() {
+    /** Closes all windows that a heal ends, cancels what triggers have yet to inject, and returns whether that changed anything. */
+    boolean heal(ActiveFault heal) {
         List<ActiveFault> healed =
                 open.all().stream().filter(window -> window.fault().isHealed()).toList();
         healed.forEach(this::close);
-        return healed.stream().anyMatch(window -> window.whyNoEffect() == null);
+        boolean hasCancelled = triggers.cancelPending(entries.get(heal.index()).firing);
+        return hasCancelled || healed.stream().anyMatch(window -> window.whyNoEffect() == null);
     }
 
     /** Closes the windows of a node that end in this way, and returns whether there were any. */
@@ -260,32 +288,52 @@ public final class FaultInjector {
         return !ended.isEmpty();
     }
 
-    private void prepare(Fault fault, int index) {
+    /** Appends an entry and returns its position. */
+    private int enter(Fault fault, Fault listed, FaultEvent.@Nullable Fired firing) {
+        int index = entries.size();
         FaultType.handler(fault).prepare(fault, index, this);
+        int rank = entryCounts.merge(new KindAndTime(fault.getClass().getName(), fault.at()), 1, Integer::sum) - 1;
+        entries.add(new PlanEntry(fault, listed, rank, firing));
+        return index;
+    }
+
+    private void beginInjected(FaultEvent.Fired firing, Fault listed) {
+        begin(enter(startingAt(Duration.ofNanos(host.nowNanos()), listed), listed, firing));
+    }
+
+    private static Fault startingAt(Duration at, Fault fault) {
+        return (Fault) RecordCopy.with((Record) fault, "at", at);
     }
 
     private void begin(int index) {
-        Fault planned = plan.faults().get(index);
-        for (NodeTarget target : planned.targets()) {
-            if (target.role() != null && roles.nodeIn(target.role()) < 0) {
-                outcomes.set(index, () -> "it was skipped because no node had the role " + target + " at that time");
+        PlanEntry entry = entries.get(index);
+        Fault planned = entry.planned;
+        FaultHandler<Fault> handler = FaultType.handler(planned);
+        for (NodeTarget target : handler.requiredAtStart(planned)) {
+            if (nodeOf(target, entry) < 0) {
+                entry.outcome = () -> "it was skipped because no node had the role " + target + " at that time";
+                entry.isSkipped = true;
                 backups.remove(index);
                 host.publish(-1, new FaultEvent.Skipped(index, planned));
                 return;
             }
         }
-        long identity = identity(index);
-        Fault fault =
-                FaultType.handler(planned).resolve(planned, this::resolve, cluster, Mix.mix(host.seed(), identity));
+        long identity = identity(entry);
+        Fault fault = handler.resolve(
+                planned, target -> NodeTarget.node(nodeOf(target, entry)), cluster, Mix.mix(host.seed(), identity));
         ActiveFault window = new ActiveFault(index, fault, identity);
-        resolved.set(index, fault);
-        outcomes.set(index, window::whyNoEffect);
+        entry.resolved = fault;
+        entry.outcome = window::whyNoEffect;
         host.publish(-1, new FaultEvent.Began(index, fault));
         inject(window);
     }
 
-    private NodeTarget resolve(NodeTarget target) {
-        return target.role() == null ? target : NodeTarget.node(roles.nodeIn(target.role()));
+    /** The id that a target of an entry has now; negative if no node has its role. */
+    private int nodeOf(NodeTarget target, PlanEntry entry) {
+        if (entry.firing != null && Trigger.isRelative(target)) {
+            return target.equals(Trigger.SELF) ? entry.firing.node() : entry.firing.peer();
+        }
+        return target.role() == null ? target.id() : roles.nodeIn(target.role());
     }
 
     private void inject(ActiveFault window) {
@@ -314,23 +362,10 @@ public final class FaultInjector {
      * What a fault's draws are keyed by: its kind and time, and its rank among those of the same kind and time. So it is
      * the same in the resolved plan, and when other faults are taken out.
      */
-    private long identity(int index) {
-        Fault fault = plan.faults().get(index);
-        return ContentHash.of(fault.getClass().getSimpleName())
-                .add(fault.at().toNanos())
-                .add((long) ranks[index])
+    private static long identity(PlanEntry entry) {
+        return ContentHash.of(entry.planned.getClass().getSimpleName())
+                .add(entry.planned.at().toNanos())
+                .add((long) entry.rank)
                 .value();
-    }
-
-    /** For each fault the number of those of the same kind and time that stand before it. */
-    private static int[] ranks(List<Fault> faults) {
-        record KindAndTime(String kind, Duration at) {}
-        Map<KindAndTime, Integer> seen = new LinkedHashMap<>();
-        int[] ranks = new int[faults.size()];
-        for (int i = 0; i < ranks.length; i++) {
-            Fault fault = faults.get(i);
-            ranks[i] = seen.merge(new KindAndTime(fault.getClass().getName(), fault.at()), 1, Integer::sum) - 1;
-        }
-        return ranks;
     }
 }

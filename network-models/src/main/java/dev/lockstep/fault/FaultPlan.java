@@ -14,6 +14,7 @@ import java.util.BitSet;
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The faults of a run. In text it is the list of its faults. The order matters only among faults that begin at the same
@@ -134,11 +135,26 @@ public record FaultPlan(List<Fault> faults) {
         }
     }
 
+    /** Its faults, each trigger followed by those that it lists, whose times and targets are relative to a firing. */
+    @Internal
+    public Stream<Fault> flattened() {
+        return faults.stream()
+                .flatMap(fault -> fault instanceof Trigger trigger
+                        ? Stream.concat(Stream.of(fault), trigger.inject().stream())
+                        : Stream.of(fault));
+    }
+
+    /** Whether one of its faults is a {@link Trigger}. */
+    @Internal
+    public boolean hasTrigger() {
+        return faults.stream().anyMatch(Trigger.class::isInstance);
+    }
+
     /** The nodes that may need a wrapper: those that its faults name, or all if one of them names a role. */
     @Internal
     public BitSet nodesNeeding(FaultType.Wrapper wrapper, Cluster cluster) {
         BitSet nodes = new BitSet();
-        for (Fault fault : faults) {
+        for (Fault fault : flattened().toList()) {
             if (FaultType.of(fault).wrapper() == wrapper) {
                 for (NodeTarget target : FaultType.subjects(fault)) {
                     if (target.isRole()) {

@@ -12,7 +12,9 @@ import static dev.lockstep.fault.FaultType.Scope.NODE;
 import static dev.lockstep.fault.FaultType.Scope.PLAN;
 
 import dev.lockstep.node.Internal;
+import java.time.Duration;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The table of fault kinds, one row for each record of {@link Fault}. Injection, printing, healing times, causal traces,
@@ -41,6 +43,7 @@ public enum FaultType {
     DEGRADE(new LinkHandlers.Degrade(), LINKS, UP, End.WINDOW, Wrapper.NONE, MUTATED),
     DROP_MESSAGES(new LinkHandlers.DropMessages(), LINKS, UP, End.WINDOW, Wrapper.NONE, NEVER),
     DELAY_MESSAGES(new LinkHandlers.DelayMessages(), LINKS, UP, End.WINDOW, Wrapper.NONE, NEVER),
+    TRIGGER(new TriggerHandler(), PLAN, UP, End.WINDOW, Wrapper.NONE, NEVER),
     HEAL(new HealHandler(), PLAN, UP, End.INSTANT, Wrapper.NONE, GENERATED);
 
     /** What a fault acts on. */
@@ -140,6 +143,11 @@ public enum FaultType {
     /** The nodes that suffer a fault; empty if it acts on links or on the cluster as a whole. */
     public static List<NodeTarget> subjects(Fault fault) {
         return handler(fault).subjects(fault);
+    }
+
+    /** The time from the start of a fault until it and all that it injects are over; null if only another fault ends them. */
+    public static @Nullable Duration span(Fault fault) {
+        return handler(fault).span(fault);
     }
 
     public Class<? extends Fault> faultClass() {

@@ -3,6 +3,7 @@ package dev.lockstep.fault;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.host.DiskFate;
+import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.network.Topology;
 import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
@@ -57,6 +58,16 @@ public final class Faults {
     /** Targets a node that is a follower when the fault begins. */
     public OnNode follower() {
         return node("follower");
+    }
+
+    /** In a fault that a trigger injects: targets the node that fired it. */
+    public OnNode self() {
+        return new OnNode(Trigger.SELF);
+    }
+
+    /** In a fault that a trigger injects: targets the other end of the message that fired it. */
+    public OnNode peer() {
+        return new OnNode(Trigger.PEER);
     }
 
     /** Targets a node by id. Replicas are numbered from 0, followed by clients. */
@@ -141,6 +152,20 @@ public final class Faults {
     /** CPU work takes ten times as long on {@code count} replicas, chosen by the seed. */
     public Fault.Overload overload(int count, Duration lasts) {
         return new Fault.Overload(at, lasts, count, List.of(), OVERLOAD_CPU_FACTOR, 1);
+    }
+
+    /**
+     * Arms a trigger, which fires once, when any node first reaches a point of this type.
+     *
+     * @param inject faults whose times count from the firing, such as {@code Faults.atStart().self().crash()}
+     */
+    public Trigger when(TriggerPoint point, String type, Fault... inject) {
+        return new Trigger(point, type, List.of(), at, null, 1, 1, Duration.ZERO, List.of(inject));
+    }
+
+    /** Like {@link #when(TriggerPoint, String, Fault...)}, for any type. */
+    public Trigger when(TriggerPoint point, Fault... inject) {
+        return new Trigger(point, null, List.of(), at, null, 1, 1, Duration.ZERO, List.of(inject));
     }
 
     /** Ends all active faults, except Byzantine behaviour. */

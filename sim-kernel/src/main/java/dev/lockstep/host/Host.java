@@ -34,6 +34,26 @@ public interface Host {
     void schedule(long atNanos, HostAction action);
 
     /**
+     * Reports every trigger point to a listener from now on.
+     *
+     * @throws UnsupportedOperationException if this host does not run in virtual time
+     */
+    @Internal
+    default void addTriggerListener(TriggerListener listener) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support triggered faults");
+    }
+
+    /**
+     * For a {@link TriggerListener}: runs an action directly after the current event, before all others of this instant.
+     *
+     * @throws UnsupportedOperationException if this host does not run in virtual time
+     */
+    @Internal
+    default void followUp(HostAction action) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support triggered faults");
+    }
+
+    /**
      * Changes the network that messages go through, while no message is being given to it.
      *
      * @param change what is done to it, at once

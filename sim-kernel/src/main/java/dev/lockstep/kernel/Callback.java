@@ -1,5 +1,7 @@
 package dev.lockstep.kernel;
 
+import dev.lockstep.host.TriggerListener;
+import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.machine.DrawKeys;
 import dev.lockstep.machine.LocalClock;
 import dev.lockstep.machine.SimulatedStorage;
@@ -33,6 +35,7 @@ final class Callback implements NodeContext, StorageHost {
     private final EnumSlots drawSlots;
     private int[] drawCounts = new int[0];
     private @Nullable BiConsumer<String, Boolean> sometimesListener;
+    private @Nullable TriggerPoints points;
 
     private int node = NOBODY;
     private long startNanos;
@@ -55,6 +58,10 @@ final class Callback implements NodeContext, StorageHost {
         this.slab = slab;
         this.agenda = agenda;
         this.observers = observers;
+    }
+
+    void reportTo(TriggerPoints points) {
+        this.points = points;
     }
 
     void ensureNodes(int count) {
@@ -127,6 +134,21 @@ final class Callback implements NodeContext, StorageHost {
         int entry = slab.add(node, node, message, outgoing.describedHash(), sizeBytes, eventNumber);
         slab.setNext(entry, nodes.incarnation(node));
         agenda.add(atNanos, Agenda.ARRIVAL, entry);
+    }
+
+    /** Tests and faults also change storage, between callbacks; that is no trigger point. */
+    @Override
+    public void wrote(Object value) {
+        if (points != null && isRunning()) {
+            points.reach(TriggerPoint.WRITE, value, node, startNanos);
+        }
+    }
+
+    @Override
+    public void performed(TriggerPoint point, String operation) {
+        if (points != null && isRunning()) {
+            points.reach(point, operation, operation, node, TriggerListener.NO_PEER, startNanos);
+        }
     }
 
     SimulatedStorage storageOf(int node) {
@@ -212,6 +234,9 @@ final class Callback implements NodeContext, StorageHost {
     @Override
     public void emit(ProtocolEvent event) {
         observers.publish(startNanos, node, event);
+        if (points != null) {
+            points.reach(TriggerPoint.EMIT, event, node, startNanos);
+        }
     }
 
     @Override

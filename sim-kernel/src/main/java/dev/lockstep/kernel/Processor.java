@@ -4,6 +4,8 @@ import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.HostAction;
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.host.TriggerListener;
+import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.machine.SimulatedStorage;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
@@ -35,6 +37,7 @@ final class Processor {
     private @Nullable DispatchListener listener;
     private @Nullable Scheduler scheduler;
     private @Nullable IntPredicate interceptor;
+    private @Nullable TriggerPoints points;
 
     /** Whether there is a listener or an interceptor: a run with neither tests one flag per arrival. */
     private boolean isObserved;
@@ -70,6 +73,12 @@ final class Processor {
     void intercept(IntPredicate interceptor) {
         this.interceptor = interceptor;
         isObserved = true;
+    }
+
+    void reportTo(TriggerPoints points) {
+        this.points = points;
+        callback.reportTo(points);
+        sender.reportTo(points);
     }
 
     void shareCores(Scheduler scheduler) {
@@ -155,7 +164,7 @@ final class Processor {
         nodes.setFlags(node, nodes.flags(node) & ~NodeTable.COMPLETING);
         releaseOutbox(node, nowNanos);
         int entry = nodes.inboxHead(node);
-        if (entry != MessageSlab.NIL && !hasCore(node, nowNanos)) {
+        if (entry != MessageSlab.NIL && (awaitsFollowUp() || !hasCore(node, nowNanos))) {
             scheduleCompletion(node, nowNanos);
             return;
         }
@@ -174,6 +183,11 @@ final class Processor {
         }
     }
 
+    /** What a departing message has triggered comes before the next callback. */
+    private boolean awaitsFollowUp() {
+        return points != null && points.hasFollowUp();
+    }
+
     /** Boots a node for the first time, unless an action of the same instant has done so. */
     void boot(int node, long nowNanos) {
         if (nodes.incarnation(node) == 0 && !nodes.isUp(node)) {
@@ -190,7 +204,7 @@ final class Processor {
             sender.disconnect(node);
         }
         callback.begin(node, nowNanos, fingerprint.events() + 1);
-        observers.publish(nowNanos, node, new NodeLifecycle.Started(restart));
+        callback.emit(new NodeLifecycle.Started(restart));
         count(nowNanos, node, START_FROM, nodes.incarnation(node), Dispatch.Kind.START, node, "start", 0);
         try {
             Node object = nodes.factory(node).create(callback);
@@ -275,6 +289,10 @@ final class Processor {
             callback.spend(nodes.prices(node).receive(sizeBytes));
         }
         callback.spend(nodes.prices(node).handle(message));
+        if (points != null) {
+            int peer = from < 0 || from == node ? TriggerListener.NO_PEER : from;
+            points.reach(TriggerPoint.RECEIVE, message.kindName(), message, node, peer, nowNanos);
+        }
         Node object = nodes.running(node);
         try {
             object.receive(callback, from, message);
@@ -293,6 +311,9 @@ final class Processor {
         count(nowNanos, node, TIMER_FROM, timer.ordinal(), Dispatch.Kind.TIMER, node, timer, timers.cause(slot));
         callback.begin(node, nowNanos, fingerprint.events());
         callback.spend(nodes.prices(node).timeout);
+        if (points != null) {
+            points.reach(TriggerPoint.TIMEOUT, timer.name(), timer, node, TriggerListener.NO_PEER, nowNanos);
+        }
         Node object = nodes.running(node);
         try {
             object.timeout(callback, timer);

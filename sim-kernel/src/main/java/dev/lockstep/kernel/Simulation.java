@@ -9,6 +9,7 @@ import dev.lockstep.host.DiskModel;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
 import dev.lockstep.host.SyncedData;
+import dev.lockstep.host.TriggerListener;
 import dev.lockstep.machine.SimulatedStorage;
 import dev.lockstep.machine.Traffic;
 import dev.lockstep.machine.TrafficCounter;
@@ -50,6 +51,7 @@ public final class Simulation implements Host {
     private final Partition control;
 
     private @Nullable StopReason stopReason;
+    private @Nullable TriggerPoints points;
 
     /** Whether an event is being dispatched; stays so if that ended in an exception. */
     private boolean dispatching;
@@ -167,6 +169,7 @@ public final class Simulation implements Host {
     public void perform(HostAction action) {
         beginDispatching();
         control.perform(action);
+        performFollowUps();
         dispatching = false;
     }
 
@@ -381,6 +384,29 @@ public final class Simulation implements Host {
         loop.scheduleGlobal(atNanos, action);
     }
 
+    /** The simulation must not {@linkplain #runAhead run ahead} in several partitions afterwards. */
+    @Internal
+    @Override
+    public void addTriggerListener(TriggerListener listener) {
+        triggerPoints().add(listener);
+    }
+
+    @Internal
+    @Override
+    public void followUp(HostAction action) {
+        triggerPoints().followUp(action);
+    }
+
+    private TriggerPoints triggerPoints() {
+        if (points == null) {
+            points = new TriggerPoints();
+            for (Partition partition : loop.all()) {
+                partition.processor.reportTo(points);
+            }
+        }
+        return points;
+    }
+
     /**
      * The host for actions that touch only this node's partition. Actions that are scheduled on the simulation itself may touch
      * any node, so all partitions wait for each of them.
@@ -501,7 +527,16 @@ public final class Simulation implements Host {
             return false;
         }
         loop.dispatchNext(next);
+        performFollowUps();
         return true;
+    }
+
+    private void performFollowUps() {
+        if (points != null) {
+            for (HostAction action = points.nextFollowUp(); action != null; action = points.nextFollowUp()) {
+                control.perform(action);
+            }
+        }
     }
 
     private boolean isStuck(long nextNanos) {

@@ -4,6 +4,7 @@ import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.Network;
 import dev.lockstep.host.Postponed;
+import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.machine.PostponedMessage;
 import dev.lockstep.machine.Sender;
 import dev.lockstep.node.Message;
@@ -22,6 +23,7 @@ final class VirtualTimeSender extends Sender {
     private long cause;
     private @Nullable DispatchListener listener;
     private @Nullable Exchange exchange;
+    private @Nullable TriggerPoints points;
     private int partition;
 
     VirtualTimeSender(long seed, Network network, Agenda agenda, MessageSlab slab) {
@@ -33,6 +35,10 @@ final class VirtualTimeSender extends Sender {
     /** Tells this listener what becomes of messages from now on, or nobody if null. */
     void listen(@Nullable DispatchListener listener) {
         this.listener = listener;
+    }
+
+    void reportTo(TriggerPoints points) {
+        this.points = points;
     }
 
     /** Makes this the sender of a partition. */
@@ -47,6 +53,9 @@ final class VirtualTimeSender extends Sender {
         this.contentHash = contentHash;
         this.cause = cause;
         transmit(from, to, message, sizeBytes, nowNanos);
+        if (points != null) {
+            points.reach(TriggerPoint.SEND, message.kindName(), message, from, to, nowNanos);
+        }
     }
 
     @Override

@@ -3,6 +3,7 @@ package dev.lockstep.machine;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.DiskModel;
 import dev.lockstep.host.SyncedData;
+import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Storage;
@@ -60,6 +61,7 @@ public final class SimulatedStorage implements Storage {
         wrote(new PutUndo(cell, before, cell.sizeBytes), sizeBytes);
         cell.value = value;
         cell.sizeBytes = sizeBytes;
+        host.wrote(value);
     }
 
     @Override
@@ -74,6 +76,7 @@ public final class SimulatedStorage implements Storage {
         if (cell != null) {
             cells.remove(cell);
             wrote(new RemoveUndo(cell), 0);
+            host.performed(TriggerPoint.WRITE, "remove");
         }
     }
 
@@ -91,17 +94,20 @@ public final class SimulatedStorage implements Storage {
     public void append(Object logRecord, int sizeBytes) {
         log.append(logRecord, sizeBytes);
         wrote(UndoLog.APPEND, sizeBytes);
+        host.wrote(logRecord);
     }
 
     @Override
     public void truncate(long position) {
         wrote(new TruncateUndo(log.truncate(position)), 0);
+        host.performed(TriggerPoint.WRITE, "truncate");
     }
 
     @Override
     public void discardBefore(long position) {
         long first = log.firstPosition();
         wrote(new DiscardUndo(first, log.discardBefore(position)), 0);
+        host.performed(TriggerPoint.WRITE, "discardBefore");
     }
 
     @Override
@@ -122,11 +128,13 @@ public final class SimulatedStorage implements Storage {
     @Override
     public void sync(Message completion) {
         host.deliverToSelf(startSync(), completion);
+        host.performed(TriggerPoint.SYNC, "sync");
     }
 
     @Override
     public void force() {
         host.blockUntil(startSync());
+        host.performed(TriggerPoint.SYNC, "force");
     }
 
     /** Takes all writes so far for ones of the time before the run: they are durable, and no sync pays for them. */

@@ -1,5 +1,7 @@
 package dev.lockstep.machine;
 
+import dev.lockstep.host.TriggerPoint;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 
 /** What a node's storage needs from the host that runs the node's callback. */
@@ -16,4 +18,12 @@ public interface StorageHost {
 
     /** Gives a message from the node to itself, at this time or as soon after as it can be handled. */
     void deliverToSelf(long atNanos, Message message);
+
+    /** The node has put or appended a value. */
+    @Internal
+    default void wrote(Object value) {}
+
+    /** The node has performed an operation that stores no value. */
+    @Internal
+    default void performed(TriggerPoint point, String operation) {}
 }

@@ -3,6 +3,7 @@ package dev.lockstep.cluster;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.DiskFate;
@@ -278,7 +279,7 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
                     + " must not be before the current time, " + DurationText.format(now())
                     + "; use inject(now -> ...) to begin a fault now");
         }
-        for (NodeTarget target : fault.targets()) {
+        for (NodeTarget target : FaultType.handler(fault).requiredAtStart(fault)) {
             String role = target.role();
             if (role != null && fault.at().equals(now()) && nodeIn(role).isEmpty()) {
                 throw error("no node has the role " + role + ", so this cannot be injected: " + fault.text());

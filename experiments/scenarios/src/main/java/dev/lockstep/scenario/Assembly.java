@@ -411,6 +411,6 @@ final class Assembly {
 
     /** What became of each fault in a run that ended at this time. */
     FaultOutcomes faultOutcomes(long endNanos) {
-        return FaultOutcomes.of(scenario, injector().plan(), injector(), endNanos);
+        return FaultOutcomes.of(scenario, injector(), endNanos);
     }
 }

@@ -72,6 +72,8 @@ final class Division {
     private @Nullable String findObstacle() {
         if (scenario.process() != null) {
             return "with process, all nodes share cores";
+        } else if (scenario.faults().hasTrigger()) {
+            return "a trigger can inject a fault into any node after any event";
         } else if (scenario.shuffleTies()) {
             return "shuffleTies orders the events of all nodes together";
         } else if (scenario.checks().synchronousHop() != null) {

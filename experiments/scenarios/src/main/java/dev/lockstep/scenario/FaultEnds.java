@@ -16,30 +16,29 @@ import org.jspecify.annotations.Nullable;
 final class FaultEnds {
 
     private final Map<Fault, Start> starts = new HashMap<>();
-    private final Map<Trigger, TreeSet<Start>> triggers = new HashMap<>();
+    private final Map<Kind, TreeSet<Start>> byKind = new HashMap<>();
 
     /** Faults of one instant begin in the order of the plan, and none ends a later one. */
     private record Start(Duration at, int index) {
         static final Comparator<Start> ORDER = Comparator.comparing(Start::at).thenComparingInt(Start::index);
     }
 
-    private record Trigger(FaultType type, List<NodeTarget> nodes) {}
+    private record Kind(FaultType type, List<NodeTarget> nodes) {}
 
     FaultEnds(FaultPlan plan) {
         for (int i = 0; i < plan.size(); i++) {
             Fault fault = plan.faults().get(i);
             Start start = new Start(fault.at(), i);
             starts.put(fault, start);
-            Trigger trigger = new Trigger(FaultType.of(fault), FaultType.subjects(fault));
-            triggers.computeIfAbsent(trigger, unseen -> new TreeSet<>(Start.ORDER))
-                    .add(start);
+            Kind kind = new Kind(FaultType.of(fault), FaultType.subjects(fault));
+            byKind.computeIfAbsent(kind, unseen -> new TreeSet<>(Start.ORDER)).add(start);
         }
     }
 
-    /** The end of a fault of the plan, or null if it has none. */
+    /** The end of a fault of the plan, or null if it has none. For a trigger, the latest end of anything that it may inject. */
     @Nullable
     Duration of(Fault fault) {
-        Duration window = fault.window();
+        Duration window = FaultType.span(fault);
         Duration end = window == null ? null : fault.at().plus(window);
         if (fault.isHealed()) {
             end = earlier(end, next(FaultType.HEAL, List.of(), fault));
@@ -52,7 +51,7 @@ final class FaultEnds {
     }
 
     private @Nullable Duration next(FaultType type, List<NodeTarget> nodes, Fault after) {
-        TreeSet<Start> candidates = triggers.get(new Trigger(type, nodes));
+        TreeSet<Start> candidates = byKind.get(new Kind(type, nodes));
         Start next = candidates == null ? null : candidates.higher(starts.get(after));
         return next == null ? null : next.at();
     }

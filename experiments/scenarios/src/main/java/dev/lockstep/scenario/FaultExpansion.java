@@ -21,6 +21,7 @@ import dev.lockstep.fault.Faults;
 import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.fault.Partitions;
+import dev.lockstep.fault.Trigger;
 import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,9 +43,13 @@ public final class FaultExpansion {
     private final Behaviours behaviours;
     private final Map<String, FaultSyntax> kinds = FaultSyntax.all();
 
-    private FaultExpansion(Scenario scenario) {
+    /** Whether this expands the faults of a trigger. */
+    private final boolean isInjected;
+
+    private FaultExpansion(Scenario scenario, boolean isInjected) {
         this.scenario = scenario;
-        this.targets = new FaultTargets(scenario);
+        this.isInjected = isInjected;
+        this.targets = new FaultTargets(scenario, isInjected);
         this.behaviours = new Behaviours(scenario.deployment().behaviours());
     }
 
@@ -57,13 +62,8 @@ public final class FaultExpansion {
         ObjectNode others = ScenarioTree.emptyObject().setAll(fields);
         others.remove(FAULTS);
         Scenario scenario = LockstepMapper.json().bindOver(base, others);
-        FaultExpansion expansion = new FaultExpansion(scenario);
-        List<Fault> faults = new ArrayList<>();
-        for (int i = 0; i < written.size(); i++) {
-            faults.addAll(
-                    expansion.entry(FAULTS + "[" + i + "]", written.get(i)).faults());
-        }
-        return scenario.toBuilder().faults(new FaultPlan(faults)).unvalidated();
+        FaultPlan faults = new FaultExpansion(scenario, false).entries(FAULTS, written);
+        return scenario.toBuilder().faults(faults).unvalidated();
     }
 
     /**
@@ -89,6 +89,14 @@ public final class FaultExpansion {
         }
     }
 
+    private FaultPlan entries(String path, JsonNode list) {
+        List<Fault> faults = new ArrayList<>();
+        for (int i = 0; i < list.size(); i++) {
+            faults.addAll(entry(path + "[" + i + "]", list.get(i)).faults());
+        }
+        return new FaultPlan(faults);
+    }
+
     private FaultPlan entry(String path, JsonNode entry) {
         if (!entry.isObject() || entry.size() != 1) {
             throw new InvalidInputException(path + "=" + entry + " must be an object with exactly one of these fields: "
@@ -103,14 +111,31 @@ public final class FaultExpansion {
             throw new InvalidInputException(path + "." + name + "=" + entry.get(name)
                     + " must be an object with any of these fields: " + String.join(", ", kind.fields()));
         }
+        if (isInjected && !Trigger.canInject(kind.type())) {
+            throw new InvalidInputException(
+                    path + "." + name + " must be listed in faults: a trigger cannot inject it");
+        }
+        ObjectNode complete = withInjectedFaults(path + "." + name, kind, fields.deepCopy());
         FaultPlan plan;
         try {
-            plan = expand(kind, fields.deepCopy());
+            plan = expand(kind, complete);
         } catch (IllegalArgumentException e) {
             throw ScenarioTree.errorUnder(path + "." + name, e);
         }
         validate(path, plan);
         return plan;
+    }
+
+    /** Expands the faults of a trigger, where {@code at} is optional. */
+    private ObjectNode withInjectedFaults(String path, FaultSyntax kind, ObjectNode fields) {
+        if (isInjected && !fields.hasNonNull(FaultSyntax.AT)) {
+            fields.put(FaultSyntax.AT, "0s");
+        }
+        if (kind.type() == Trigger.class && fields.get(FaultSyntax.INJECT) instanceof ArrayNode list) {
+            FaultPlan faults = new FaultExpansion(scenario, true).entries(path + "." + FaultSyntax.INJECT, list);
+            fields.set(FaultSyntax.INJECT, toTree(faults));
+        }
+        return fields;
     }
 
     /** The scenario is validated again, but by then the position in the written list is lost. */
@@ -135,12 +160,12 @@ public final class FaultExpansion {
             renameLasts(fields, downtime);
         }
         ObjectNode repetition = ScenarioTree.emptyObject();
-        for (String field : FaultSyntax.REPETITION) {
+        for (String field : kind.repetition()) {
             if (fields.hasNonNull(field)) {
                 repetition.set(field, fields.get(field));
             }
         }
-        fields.remove(FaultSyntax.REPETITION);
+        fields.remove(kind.repetition());
         expandSides(fields);
         FaultPlan once = kind.selectors().isEmpty() ? FaultPlan.of(bind(kind, fields)) : onSelected(kind, fields);
         return repetition.isEmpty() ? once : repeated(kind, once, repetition);
@@ -187,7 +212,7 @@ public final class FaultExpansion {
         String field = given.isEmpty() ? NODES : given.get(0);
         JsonNode value = given.isEmpty() ? TextNode.valueOf(FaultTargets.ALL) : fields.get(field);
         fields.remove(kind.selectors());
-        if (kind.type() == Fault.Overload.class) {
+        if (kind.type() == Fault.Overload.class || kind.type() == Trigger.class) {
             return FaultPlan.of(bind(
                     kind, given.isEmpty() ? fields : fields.set(NODES, toTree(targets.read(field, value, false)))));
         }

@@ -3,7 +3,9 @@ package dev.lockstep.scenario;
 import dev.lockstep.fault.DataFault;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeFault;
+import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.OperationKind;
@@ -247,7 +249,7 @@ public final class FaultModel {
     private boolean clocksStayTogether() {
         return excessDrift(
                         ofReplicas(NodeFault.Clock.class),
-                        scenario.faults(),
+                        worstCase(),
                         scenario.duration(),
                         scenario.nodes(),
                         deployment.toleratedClockDrift())
@@ -307,8 +309,31 @@ public final class FaultModel {
         return fastest <= Math.nextUp(slowest * (1 + tolerated));
     }
 
+    /**
+     * The plan with the clock faults and data losses that its triggers may inject. Each may hit another node if it targets a role,
+     * and a clock fault may be active at any time in the span of its trigger.
+     */
+    private FaultPlan worstCase() {
+        List<Fault> all = new ArrayList<>(scenario.faults().faults());
+        for (Fault trigger : scenario.faults().faults()) {
+            for (Fault fault : FaultType.handler(trigger).mayInject(trigger)) {
+                if (fault instanceof NodeFault.Clock clock) {
+                    all.add(new NodeFault.Clock(
+                            clock.node(),
+                            trigger.at(),
+                            FaultType.span(trigger),
+                            clock.step(),
+                            clock.driftPartsPerMillion()));
+                } else if (fault instanceof NodeFault onNode && mayLoseSyncedData(onNode)) {
+                    all.add(fault.aimed(node -> node.isRole() ? NodeTarget.role("victim " + all.size()) : node));
+                }
+            }
+        }
+        return new FaultPlan(all);
+    }
+
     private <F extends NodeFault> List<F> ofReplicas(Class<F> type) {
-        return scenario.faults().faults().stream()
+        return worstCase().faults().stream()
                 .filter(type::isInstance)
                 .map(type::cast)
                 .filter(fault -> fault.node().isRole() || fault.node().id() < scenario.nodes())

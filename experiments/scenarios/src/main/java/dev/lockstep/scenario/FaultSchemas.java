@@ -7,8 +7,10 @@ import static dev.lockstep.scenario.FaultSyntax.NODE;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Iterators;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.fault.Trigger;
 import java.util.List;
 
 /** Widens the schemas of the fault records to the {@linkplain FaultSyntax syntax of scenario files}. */
@@ -36,6 +38,25 @@ final class FaultSchemas {
                 choice.putArray(REQUIRED).add(kind.name());
             }
         }
+        schemas.definition(Trigger.class)
+                .withObjectProperty(PROPERTIES)
+                .set(FaultSyntax.INJECT, listOf(schemas.injectedFault()).put("minItems", 1));
+    }
+
+    /** One of the faults that a trigger can inject, in which {@code at} is optional. */
+    private ObjectNode injectedFault() {
+        ObjectNode choice = ScenarioTree.emptyObject().put("type", "object").put("additionalProperties", false);
+        choice.put("minProperties", 1).put("maxProperties", 1);
+        for (FaultSyntax kind : FaultSyntax.all().values()) {
+            if (Trigger.canInject(kind.type())) {
+                ObjectNode schema = definition(kind.type()).deepCopy();
+                Iterators.removeIf(
+                        schema.withArrayProperty(REQUIRED).elements(),
+                        field -> field.asText().equals(FaultSyntax.AT));
+                choice.withObjectProperty(PROPERTIES).set(kind.name(), schema);
+            }
+        }
+        return define("InjectedFault", choice);
     }
 
     private void widen(FaultSyntax kind, ObjectNode schema) {
@@ -53,7 +74,9 @@ final class FaultSchemas {
         if (properties.has(GROUPS)) {
             allow(properties, GROUPS, listOf(nodes()));
         }
-        properties.setAll(types.ofRecord(FaultSyntax.Repetition.class, null).withObjectProperty(PROPERTIES));
+        if (!kind.repetition().isEmpty()) {
+            properties.setAll(types.ofRecord(FaultSyntax.Repetition.class, null).withObjectProperty(PROPERTIES));
+        }
     }
 
     private static void allow(ObjectNode properties, String field, ObjectNode form) {

@@ -4,6 +4,7 @@ import dev.lockstep.data.Default;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.fault.Trigger;
 import dev.lockstep.host.DiskFate;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
@@ -26,7 +27,9 @@ record FaultSyntax(String name, Class<?> type) {
     static final String NODES = "nodes";
     static final String GROUPS = "groups";
     static final String LASTS = "lasts";
-    static final List<String> REPETITION = List.of("every", "times", "until");
+    static final String AT = "at";
+    static final String INJECT = "inject";
+    private static final List<String> REPETITION = List.of("every", "times", "until");
 
     /** The fields other than {@code nodes} that hold one list of nodes. */
     static final List<String> NODE_LISTS = List.of("from", "to", "victims");
@@ -112,13 +115,18 @@ record FaultSyntax(String name, Class<?> type) {
                 : List.of();
     }
 
+    /** The fields that repeat the fault. A trigger has none: its own {@code times} counts firings. */
+    List<String> repetition() {
+        return type == Trigger.class ? List.of() : REPETITION;
+    }
+
     List<String> fields() {
         List<String> fields = new ArrayList<>(components());
         if (downtime() != null) {
             fields.add(LASTS);
         }
         fields.addAll(selectors());
-        fields.addAll(REPETITION);
+        fields.addAll(repetition());
         return fields.stream().distinct().toList();
     }
 }

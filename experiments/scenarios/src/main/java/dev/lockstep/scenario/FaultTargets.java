@@ -5,6 +5,7 @@ import dev.lockstep.data.Suggestions;
 import dev.lockstep.fault.CommonRoles;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.fault.RegionTargets;
+import dev.lockstep.fault.Trigger;
 import dev.lockstep.protocol.Cluster;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -25,10 +26,14 @@ final class FaultTargets {
     private final RegionTargets regions;
     private final List<String> roles;
 
-    FaultTargets(Scenario scenario) {
+    /** The targets of a scenario; in the faults that a trigger injects, also {@code self} and {@code peer}. */
+    FaultTargets(Scenario scenario, boolean isInjected) {
         this.cluster = scenario.cluster();
         this.regions = new RegionTargets(scenario.network().topology(), cluster);
-        this.roles = CommonRoles.targets(scenario.deployment().roles());
+        this.roles = new ArrayList<>(CommonRoles.targets(scenario.deployment().roles()));
+        if (isInjected) {
+            roles.addAll(List.of(Trigger.SELF.toString(), Trigger.PEER.toString()));
+        }
     }
 
     List<String> roles() {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
 /** When the faults of a plan are over. */
 final class FaultTimes {
@@ -70,7 +71,8 @@ final class FaultTimes {
         Duration until = Duration.ZERO;
         Duration settled = Duration.ZERO;
         List<Fault> ofLinks = plan.faults().stream()
-                .filter(fault -> FaultType.of(fault).scope() == FaultType.Scope.LINKS)
+                .filter(fault ->
+                        withInjected(fault).anyMatch(each -> FaultType.of(each).scope() == FaultType.Scope.LINKS))
                 .sorted(Comparator.comparing(Fault::at))
                 .toList();
         FaultEnds ends = new FaultEnds(plan);
@@ -125,7 +127,9 @@ final class FaultTimes {
         TreeMap<Duration, Duration> ending = new TreeMap<>();
         for (Fault fault : faults) {
             Duration end = ends.of(fault);
-            Duration longest = longest(FaultType.handler(fault).delay(fault));
+            Duration longest = withInjected(fault)
+                    .map(each -> longest(FaultType.handler(each).delay(each)))
+                    .reduce(Duration.ZERO, Duration::plus);
             if (end != null && !longest.isZero()) {
                 beginning.merge(fault.at(), longest, Duration::plus);
                 ending.merge(end, longest, Duration::plus);
@@ -142,6 +146,10 @@ final class FaultTimes {
             delay = delay.minus(end.getValue());
         }
         return latest;
+    }
+
+    private static Stream<Fault> withInjected(Fault fault) {
+        return Stream.concat(Stream.of(fault), FaultType.handler(fault).mayInject(fault).stream());
     }
 
     /** As long as a delay gets; where it has no limit, longer than nearly all. */

@@ -6,6 +6,7 @@ import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.DataFault;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.NodeFault;
+import dev.lockstep.fault.Trigger;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.node.Internal;
@@ -214,6 +215,10 @@ public final class RealRun {
             if (faults.get(i) instanceof DataFault fault) {
                 throw new IllegalArgumentException("faults[" + i + "]=" + fault.text()
                         + " must run in virtual time: real threads support neither restoreBackup nor corruptDisk");
+            }
+            if (faults.get(i) instanceof Trigger fault) {
+                throw new IllegalArgumentException("faults[" + i + "]=" + fault.text()
+                        + " must run in virtual time: real threads do not support trigger");
             }
             if (faults.get(i) instanceof NodeFault.Slow slow && slow.cpuFactor() < 1) {
                 throw new IllegalArgumentException("faults[" + i + "].slow.cpuFactor=" + slow.cpuFactor()

@@ -74,6 +74,7 @@ record ReplicaSettings(NavigableMap<Long, Deployment<?>> deployments, CostModel 
     private static boolean mayRestart(Scenario scenario, int node, Duration from) {
         return scenario.randomFaults() != null
                 || scenario.checks().restartFailedAfter() != null
+                || scenario.faults().hasTrigger()
                 || scenario.faults().faults().stream()
                         .filter(fault -> fault.at()
                                         .plus(Objects.requireNonNullElse(fault.window(), Duration.ZERO))

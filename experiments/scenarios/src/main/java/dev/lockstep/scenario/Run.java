@@ -2,8 +2,10 @@ package dev.lockstep.scenario;
 
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.host.Observer;
+import dev.lockstep.host.TriggerListener;
 import dev.lockstep.kernel.RunAhead;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.kernel.StopReason;
@@ -16,6 +18,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /** One run: a simulation with everything that the scenario says wired into it. It can be executed once. */
 public final class Run {
@@ -102,10 +105,32 @@ public final class Run {
         return assembly().resolvedFaults();
     }
 
-    /** The faults that have had an effect so far. */
+    /** The faults that have had an effect so far, triggers and what they injected included. */
     @Internal
     public FaultPlan effectiveFaults() {
-        return assembly().faultOutcomes(kernel().nowNanos()).effective();
+        List<Fault> all = allFaults().faults();
+        return new FaultPlan(IntStream.range(0, all.size())
+                .filter(index -> assembly().injector().whyNoEffect(index) == null)
+                .mapToObj(all::get)
+                .toList());
+    }
+
+    /** The faults of {@link RunResult#faults}, in that order: the resolved ones, and those that triggers have injected. */
+    @Internal
+    public FaultPlan allFaults() {
+        return assembly().injector().allFaults();
+    }
+
+    /** The resolved faults with what triggers have injected so far, instead of the triggers. They give a similar run. */
+    @Internal
+    public FaultPlan unwrappedFaults() {
+        return assembly().injector().unwrappedPlan();
+    }
+
+    /** Reports every trigger point from now on. The run then executes on one thread, with the same fingerprint. */
+    @Internal
+    public void listen(TriggerListener listener) {
+        simulation().addTriggerListener(listener);
     }
 
     /** The administrative actions of this run: those of the scenario and those drawn from the seed. */

@@ -196,7 +196,7 @@ public final class Recording {
     }
 
     FaultPlan faults() {
-        return run.resolvedFaults();
+        return run.allFaults();
     }
 
     Tape tape() {

@@ -3,6 +3,7 @@ package dev.lockstep.story;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.Trigger;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
@@ -85,7 +86,10 @@ final class Wording {
     private static Told fault(FaultEvent event) {
         Fault fault = event.fault();
         if (event instanceof FaultEvent.Began) {
-            return new Told(Weight.TURN, FaultType.handler(fault).began(fault), false);
+            Weight weight = fault instanceof Trigger ? Weight.DETAIL : Weight.TURN;
+            return new Told(weight, FaultType.handler(fault).began(fault), false);
+        } else if (event instanceof FaultEvent.Fired fired) {
+            return new Told(Weight.TURN, "a trigger fires: " + fired.cause(), false);
         } else if (event instanceof FaultEvent.Skipped) {
             return new Told(Weight.DETAIL, "", false);
         }

@@ -2,6 +2,7 @@ package dev.lockstep.shrink;
 
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,7 +48,7 @@ public record PlanSimplifier(int replicas, @Nullable Duration healBy) implements
     }
 
     private boolean healsInTime(Fault fault) {
-        Duration window = fault.window();
+        Duration window = FaultType.span(fault);
         return healBy == null || (window != null && fault.at().plus(window).compareTo(healBy) <= 0);
     }
 

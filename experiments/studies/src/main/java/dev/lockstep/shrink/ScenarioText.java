@@ -1,11 +1,13 @@
 package dev.lockstep.shrink;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.Trigger;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.ClosedLoop;
@@ -69,6 +71,10 @@ public final class ScenarioText {
     private static JsonNode shortest(Fault fault) {
         JsonNode tree = LockstepMapper.json().toTree(fault);
         tree.forEach(parameters -> ((ObjectNode) parameters).remove(Plain.defaults((Record) fault)));
+        if (fault instanceof Trigger trigger) {
+            ArrayNode inject = ((ObjectNode) tree.path("trigger")).putArray("inject");
+            trigger.inject().forEach(injected -> inject.add(shortest(injected)));
+        }
         return tree;
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.shrink;
 
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
@@ -8,6 +9,7 @@ import dev.lockstep.scenario.ScheduledAction;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -78,7 +80,7 @@ final class Steps {
         return latest(Stream.concat(
                 scenario.faults().faults().stream()
                         .map(fault ->
-                                fault.window() == null ? fault.at() : fault.at().plus(fault.window())),
+                                fault.at().plus(Objects.requireNonNullElse(FaultType.span(fault), Duration.ZERO))),
                 scenario.administration().stream().map(action -> action.at().plusSeconds(1))));
     }
 

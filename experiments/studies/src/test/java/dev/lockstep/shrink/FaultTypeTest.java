@@ -67,6 +67,9 @@ class FaultTypeTest {
             case DEGRADE -> "degrade: {at: 317ms, lasts: 213ms, delay: 7ms, loss: 0.13}";
             case DROP_MESSAGES -> "dropMessages: {type: AppendEntries, at: 317ms, lasts: 213ms, to: [1], share: 0.73}";
             case DELAY_MESSAGES -> "delayMessages: {type: AppendEntries, at: 317ms, lasts: 213ms, delay: 7ms}";
+            case TRIGGER ->
+                "trigger: {when: SEND, nodes: [leader], at: 317ms, lasts: 213ms, nth: 3,"
+                        + " inject: [pause: {node: self, at: 0s, lasts: 113ms}]}";
             case HEAL -> "heal: {at: 317ms}";
         };
         Fault fault = FaultPlan.fromYaml("- " + yaml).faults().get(0);
@@ -89,13 +92,15 @@ class FaultTypeTest {
                 RAFT.toBuilder().faults(BACKGROUND.with(example(type))).build(), 1);
 
         assertThat(with.violations()).isEmpty();
-        assertThat(with.faults()).hasSize(2).allMatch(FaultWindow::hadEffect);
+        assertThat(with.faults())
+                .hasSize(1 + (int) FaultPlan.of(example(type)).flattened().count())
+                .allMatch(FaultWindow::hadEffect);
         assertThat(List.of(with.messages(), with.latency()))
                 .isNotEqualTo(List.of(without.messages(), without.latency()));
     }
 
     @ParameterizedTest
-    @EnumSource(FaultType.class)
+    @EnumSource(value = FaultType.class, mode = EnumSource.Mode.EXCLUDE, names = "TRIGGER") // see TriggerTest
     void itEndsWhenTheHealingTimeSays(FaultType type) {
         List<Long> ends = new ArrayList<>();
         Observer observer = (timeNanos, node, event) -> {

@@ -1,0 +1,45 @@
+package dev.lockstep.kernel;
+
+import dev.lockstep.host.HostAction;
+import dev.lockstep.host.TriggerListener;
+import dev.lockstep.host.TriggerPoint;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
+/** The trigger listeners of a simulation, and the actions that they want to follow the current event. Absent without a listener. */
+final class TriggerPoints {
+
+    private TriggerListener[] listeners = new TriggerListener[0];
+    private final Queue<HostAction> followUps = new ArrayDeque<>();
+
+    void add(TriggerListener listener) {
+        listeners = Arrays.copyOf(listeners, listeners.length + 1);
+        listeners[listeners.length - 1] = listener;
+    }
+
+    void reach(TriggerPoint point, String type, Object subject, int node, int peer, long timeNanos) {
+        for (TriggerListener listener : listeners) {
+            listener.reached(point, type, subject, node, peer, timeNanos);
+        }
+    }
+
+    /** A point without a peer, whose type is the class of its subject. */
+    void reach(TriggerPoint point, Object subject, int node, long timeNanos) {
+        reach(point, subject.getClass().getSimpleName(), subject, node, TriggerListener.NO_PEER, timeNanos);
+    }
+
+    void followUp(HostAction action) {
+        followUps.add(action);
+    }
+
+    boolean hasFollowUp() {
+        return !followUps.isEmpty();
+    }
+
+    @Nullable
+    HostAction nextFollowUp() {
+        return followUps.poll();
+    }
+}
