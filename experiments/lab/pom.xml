@@ -43,7 +43,7 @@
       <classifier>${duckdb.classifier}</classifier>
     </dependency>
     <dependency>
-      <!-- Reads and changes the class files of libraries, to find out what makes their runs differ. -->
+      <!-- Rewrites class files, to count branches and to find causes of nondeterminism. -->
       <groupId>org.ow2.asm</groupId>
       <artifactId>asm</artifactId>
     </dependency>

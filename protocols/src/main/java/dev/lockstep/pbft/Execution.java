@@ -125,6 +125,7 @@ final class Execution {
             }
             replica.incarnations.restore(table, replica.lanes);
             context.emit(new PbftEvent.TakenBack(undone.sequence));
+            context.sometimes(!undone.before.isEmpty(), "tentatively executed requests are rolled back");
         }
     }
 

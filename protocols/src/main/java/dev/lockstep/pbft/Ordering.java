@@ -256,6 +256,8 @@ final class Ordering {
             context.emit(new PbftEvent.Vouched(
                     MessageKind.COMMIT, replica.view(), slot.sequence, slot.digest, slot.commits.voters(slot.digest)));
             context.emit(new PbftEvent.Committed(replica.view(), slot.sequence, slot.digest));
+            context.sometimes(
+                    slot.sequence > replica.executed + 1, "a batch commits before an earlier one is executed");
             progress.committed(context);
         }
     }

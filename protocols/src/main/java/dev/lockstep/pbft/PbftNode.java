@@ -102,6 +102,9 @@ final class PbftNode implements Node {
     @Override
     public void start(NodeContext context) {
         context.emit(new PbftEvent.Recovered(replica.view(), replica.executed, amnesiac));
+        context.sometimes(
+                replica.view() > 0 && replica.executed > 0,
+                "a replica restarts after a view change with executed requests");
         long interval = replica.options.statusInterval().toNanos();
         // replicas take turns, or all of them would speak at the same moment
         context.setTimer(PbftTimer.STATUS, interval + interval * replica.id / replica.quorums.replicas());

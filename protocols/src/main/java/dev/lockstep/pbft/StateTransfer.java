@@ -108,6 +108,7 @@ final class StateTransfer {
 
     private void moveTo(NodeContext context, Target wanted, PartFetcher done) {
         ServiceState state = done.complete();
+        context.sometimes(done.wrong() > 0, "a state transfer completes despite corrupted parts");
         execution.restore(state);
         context.emit(new PbftEvent.StateTransferred(
                 state.sequence(), state.digest(), state.sizeBytes(), done.parts(), done.bytes(), done.wrong()));

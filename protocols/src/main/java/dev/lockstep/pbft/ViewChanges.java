@@ -94,6 +94,7 @@ final class ViewChanges {
 
     /** Gives up the view, and asks for this later one. */
     void start(NodeContext context, long newView) {
+        context.sometimes(newView > replica.view() + 1, "a replica skips a view");
         execution.takeBack(context);
         replica.moveTo(newView, false);
         current = null;
@@ -178,6 +179,7 @@ final class ViewChanges {
             enter(context, begun, decision);
         } else if (newView.view() == replica.view()) {
             context.emit(new PbftEvent.NewViewRefused(newView.view()));
+            context.sometimes(true, "a backup rejects an invalid new-view message");
             start(context, newView.view() + 1);
         }
     }
@@ -298,6 +300,9 @@ final class ViewChanges {
         newViews.show(begun.viewChanges());
         context.emit(new PbftEvent.NewViewAccepted(newView, begun.viewChanges()));
         context.emit(new PbftEvent.ViewEntered(newView.view(), decision.stable().sequence(), decision.chosen()));
+        context.sometimes(!decision.chosen().isEmpty(), "a new view orders prepared batches again");
+        context.sometimes(
+                decision.stable().sequence() > replica.executed, "a replica enters a view whose checkpoint it lacks");
         entering.entered(context, decision);
     }
 }

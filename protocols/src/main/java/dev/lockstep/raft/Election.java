@@ -105,6 +105,11 @@ final class Election {
 
     /** RequestVote RPC, receiver implementation (Figure 2). */
     void onRequestVote(NodeContext context, int from, RequestVote request) {
+        context.sometimes(
+                request.term() == server.term()
+                        && request.lastLogIndex() > server.log.lastIndex()
+                        && request.lastLogTerm() < server.log.lastTerm(),
+                "a candidate has a longer but older log than a voter");
         boolean granted = request.term() == server.term() && mayVoteFor(request);
         if (granted) {
             voteFor(context, request.candidate());
@@ -119,6 +124,7 @@ final class Election {
 
     /** A vote counts in the term that it was given for, and once. */
     void onVote(NodeContext context, int from, Vote vote) {
+        context.sometimes(vote.granted() && vote.term() < server.term(), "a vote arrives after its term has ended");
         if (vote.granted() && vote.term() == server.term() && server.role() instanceof Candidate candidate) {
             countVote(context, candidate, from);
         }
@@ -192,6 +198,7 @@ final class Election {
             Leader leader = newLeader();
             server.become(context, leader, RoleChange.MAJORITY_OF_VOTES);
             context.emit(new RaftEvent.LeaderElected(server.term()));
+            context.sometimes(server.log.lastIndex() > server.commitIndex, "a new leader inherits uncommitted entries");
             replication.begin(context, leader);
             quorumCheck.begin(context);
         }

@@ -21,6 +21,8 @@ final class Following {
 
     /** Takes entries or a heartbeat. The numbers are the steps of Figure 2. */
     void onAppendEntries(NodeContext context, int from, AppendEntries message) {
+        context.sometimes(
+                message.term() < server.term() && !message.entries().isEmpty(), "entries of a deposed leader arrive");
         if (message.term() < server.term()) { // 1.
             context.send(from, new Rejected(server.term(), NO_ROUND, 0, 0));
             return;
@@ -86,6 +88,8 @@ final class Following {
         if (first <= server.log.lastIndex()) { // 3.
             server.log.truncateFrom(context.storage(), first);
             context.emit(new RaftEvent.LogTruncated(first));
+            context.sometimes(first <= server.log.baseIndex() + 1, "a follower truncates its log back to its snapshot");
+            context.sometimes(known > 0, "a follower finds a conflict in the middle of a batch");
         }
         LogSlice missing = entries.skip(known); // 4.
         for (int i = 0; i < missing.size(); i++) {

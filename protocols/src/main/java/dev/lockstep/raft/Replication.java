@@ -357,6 +357,9 @@ final class Replication {
     /** §5.3 and §5.4.2: an entry of the leader's own term that a majority holds is committed, and all before it. */
     private void advanceCommitIndex(NodeContext context, Leader leader) {
         long index = leader.matchIndexes.majorityIndex();
+        context.sometimes(
+                index > server.commitIndex && server.log.termAt(index) < server.term(),
+                "a majority stores an uncommitted entry of an earlier term");
         if (index > server.commitIndex && server.log.termAt(index) == server.term()) {
             leader.matchIndexes.committed(index);
             application.commitTo(context, index, true);

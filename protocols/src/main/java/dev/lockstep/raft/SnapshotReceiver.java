@@ -72,6 +72,8 @@ final class SnapshotReceiver {
 
     /** 7. and 8.: the log is not the leader's up to the snapshot, so all of it goes, and the state with it. */
     private void install(NodeContext context, Follower follower, Snapshot snapshot, int lastChunkBytes) {
+        context.sometimes(
+                server.log.lastIndex() > snapshot.lastIndex(), "a snapshot replaces a longer, conflicting log");
         follower.incoming = null;
         Compaction.write(context.storage(), snapshot, lastChunkBytes);
         server.log.replaceBy(context.storage(), snapshot);

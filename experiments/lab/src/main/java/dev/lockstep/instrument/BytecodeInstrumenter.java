@@ -62,7 +62,7 @@ public final class BytecodeInstrumenter implements Instrumenter {
         Map<String, byte[]> rewritten = new HashMap<>();
         Hasher hash = Hashing.murmur3_128().newHasher();
         for (ClassCode code : classes.read.values()) {
-            byte[] bytes = CountingMethod.rewrite(code, plan.probes);
+            byte[] bytes = CountingMethod.rewrite(code, plan);
             rewritten.put(code.type.getName(), bytes);
             hash.putBytes(bytes);
         }

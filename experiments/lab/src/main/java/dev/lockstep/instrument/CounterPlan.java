@@ -4,6 +4,7 @@ import dev.lockstep.coverage.InstrumentedProtocol.Branch;
 import dev.lockstep.instrument.MethodCode.Step;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.node.Message;
+import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -32,6 +33,10 @@ final class CounterPlan {
     final SortedMap<String, Integer> messages = new TreeMap<>();
     final SortedSet<String> assertions = new TreeSet<>();
     final Map<MethodCode, Probes> probes = new HashMap<>();
+
+    /** Static initializers, and setup code that fills a cache for all threads. Scheduling decides which run executes them. */
+    final Set<MethodCode> uncounted = new HashSet<>();
+
     int counters = UNUSED + 1;
 
     private final ProtocolClasses classes;
@@ -53,7 +58,13 @@ final class CounterPlan {
     CounterPlan(ProtocolClasses classes, NodeCode nodeCode) {
         this.classes = classes;
         for (ClassCode code : classes.read.values()) {
-            code.methods.values().stream().filter(nodeCode::contains).forEach(method -> plan(code, method));
+            for (MethodCode method : code.methods.values()) {
+                if (nodeCode.contains(method)) {
+                    plan(code, method);
+                } else if (method.name().equals("<clinit>") || Modifier.isSynchronized(method.access)) {
+                    uncounted.add(method);
+                }
+            }
         }
     }
 
@@ -160,7 +171,7 @@ final class CounterPlan {
         List<Label> targets = method.steps.get(index).targets();
         return type != null
                 && Arrays.stream(type.getDeclaredFields())
-                                .filter(field -> field.isEnumConstant())
+                                .filter(Field::isEnumConstant)
                                 .count()
                         == targets.stream()
                                 .filter(target -> !target.equals(targets.get(0)))

@@ -4,7 +4,6 @@ import dev.lockstep.execution.CountingThread;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassVisitor;
@@ -35,7 +34,7 @@ final class CountingMethod extends MethodVisitor {
     }
 
     /** The class file with the probes of its methods. */
-    static byte[] rewrite(ClassCode code, Map<MethodCode, CounterPlan.Probes> plan) {
+    static byte[] rewrite(ClassCode code, CounterPlan plan) {
         ClassReader reader = new ClassReader(code.bytes);
         ClassWriter writer = new ClassWriter(reader, 0);
         ClassVisitor rewriter = new ClassVisitor(Opcodes.ASM9, writer) {
@@ -44,11 +43,11 @@ final class CountingMethod extends MethodVisitor {
                     int access, String name, String descriptor, @Nullable String generic, String @Nullable [] thrown) {
                 MethodVisitor next = super.visitMethod(access, name, descriptor, generic, thrown);
                 MethodCode method = code.methods.get(name + descriptor);
-                CounterPlan.Probes probes = plan.get(method);
+                CounterPlan.Probes probes = plan.probes.get(method);
                 if (method != null && probes != null) {
                     return new CountingMethod(next, probes, method.locals);
                 }
-                return name.equals("<clinit>") ? new Initializer(next) : next;
+                return plan.uncounted.contains(method) ? new Uncounted(next) : next;
             }
         };
         reader.accept(rewriter, ClassReader.EXPAND_FRAMES);
@@ -139,23 +138,23 @@ final class CountingMethod extends MethodVisitor {
         }
     }
 
-    /** Suspends counting during a static initializer. */
-    private static final class Initializer extends MethodVisitor {
+    /** Suspends counting during a method. */
+    private static final class Uncounted extends MethodVisitor {
 
-        Initializer(MethodVisitor next) {
+        Uncounted(MethodVisitor next) {
             super(Opcodes.ASM9, next);
         }
 
         @Override
         public void visitCode() {
             super.visitCode();
-            super.visitMethodInsn(Opcodes.INVOKESTATIC, THREAD, "enterInitializer", "()V", false);
+            super.visitMethodInsn(Opcodes.INVOKESTATIC, THREAD, "suspendCounting", "()V", false);
         }
 
         @Override
         public void visitInsn(int opcode) {
-            if (opcode == Opcodes.RETURN) {
-                super.visitMethodInsn(Opcodes.INVOKESTATIC, THREAD, "exitInitializer", "()V", false);
+            if (opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN) {
+                super.visitMethodInsn(Opcodes.INVOKESTATIC, THREAD, "resumeCounting", "()V", false);
             }
             super.visitInsn(opcode);
         }

@@ -28,7 +28,16 @@ final class MethodCode extends MethodVisitor {
     private final Map<Label, Integer> positions = new HashMap<>();
     private final BitSet failing = new BitSet();
     private final BitSet asserted = new BitSet();
+
+    /** The conditions that test a variable right after its assignment. */
+    private final BitSet tests = new BitSet();
+
     private int line;
+
+    /** The integer variable that was stored since the last step, or -1; and whether it was then loaded. */
+    private int stored = -1;
+
+    private boolean isReloaded;
 
     /**
      * An instruction.
@@ -105,6 +114,7 @@ final class MethodCode extends MethodVisitor {
 
     private void add(int opcode, String type, String member) {
         steps.add(new Step(opcode, line, type, member, List.of(), List.of()));
+        stored = -1;
     }
 
     @Override
@@ -133,6 +143,8 @@ final class MethodCode extends MethodVisitor {
 
     @Override
     public void visitVarInsn(int opcode, int variable) {
+        isReloaded = opcode == Opcodes.ILOAD && variable == stored;
+        stored = opcode == Opcodes.ISTORE || isReloaded ? variable : -1;
         // separates a constant from a call that takes a variable instead
         if (opcode == Opcodes.ALOAD && !steps.isEmpty() && steps.get(steps.size() - 1).opcode == Opcodes.LDC) {
             add(opcode, "", "");
@@ -174,7 +186,9 @@ final class MethodCode extends MethodVisitor {
 
     @Override
     public void visitJumpInsn(int opcode, Label target) {
+        tests.set(steps.size(), opcode == Opcodes.IFNE && isReloaded && stored >= 0);
         steps.add(new Step(opcode, line, "", "", List.of(target), List.of()));
+        stored = -1;
     }
 
     @Override
@@ -208,5 +222,19 @@ final class MethodCode extends MethodVisitor {
                 assertion = -1;
             }
         }
+        for (int i = steps.size() - 1; i >= 0; i--) {
+            if (steps.get(i).opcode == Opcodes.ICONST_0 && flowsIntoFailingTest(i)) {
+                fail(i);
+            }
+        }
+    }
+
+    /** Whether a constant is the value of {@code legal} in {@code legal = ...; if (!legal) throw}. */
+    private boolean flowsIntoFailingTest(int constant) {
+        int next = constant + 1;
+        while (steps.get(next).opcode == Opcodes.GOTO && successors(next).get(0) > next) {
+            next = successors(next).get(0);
+        }
+        return tests.get(next) && isFailing(next + 1);
     }
 }

@@ -48,7 +48,8 @@ final class NodeCode {
         for (Method method : Protocol.class.getMethods()) {
             if (method.getName().equals("replica") || method.getName().equals("client")) {
                 reach(resolve(classes.protocol, signature(method)), true);
-            } else if (method.getName().equals("replicasOfOneRun")) {
+            } else if (method.getName().equals("replicasOfOneRun")
+                    || method.getName().equals("preload")) {
                 reach(resolve(classes.protocol, signature(method)), false);
             }
         }

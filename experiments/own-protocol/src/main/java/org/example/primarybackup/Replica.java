@@ -120,6 +120,7 @@ final class Replica implements Node {
 
     /** Serves in the next view that is this replica's. Of those before it in line nothing was heard. */
     void takeOver(NodeContext context) {
+        context.sometimes(view > 0, "a second failover happens");
         int backups = cluster.replicas() - 1 - placeInLine();
         view += placeInLine();
         become(context, new Primary(this, backups));

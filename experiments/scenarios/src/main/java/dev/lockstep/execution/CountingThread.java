@@ -17,7 +17,7 @@ public abstract class CountingThread extends Thread {
 
     private int[] ofRun = DISCARDED;
     private int[] current = DISCARDED;
-    private int initializers;
+    private int suspensions;
 
     CountingThread(Runnable task, String name) {
         super(task, name);
@@ -28,7 +28,7 @@ public abstract class CountingThread extends Thread {
         CountingThread thread = (CountingThread) currentThread();
         thread.ofRun = counters;
         thread.current = counters;
-        thread.initializers = 0;
+        thread.suspensions = 0;
     }
 
     /** Discards the hits of the current thread from now on. */
@@ -41,17 +41,17 @@ public abstract class CountingThread extends Thread {
         return currentThread() instanceof CountingThread thread ? thread.current : DISCARDED;
     }
 
-    /** Called on entry to a static initializer. Its hits are discarded, as scheduling decides which run triggers it. */
-    public static void enterInitializer() {
+    /** Called on entry to code that belongs to no particular run, such as a static initializer. */
+    public static void suspendCounting() {
         if (currentThread() instanceof CountingThread thread) {
-            thread.initializers++;
+            thread.suspensions++;
             thread.current = DISCARDED;
         }
     }
 
-    /** Called when a static initializer returns. */
-    public static void exitInitializer() {
-        if (currentThread() instanceof CountingThread thread && --thread.initializers == 0) {
+    /** Called when such code returns. */
+    public static void resumeCounting() {
+        if (currentThread() instanceof CountingThread thread && --thread.suspensions == 0) {
             thread.current = thread.ofRun;
         }
     }

@@ -218,6 +218,7 @@ final class Member {
     }
 
     private void hearOfSelf(NodeContext context, Status status, int newsIncarnation) {
+        context.sometimes(newsIncarnation > incarnation, "a member learns of a higher incarnation of itself");
         if (leaving || newsIncarnation < incarnation) {
             return;
         }
@@ -232,9 +233,12 @@ final class Member {
         dissemination.add(Update.of(self, Status.ALIVE, incarnation, self));
         health.worsen(1);
         context.emit(new SwimEvent.Refuted(incarnation));
+        context.sometimes(status == Status.DEAD, "a member refutes its own death");
+        context.sometimes(status == Status.SUSPECT, "a member refutes a suspicion");
     }
 
     private void confirm(NodeContext context, int member, int newsIncarnation, int by) {
+        context.sometimes(by != self && by != member, "another member confirms a suspicion");
         if (options.lifeguard().dynamicSuspicion() && suspicions.confirm(member, by)) {
             dissemination.add(Update.of(member, Status.SUSPECT, newsIncarnation, by));
             setSuspicionTimer(context);
@@ -267,6 +271,9 @@ final class Member {
         }
         if (before != status) {
             context.emit(new SwimEvent.BeliefChanged(member, before, status, newIncarnation, isOwnFinding));
+            context.sometimes(before == Status.SUSPECT && status == Status.DEAD && isOwnFinding, "a suspicion expires");
+            context.sometimes(
+                    before == Status.DEAD && status == Status.ALIVE, "a member that was declared dead returns");
         }
         if (before == Status.SUSPECT || status == Status.SUSPECT) {
             setSuspicionTimer(context);

@@ -65,9 +65,11 @@ final class Prober {
 
     /** The target of a probe answered, to this member or to a helper. */
     void answer(NodeContext context, long ofProbe) {
+        context.sometimes(ofProbe < probe, "an acknowledgment arrives after its probe has ended");
         if (ofProbe == probe && target != NOBODY && !answered) {
             answered = true;
             fallback.close(context, target);
+            context.sometimes(askedForHelp, "a probe succeeds after the direct ping has timed out");
             member.health().improve();
             if (isMemberlist()) {
                 endNanos = tickNanos;
