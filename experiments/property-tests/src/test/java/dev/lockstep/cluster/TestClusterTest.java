@@ -5,6 +5,8 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
@@ -48,6 +50,18 @@ class TestClusterTest {
         assertThat(check.status()).isEqualTo(CheckStatus.PASSED);
         assertThat(check.examined()).isEqualTo(7);
         assertThatThrownBy(() -> cluster.get("x")).hasMessage("the cluster is closed");
+    }
+
+    @Test
+    void aTriggerWaitsForItsRoleAndFiresDuringLaterSteps() {
+        TestCluster cluster = TestCluster.start("raft", 3);
+        cluster.inject(now -> now.when(TriggerPoint.SEND, "Answer", Faults.atStart().self().crash()).onlyOn("leader"));
+        int first = cluster.awaitLeader();
+        cluster.put("x", "a");
+
+        assertThat(cluster.isUp(first)).isFalse();
+        assertThat(cluster.get("x")).isEqualTo("a");
+        assertThat(cluster.finish().faults()).hasSize(2).allMatch(FaultWindow::hadEffect);
     }
 
     @ClusterTest(protocol = "anti-entropy", seeds = 2)

@@ -1,5 +1,6 @@
 package dev.lockstep.shrink;
 
+import dev.lockstep.scenario.FaultModel;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
@@ -62,6 +63,7 @@ public final class Shrinker {
                         || System.nanoTime() - startNanos > limits.longest().toNanos(),
                 descent::tried)) {
             descent.follow(runner);
+            descent.followUnwrapped(runner);
             Capsule simplest = descent.capsule();
             return new Shrunk(
                     simplest, Steps.count(resolved), Steps.count(descent.scenario()), runner.runs(), runner.isOver());
@@ -125,6 +127,38 @@ public final class Shrinker {
                 for (Function<Scenario, Stream<Scenario>> pass : passes) {
                     isSimpler |= exhaust(pass, runner);
                 }
+            }
+        }
+
+        /**
+         * Replaces triggers by the faults that they injected, if that leads to a simpler scenario. It comes last, because a fault at
+         * a fixed time misses its moment when anything before it changes.
+         */
+        void followUnwrapped(CandidateRunner runner) {
+            if (!scenario.faults().hasTrigger() || runner.isOver()) {
+                return;
+            }
+            Scenario triggered = scenario;
+            Capsule ofTriggered = capsule;
+            Run run = Runner.prepare(triggered, capsule.seed());
+            try {
+                run.findViolation(ProgressListener.cancellingWhen(runner::isOver));
+            } catch (CancellationException timeIsUp) {
+                return;
+            }
+            Winner plain = runner.first(Steps.built(triggered.toBuilder().faults(run.unwrappedFaults())).stream()
+                    .filter(new FaultModel(triggered)::admits)
+                    .map(candidate -> new Candidate(0, candidate))
+                    .iterator());
+            if (plain == null) {
+                return;
+            }
+            scenario = plain.candidate().scenario();
+            capsule = plain.capsule();
+            follow(runner);
+            if (Arrays.compare(simplifier.distance(scenario), simplifier.distance(triggered)) >= 0) {
+                scenario = triggered;
+                capsule = ofTriggered;
             }
         }
 
