@@ -77,7 +77,7 @@ final class LastingFaults {
         FaultType type = FaultType.of(fault);
         if (type.scope() == FaultType.Scope.LINKS) {
             applyToLinks(fault, isPermanent, health);
-        } else if (type.end() != FaultType.End.INSTANT && type != FaultType.BYZANTINE) {
+        } else if (type.scope() != FaultType.Scope.PLAN && type.end() != FaultType.End.INSTANT && type != FaultType.BYZANTINE) {
             // a node with a failing disk may still respond
             boolean isSilent =
                     type.nodeState() == FaultType.NodeState.DOWN || type == FaultType.PAUSE || type == FaultType.STALL;
@@ -87,8 +87,9 @@ final class LastingFaults {
 
     private void applyToLinks(Fault fault, boolean isPermanent, GroupHealth health) {
         LinkSet cut = FaultType.handler(fault).cut(fault, run);
-        BitSet senders = namedOrAll(fault instanceof LinkFault.Degrade degrade ? degrade.from() : List.of());
-        BitSet receivers = namedOrAll(fault instanceof LinkFault.Degrade degrade ? degrade.to() : List.of());
+        Ends ends = ends(fault);
+        BitSet senders = namedOrAll(ends.from);
+        BitSet receivers = namedOrAll(ends.to);
         for (int from : senders.stream().toArray()) {
             for (int to : receivers.stream().toArray()) {
                 if (from != to && (cut == null || cut.contains(idInRun.applyAsInt(from), idInRun.applyAsInt(to)))) {
@@ -96,6 +97,20 @@ final class LastingFaults {
                 }
             }
         }
+    }
+
+    /** Senders and receivers; an empty list stands for all nodes. */
+    private record Ends(List<NodeTarget> from, List<NodeTarget> to) {}
+
+    private static Ends ends(Fault fault) {
+        if (fault instanceof LinkFault.Degrade degrade) {
+            return new Ends(degrade.from(), degrade.to());
+        } else if (fault instanceof LinkFault.DropMessages drop) {
+            return new Ends(drop.from(), drop.to());
+        } else if (fault instanceof LinkFault.DelayMessages delay) {
+            return new Ends(delay.from(), delay.to());
+        }
+        return new Ends(List.of(), List.of());
     }
 
     private BitSet namedOrAll(List<NodeTarget> targets) {

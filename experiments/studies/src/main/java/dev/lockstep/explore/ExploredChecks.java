@@ -30,7 +30,6 @@ final class ExploredChecks {
             "pauses",
             "workload",
             "duration",
-            "checks.watchdog",
             "checks.recovery",
             "checks.synchronousHop");
 
@@ -63,7 +62,8 @@ final class ExploredChecks {
                         || guarantee(base.deployment(), INSTANT).isEmpty());
         boolean isDefault =
                 Objects.equals(requested.watchdog(), Checks.defaults().watchdog());
-        this.watchdog = isDefault && !pins.statedChecks().contains("watchdog") ? null : requested.watchdog();
+        boolean isStated = pins.statedChecks().contains("watchdog") || pins.has("checks.watchdog");
+        this.watchdog = isDefault && !isStated ? null : requested.watchdog();
     }
 
     /** Whether an undecided check is a failure, so that runs must give every check something to decide. */

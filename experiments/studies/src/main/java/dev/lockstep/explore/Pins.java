@@ -89,6 +89,15 @@ public record Pins(List<String> assignments, List<String> statedChecks) {
                 .toList());
     }
 
+    /** These pins without the assignment to one field. */
+    Pins without(String field) {
+        return new Pins(
+                assignments.stream()
+                        .filter(assignment -> !assignment.startsWith(field + "="))
+                        .toList(),
+                statedChecks);
+    }
+
     /** Whether one of the durations in these options is pinned. */
     boolean hasTimeoutOf(Record options) {
         return FaultModel.durations(options).keySet().stream().anyMatch(path -> has(OPTIONS + "." + path));

@@ -110,7 +110,8 @@ final class SwarmStrategy implements Strategy {
                 .duration(healAt.plusSeconds(1))
                 .build();
 
-        return pins.applyTo(withLoadAndChecks(seed, draw, faulty, model, times, ending), base);
+        // the generated watchdog is the user's, plus the time in which generated faults excuse a stall
+        return pins.without("checks.watchdog").applyTo(withLoadAndChecks(seed, draw, faulty, model, times, ending), base);
     }
 
     private Scenario withLoadAndChecks(

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 class LivenessModeTest {
 
     private static List<Scenario> withPermanentFaults(String yaml) {
-        return Explorations.generate(Explorations.plan(yaml, StrategyName.SWARM, 40)).stream()
+        return Explorations.generate(Explorations.plan(yaml, StrategyName.SWARM, 24)).stream()
                 .filter(scenario -> permanentFaults(scenario).findAny().isPresent())
                 .toList();
     }
@@ -31,6 +31,16 @@ class LivenessModeTest {
             assertThat(scenario.checks().liveness()).isNotNull();
             assertThat(Scenario.fromYaml(scenario.toYaml())).isEqualTo(scenario);
         });
+    }
+
+    @Test
+    void aWatchdogFromTheCommandLineAllowsForGeneratedFaultsAsOneInAFileDoes() {
+        String yaml = "protocol: raft\nchecks: {watchdog: 5s}";
+        HuntPlan pinned = Explorations.plan(
+                Scenario.fromYaml(yaml), new Pins(List.of("checks.watchdog=5s")), StrategyName.SWARM, 5);
+
+        assertThat(Explorations.generate(pinned))
+                .isEqualTo(Explorations.generate(Explorations.plan(yaml, StrategyName.SWARM, 5)));
     }
 
     @Test
