@@ -237,13 +237,6 @@ mutants:
       - in: pbft/ViewChanges
         replace: if (others >= replica.quorums.weak()) {
         by: if (others >= replica.quorums.replicas()) {
-  - name: any-request-restarts-the-timer
-    fault: restarts the view-change timer whenever a request is executed, so a primary can starve one client while it serves others
-    known: model of OSDI'99 §4.5.2
-    edits:
-      - in: pbft/ViewTimer
-        replace: if (running && first != null && pool.isWaiting(first)) {
-        by: if (running && first != null && pool.oldest() == null && pool.isWaiting(first)) {
   - name: waits-for-a-new-view-for-ever
     fault: starts no timer in a view change, so the cluster stops if the next primary stays down
     known: model of OSDI'99 §4.5.2

@@ -240,7 +240,8 @@ public final class FaultModel {
                 .count();
     }
 
-    private static boolean mayLoseSyncedData(NodeFault fault) {
+    /** Whether a fault may destroy data that its node has synced. */
+    public static boolean mayLoseSyncedData(NodeFault fault) {
         return fault instanceof DataFault.RestoreBackup
                 || (fault instanceof DataFault.CorruptDisk corrupt && corrupt.recovery() == DataFault.Recovery.TRUNCATE)
                 || (fault instanceof NodeFault.Crash crash && crash.disk() == DiskFate.WIPE);

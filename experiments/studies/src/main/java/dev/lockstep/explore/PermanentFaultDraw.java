@@ -1,5 +1,8 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.scenario.FaultModel;
+import dev.lockstep.protocol.ByzantineBehaviour;
+import dev.lockstep.byzantine.Behaviours;
 import com.google.common.collect.Comparators;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.fault.Fault;
@@ -23,6 +26,8 @@ final class PermanentFaultDraw {
 
     private static final double HALF = 0.5;
 
+    private static final double BYZANTINE = 0.3;
+
     /** Each flap is a fault of its own. */
     private static final int MAX_FLAPS = 32;
 
@@ -43,30 +48,32 @@ final class PermanentFaultDraw {
         this.end = end;
     }
 
-    /** The faults of all groups, given the earlier ones: Byzantine replicas are already outside the core. */
+    /** The faults of all groups, given the earlier ones: replicas that were Byzantine or lost data are already faulty. */
     List<Fault> after(FaultPlan earlier) {
-        List<NodeTarget> byzantine = earlier.faults().stream()
-                .filter(NodeFault.Byzantine.class::isInstance)
-                .map(fault -> ((NodeFault.Byzantine) fault).node())
+        List<NodeTarget> faulty = earlier.flattened()
+                .filter(NodeFault.class::isInstance)
+                .map(NodeFault.class::cast)
+                .filter(fault -> fault instanceof NodeFault.Byzantine || FaultModel.mayLoseSyncedData(fault))
+                .map(NodeFault::node)
                 .distinct()
                 .toList();
         List<Fault> faults = new ArrayList<>();
         for (int group = 0; group < scenario.groups(); group++) {
-            faults.addAll(ofGroup(group, byzantine));
+            faults.addAll(ofGroup(group, faulty));
         }
         return faults;
     }
 
-    private List<Fault> ofGroup(int group, List<NodeTarget> byzantine) {
+    private List<Fault> ofGroup(int group, List<NodeTarget> faulty) {
         int size = scenario.nodes() / scenario.groups();
         List<NodeTarget> correct = IntStream.range(group * size, (group + 1) * size)
                 .mapToObj(NodeTarget::node)
-                .filter(node -> !byzantine.contains(node))
+                .filter(node -> !faulty.contains(node))
                 .sorted(Comparator.comparingLong(node -> draw.bits("outside " + node)))
                 .toList();
         int quorum = deployment.quorum();
         int tolerated = deployment.survivedByzantine() > 0 ? deployment.survivedByzantine() : quorum - 1;
-        int spare = Math.min(tolerated, size - quorum) - (size - correct.size());
+        int spare = Math.min(tolerated, size - quorum) - (size - correct.size()) - (int) faulty.stream().filter(NodeTarget::isRole).count();
         if (spare < 1) {
             return List.of();
         }
@@ -93,12 +100,15 @@ final class PermanentFaultDraw {
      * @param target the replica or a role. Flapping ignores a role, which would move into the core
      */
     private List<Fault> ofReplica(NodeTarget node, NodeTarget target, List<NodeTarget> core) {
+        String key = " of " + node;
+        if (deployment.survivedByzantine() > 0 && draw.happens("turns Byzantine" + key, BYZANTINE)) {
+            return List.of(byzantine(target, key));
+        }
         List<PermanentFault> kinds = new ArrayList<>(deployment.toleratedFaults());
         if (kinds.contains(PermanentFault.PARTIAL_CONNECTIVITY)) {
             // it has the most shapes, and few options tolerate it
             kinds.addAll(List.of(PermanentFault.PARTIAL_CONNECTIVITY, PermanentFault.PARTIAL_CONNECTIVITY));
         }
-        String key = " of " + node;
         return switch (draw.oneOf("permanent fault" + key, kinds)) {
             case CRASH ->
                 List.of(
@@ -109,6 +119,18 @@ final class PermanentFaultDraw {
             case PARTIAL_CONNECTIVITY -> List.of(partial(target, core, key));
             case DEGRADATION -> draw.happens("flapping" + key, 0.3) ? flapping(node, key) : List.of(slow(target, key));
         };
+    }
+
+    /** It deviates towards all nodes, or towards one client, which may then starve while the others are served. */
+    private Fault byzantine(NodeTarget target, String key) {
+        List<String> behaviours = new Behaviours(deployment.protocol().behaviours())
+                .generated().stream()
+                        .filter(behaviour -> !behaviour.isForClients())
+                        .map(ByzantineBehaviour::name)
+                        .toList();
+        NodeTarget client = NodeTarget.node(scenario.nodes() + (int) draw.below("victim" + key, scenario.clients()));
+        List<NodeTarget> victims = draw.happens("one victim" + key, HALF) ? List.of(client) : List.of();
+        return new NodeFault.Byzantine(target, at, null, draw.oneOf("behaviour" + key, behaviours), 1, victims);
     }
 
     /** It cannot send, cannot receive, or neither, on its links with all replicas or with part of the core. */

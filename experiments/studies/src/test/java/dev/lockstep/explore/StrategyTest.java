@@ -52,12 +52,13 @@ class StrategyTest {
             Duration healAt = Objects.requireNonNull(drawn.randomFaults()).healAt();
             assertThat(drawn.faults().faults()).allSatisfy(fault -> {
                 Duration window = fault.window();
-                if (window != null) {
+                if (fault.at().compareTo(healAt) > 0) {
+                    // only some nodes stay faulty: outside a healthy quorum, or where none is needed
+                    assertThat(protocol.equals("swim") || drawn.checks().liveness() != null).isTrue();
+                } else if (window != null) {
                     assertThat(fault.at().plus(window)).isLessThanOrEqualTo(healAt);
-                } else if (!(fault instanceof NodeFault.Byzantine)) {
-                    // who is gone for good, where nodes need no quorum
-                    assertThat(protocol).isEqualTo("swim");
-                    assertThat(fault.at()).isGreaterThan(healAt);
+                } else {
+ assertThat(fault).isInstanceOf(NodeFault.Byzantine.class);
                 }
             });
         }
@@ -70,6 +71,8 @@ class StrategyTest {
             List<NodeFault.Slow> slow = StrategyName.SWARM.on(base, Pins.NONE).scenario(seed).faults().faults().stream()
                     .filter(NodeFault.Slow.class::isInstance)
                     .map(NodeFault.Slow.class::cast)
+                    // permanent faults begin after the healing
+                    .filter(fault -> fault.lasts() != null)
                     .toList();
             for (int i = 0; i < slow.size(); i++) {
                 NodeFault.Slow one = slow.get(i);
