@@ -99,8 +99,7 @@ final class SwarmStrategy implements Strategy {
                 ? Ending.QUIET
                 : checks.ending(draw, cluster, environment.synchronousHop().isPresent());
         // liveness bounds grow with the fault-injection phase, and load until they expire is expensive
-        Duration healAt = from.plus(
-                ending == Ending.QUIET ? scale.draw(draw, "trouble", 20, 80) : scale.draw(draw, "trouble", 8, 30));
+        Duration healAt = from.plus(scale.draw(draw, "trouble", 20, ending == Ending.QUIET ? 80 : 20));
         TimeoutScale delay = new TimeoutScale(environment.delay(), environment.delay());
         TroubleTimes times =
                 new TroubleTimes(scale, delay, healAt, environment.syncNanos(), environment.messageNanos());
