@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.pbft.ClientMessage.Request;
@@ -105,6 +107,7 @@ final class ClientDesk {
     }
 
     private void answerRead(NodeContext context, Request request) {
+        check(!execution.isTentative(), "a read sees tentative batch %d", replica.executed + 1);
         Outcome outcome = machine.apply(request.operation());
         context.charge(CpuWork.APPLY, 1);
         context.emit(new PbftEvent.ReadAnswered(request.client(), request.lane(), request.timestamp()));

@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import static dev.lockstep.pbft.AnsweredRequests.PAGE;
 
 import dev.lockstep.pbft.AnsweredRequests.Answer;
@@ -71,6 +73,7 @@ final class ClientTable {
 
     /** Goes back to what was noted before. */
     void takeBack(Before before) {
+        check(before.timestamp <= timestamps[before.index], "a rollback advances lane %d", before.index);
         Outcome outcome = before.outcome;
         set(before.index, before.timestamp, outcome, outcome == null ? 0 : OutcomeDigest.of(outcome));
     }

@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.pbft.ClientMessage.Request;
@@ -79,6 +81,7 @@ final class Execution {
         if (batch == null) {
             return false;
         }
+        check(slot.sequence == replica.executed + 1, "batch %d is executed after batch %d", slot.sequence, replica.executed);
         long[] outcomes = confirmed(batch.digest());
         if (outcomes == null) {
             takeBack(context);
@@ -86,6 +89,7 @@ final class Execution {
         }
         replica.executed = slot.sequence;
         slot.settle(batch);
+        check(tentative == null, "a tentative batch remains after batch %d is executed", slot.sequence);
         for (int i = 0; i < batch.size(); i++) {
             Request request = batch.request(i);
             if (replica.lanes.contains(request.client(), request.lane())) {
@@ -120,6 +124,7 @@ final class Execution {
         if (undone != null) {
             tentative = null;
             machine.restore(undone.machineBefore);
+            check(undone.sequence == replica.executed + 1, "batch %d is rolled back after batch %d", undone.sequence, replica.executed);
             for (int i = undone.before.size() - 1; i >= 0; i--) {
                 table.takeBack(undone.before.get(i));
             }
@@ -142,6 +147,7 @@ final class Execution {
     private long[] apply(
             NodeContext context, Batch batch, boolean notCommitted, @Nullable List<ClientTable.Before> undo) {
         long[] outcomes = new long[batch.size()];
+        check(tentative == null, "batch %d is applied on top of a tentative one", replica.executed + 1);
         int applied = 0;
         for (int i = 0; i < outcomes.length; i++) {
             Request request = batch.request(i);
@@ -163,6 +169,7 @@ final class Execution {
             if (undo != null) {
                 undo.add(table.before(index));
             }
+            check(!table.isExecuted(index, request.timestamp()), "request %d of client %d is executed twice", request.timestamp(), request.client());
             outcomes[i] = OutcomeDigest.of(outcome);
             table.note(index, request.timestamp(), outcome, outcomes[i]);
             replies.send(context, request, outcome, outcomes[i], notCommitted);

@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.pbft.OrderingMessage.Commit;
@@ -61,6 +63,7 @@ final class Ordering {
 
     /** The primary assigns a sequence number to a batch. */
     void propose(NodeContext context, Slot slot, Batch batch) {
+        check(replica.leads(), "replica %d proposes in view %d, which it does not lead", replica.id, replica.view());
         context.charge(CpuWork.DIGEST, 1);
         Batch sent = batch.naming(replica.options.batching().inlineBytes());
         PrePrepare assigned = prePrepare(context, slot.sequence, batch.digest(), sent);
@@ -95,6 +98,7 @@ final class Ordering {
 
     /** A new view assigns a batch that a view change chose; its requests may have to be fetched. */
     void assignChosen(NodeContext context, Slot slot, PrePrepare chosen) {
+        check(chosen.view() == replica.view(), "a choice of view %d is assigned in view %d", chosen.view(), replica.view());
         slot.assign(chosen, slot.content(chosen.digest()));
         slot.chosen = true;
         tryAccept(context, slot);
@@ -166,6 +170,8 @@ final class Ordering {
 
     /** This replica's prepare of what it accepted. */
     Prepare prepare(NodeContext context, Slot slot) {
+        check(slot.isAtLeast(Stage.PRE_PREPARED), "prepare for slot %d, which is not pre-prepared", slot.sequence);
+        check(replica.primary() != replica.id, "the primary of view %d sends a prepare", replica.view());
         long content = Prepare.signedContent(replica.view(), slot.sequence, slot.digest, replica.id);
         Authenticator authenticator = replica.authentication.forAll(context, content);
         return new Prepare(replica.view(), slot.sequence, slot.digest, replica.id, authenticator);
@@ -201,6 +207,11 @@ final class Ordering {
     }
 
     private void accept(NodeContext context, Slot slot, PrePrepare assigned, Batch batch) {
+        check(replica.isActive(), "slot %d is accepted during a view change", slot.sequence);
+        check(assigned.view() == replica.view(), "a pre-prepare of view %d is accepted in view %d", assigned.view(), replica.view());
+        check(slot.stage == Stage.INCOMPLETE, "slot %d is accepted twice in one view", slot.sequence);
+        check(batch.isComplete(), "slot %d is accepted without all of its requests", slot.sequence);
+        check(batch.digest() == slot.digest, "the batch of slot %d does not match its digest", slot.sequence);
         slot.batch = batch;
         slot.stage = Stage.PRE_PREPARED;
         slot.acceptedNanos = context.monotonicNanos();
@@ -221,6 +232,8 @@ final class Ordering {
     }
 
     private void count(NodeContext context, Slot slot, Prepare message) {
+        check(message.view() == replica.view(), "a prepare of view %d is counted in view %d", message.view(), replica.view());
+        check(message.replica() != replica.primary(), "a prepare of the primary is counted for slot %d", slot.sequence);
         if (slot.prepares.add(message.replica(), message.digest())) {
             if (replica.authentication.signs()) {
                 slot.keep(message);
@@ -253,6 +266,7 @@ final class Ordering {
                 && slot.commits.count(slot.digest) >= commitsNeeded
                 && slot.commits.has(replica.id)) {
             slot.stage = Stage.COMMITTED;
+            check(slot.prepared() != null, "slot %d is committed but would be missing from a view change", slot.sequence);
             context.emit(new PbftEvent.Vouched(
                     MessageKind.COMMIT, replica.view(), slot.sequence, slot.digest, slot.commits.voters(slot.digest)));
             context.emit(new PbftEvent.Committed(replica.view(), slot.sequence, slot.digest));

@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.pbft.ClientMessage.Reply;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.Operation;
@@ -53,6 +55,7 @@ final class OutstandingRequest {
 
     /** Takes up an operation. */
     void begin(Invoke next, long sinceNanos, long newTimestamp, boolean isRead) {
+        check(invoke == null, "lane %d already has an operation in flight", number);
         invoke = next;
         invokedNanos = sinceNanos;
         readOnly = isRead;

@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.pbft.ViewMessage.PrePrepared;
 import dev.lockstep.pbft.ViewMessage.Prepared;
@@ -45,6 +47,7 @@ final class OwnViewChange {
     }
 
     private ViewChange bare() {
+        check(replica.log.low() == checkpoints.stable().sequence(), "low watermark %d is not stable checkpoint %d", replica.log.low(), checkpoints.stable().sequence());
         List<Prepared> prepared = new ArrayList<>();
         List<PrePrepared> prePrepared = new ArrayList<>();
         boolean signs = replica.authentication.signs();

@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.pbft.StateMessage.Data;
@@ -246,6 +248,7 @@ final class PartFetcher {
     }
 
     private void ask(NodeContext context, Wanted wanted, int peer) {
+        check(peer != replica.id, "replica %d fetches state from itself", peer);
         wanted.peer = peer;
         wanted.times++;
         wanted.askedNanos = context.monotonicNanos();

@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
@@ -75,6 +77,7 @@ final class PbftClient implements Node {
         if (lastTimestamp == reservedUpTo) {
             reserveTimestamps(context);
         }
+        check(lastTimestamp < reservedUpTo, "the timestamp after %d is not reserved on disk", lastTimestamp);
         return ++lastTimestamp;
     }
 

@@ -124,6 +124,9 @@ final class PbftNode implements Node {
 
     @Override
     public void receive(NodeContext context, int from, Message message) {
+        if (from >= replica.quorums.replicas() && message instanceof ReplicaMessage) {
+            return; // a client has no vote
+        }
         if (message instanceof Commit commit) {
             ordering.onCommit(context, from, commit);
         } else if (message instanceof Prepare prepare) {

@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.pbft.ClientMessage.Request;
 
@@ -41,6 +43,7 @@ final class Proposing {
             lastAssigned++;
             Batch batch = pool.hasNext() ? new Batch(pool.next(batching)) : Batch.NULL;
             tellLimits(context, batch);
+            check(batch.size() <= batching.maxRequests(), "a batch has %d requests; the limit is %d", batch.size(), batching.maxRequests());
             ordering.propose(context, slot, batch);
         }
         isHeldBack = replica.leads() && isWindowFull() && pool.isLinedUp();

@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.pbft.ClientMessage.Request;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -143,6 +145,7 @@ final class RequestPool {
         if (known != null && known.timestamp() <= timestamp) {
             pending[index] = null;
             waiting--;
+            check(waiting >= 0, "the number of waiting requests is %d", waiting);
         }
     }
 

@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.pbft.OrderingMessage.PrePrepare;
 import dev.lockstep.pbft.OrderingMessage.Prepare;
 import dev.lockstep.pbft.ViewMessage.PrePrepared;
@@ -71,6 +73,7 @@ final class Slot {
 
     /** Takes what the primary assigned. */
     void assign(PrePrepare assigned, @Nullable Batch complete) {
+        check(assigned.sequence() == sequence, "slot %d got the pre-prepare for %d", sequence, assigned.sequence());
         prePrepare = assigned;
         digest = assigned.digest();
         batch = complete;
@@ -125,6 +128,7 @@ final class Slot {
 
     /** The batch is prepared: makes what proves it in view changes. */
     Prepared certify(long view, Quorums quorums, boolean withCertificate) {
+        check(prePrepare != null, "slot %d is prepared without a pre-prepare", sequence);
         Prepared made = new Prepared(sequence, view, digest, withCertificate ? certificate(quorums) : null);
         prepared = made;
         return made;

@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,6 +49,7 @@ final class SlotLog {
             return null;
         }
         Slot slot = ring[(int) sequence & mask];
+        check(slot == null || slot.sequence == sequence, "the log has a stale slot for sequence number %d", sequence);
         return slot != null ? slot : add(sequence);
     }
 
@@ -92,6 +95,7 @@ final class SlotLog {
             limit = Long.MAX_VALUE;
         }
         high = Math.min(low + distance, limit);
+        check(low < high, "low watermark %d is not below high watermark %d", low, high);
     }
 
     private Slot add(long sequence) {

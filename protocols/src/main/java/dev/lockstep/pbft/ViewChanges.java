@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.pbft.CrashRecovery.SavedView;
 import dev.lockstep.pbft.NewViewRule.Decision;
@@ -95,6 +97,7 @@ final class ViewChanges {
     /** Gives up the view, and asks for this later one. */
     void start(NodeContext context, long newView) {
         context.sometimes(newView > replica.view() + 1, "a replica skips a view");
+        check(newView > replica.view(), "a view change to %d starts in view %d", newView, replica.view());
         execution.takeBack(context);
         replica.moveTo(newView, false);
         current = null;
@@ -279,6 +282,7 @@ final class ViewChanges {
     private void begin(NodeContext context, @Nullable Begun begun) {
         if (begun != null) {
             made = begun;
+            check(replica.primary() == replica.id && !replica.isActive(), "replica %d is not due to begin view %d", replica.id, replica.view());
             NewView newView = begun.newView();
             boolean showsAll = replica.authentication.signs();
             save(context, new SavedView(newView.view(), newView, showsAll ? List.of() : begun.viewChanges()));
@@ -291,6 +295,8 @@ final class ViewChanges {
     }
 
     private void enter(NodeContext context, Begun begun, Decision decision) {
+        check(!isOld(begun.newView()), "view %d is entered in view %d", begun.newView().view(), replica.view());
+        check(begun.viewChanges().size() >= replica.quorums.quorum(), "a view begins with only %d view changes", begun.viewChanges().size());
         NewView newView = begun.newView();
         execution.takeBack(context);
         replica.moveTo(newView.view(), true);

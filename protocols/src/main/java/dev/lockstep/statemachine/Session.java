@@ -1,5 +1,7 @@
 package dev.lockstep.statemachine;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
 import dev.lockstep.random.Mix;
@@ -76,6 +78,7 @@ public final class Session {
     }
 
     void used(long index, long tick) {
+        check(tick >= usedTick, "a session is used at tick %d after tick %d", tick, usedTick);
         usedAt = index;
         usedTick = tick;
     }
@@ -113,6 +116,8 @@ public final class Session {
 
     /** Remembers the outcome of an operation that is not discarded. */
     void remember(long sequence, Outcome outcome) {
+        check(!isDiscarded(sequence), "operation %d is stored although all before %d are discarded", sequence, firstUnanswered);
+        check(outcome(sequence) == null, "operation %d of session %d is executed twice", sequence, id);
         while (sequence - firstUnanswered >= outcomes.length) {
             grow();
         }

@@ -1,5 +1,7 @@
 package dev.lockstep.statemachine;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.random.Mix;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -118,6 +120,7 @@ final class Sessions {
         if (client >= byClient.length) {
             byClient = Arrays.copyOf(byClient, Math.max(client + 1, 2 * byClient.length));
         }
+        check(byClient[client] == null, "client %d gets a second session", client);
         byClient[client] = opened;
         count++;
         link(opened);
@@ -153,10 +156,12 @@ final class Sessions {
     }
 
     private void remove(Session session) {
+        check(byClient[session.client()] == session, "session %d is removed but not open", session.id());
         changing(session);
         unlink(session);
         byClient[session.client()] = null;
         count--;
+        check((count == 0) == (oldest == null), "%d sessions are open, which contradicts their list", count);
     }
 
     private void link(Session session) {

@@ -185,6 +185,14 @@ class OrderingTest {
     }
 
     @Test
+    void aPrepareOfAClientDoesNotCount() {
+        backup.receive(0, backup.prePrepare(0, 1, batch));
+        backup.receive(4, backup.prepare(4, 0, 1, batch.digest()));
+
+        assertThat(backup.sentTo(2, Commit.class)).isEmpty();
+    }
+
+    @Test
     void aPrepareOfThePrimaryDoesNotCount() {
         backup.receive(0, backup.prePrepare(0, 1, batch));
         backup.receive(0, backup.prepare(0, 0, 1, batch.digest()));
