@@ -22,46 +22,61 @@ import org.jspecify.annotations.Nullable;
 final class Mutator {
 
     private static final int ATTEMPTS = 6;
-    /** How much more often a path enters a field that has parts than one that has none. */
-    private static final int NESTED_WEIGHT = 4;
+    /** A list has several kinds of edits, so it counts as this many sites. */
+    private static final int LIST_SITES = 3;
+    /** Secondary choices, such as a second edit, are made once in this many times. */
+    private static final int SELDOM = 4;
 
     private final MessageSchema schema;
     private final Material material;
     private final int self;
     private final long key;
+    private final boolean avoidsHarmless;
     private long draws;
+    private int depth;
 
     private enum ListEdit {
         REMOVE,
         TRUNCATE,
-        REPEAT,
         OVERWRITE,
         FILL,
+        REPLACE,
+        // these keep every element, so a certificate usually stays valid
+        REPEAT,
         SWAP,
-        INSERT,
-        REPLACE
+        INSERT
     }
 
-    Mutator(MessageSchema schema, Material material, int self, long key) {
+    /**
+     * A mutated message.
+     *
+     * @param depth how many records enclose its first edit
+     */
+    record Mutant(Message message, int depth) {}
+
+    Mutator(MessageSchema schema, Material material, int self, long key, boolean avoidsHarmless) {
         this.schema = schema;
         this.material = material;
         this.self = self;
         this.key = key;
+        this.avoidsHarmless = avoidsHarmless;
     }
 
     /** A message that differs by one or more edits, or null if none was found. */
     @Nullable
-    Message mutate(Message original) {
+    Mutant mutate(Message original) {
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             try {
+                depth = 0;
                 Object mutant = editRecord(original);
-                while (oneIn(3)) {
+                int firstDepth = depth;
+                while (oneIn(SELDOM)) {
                     mutant = editRecord(mutant);
                 }
                 if (mutant instanceof Message message
                         && message.contentHash() != original.contentHash()
                         && message.sizeBytes() >= 0) {
-                    return message;
+                    return new Mutant(message, firstDepth);
                 }
             } catch (RuntimeException unrepresentable) {
                 // a message that cannot be built, hashed or sized cannot be sent either
@@ -74,15 +89,18 @@ final class Mutator {
     private @Nullable Object edit(Field field, @Nullable Object value) {
         if (value == null) {
             return material.sample(field, field.type(), bits());
-        } else if (field.isNullable() && oneIn(NESTED_WEIGHT)) {
-            return null;
         }
         List<?> elements = Containers.elements(value);
         if (elements != null) {
-            return Containers.like(value, editList(field.element(), elements));
+            return field.isNullable() && oneIn(sites(value) + 1)
+                    ? null
+                    : Containers.like(value, editList(field.element(), elements));
         }
-        Object edited = schema.partsOf(value) == null || oneIn(NESTED_WEIGHT) ? value : editRecord(value);
-        return edited != value ? edited : replacement(field, value);
+        Object edited = oneIn(Math.max(1, sites(value))) ? value : editRecord(value);
+        if (edited != value) {
+            return edited;
+        }
+        return field.isNullable() && oneIn(2) ? null : replacement(field, value);
     }
 
     private Object editRecord(Object value) {
@@ -95,13 +113,14 @@ final class Mutator {
         RecordType type = RecordType.of(parts);
         @Nullable Object[] values = type.values(parts);
         int index = chooseField(values);
+        depth++;
         if (index < 0) {
             return value;
         }
         Field field = type.fields().get(index);
         Object old = values[index];
         Object edited = edit(field, old);
-        if (old != null && edited != null && isLeaf(old) && oneIn(2)) {
+        if (old != null && edited != null && isLeaf(old) && oneIn(SELDOM)) {
             return substitute(value, new Substitution(field.name(), old, edited, oneIn(2)));
         }
         values[index] = edited;
@@ -139,11 +158,11 @@ final class Mutator {
         if (chosen == null) {
             Object added = material.sample(element, element.type(), bits());
             return added == null ? list : new ArrayList<>(List.of(added));
-        } else if (oneIn(2)) {
+        } else if (below(LIST_SITES + sites(chosen)) >= LIST_SITES) {
             list.set(at, Objects.requireNonNullElse(edit(element, chosen), chosen));
             return list;
         }
-        switch (ListEdit.values()[below(ListEdit.values().length)]) {
+        switch (ListEdit.values()[below(avoidsHarmless ? ListEdit.REPEAT.ordinal() : ListEdit.values().length)]) {
             case REMOVE -> list.remove(at);
             case TRUNCATE -> list.subList(at, size).clear();
             case REPEAT -> list.add(at, chosen);
@@ -167,7 +186,7 @@ final class Mutator {
             return value;
         }
         Object seen = Objects.requireNonNullElse(material.sample(field, value.getClass(), bits()), value);
-        if (seen.equals(value) || oneIn(NESTED_WEIGHT)) {
+        if (seen.equals(value) || oneIn(SELDOM)) {
             int step = oneIn(2) ? 1 : -1;
             if (value instanceof Long number) {
                 return number + step;
@@ -269,7 +288,7 @@ final class Mutator {
         int chosen = -1;
         int total = 0;
         for (int i = 0; i < values.length; i++) {
-            int weight = weight(values[i]);
+            int weight = sites(values[i]);
             total += weight;
             if (weight > 0 && below(total) < weight) {
                 chosen = i;
@@ -278,15 +297,27 @@ final class Mutator {
         return chosen;
     }
 
-    private int weight(@Nullable Object value) {
-        if (value == null) {
+    /**
+     * How many different places in a value can be edited; the last element of a list stands for all. Paths are chosen in proportion, so a
+     * deeply nested field is as likely as one at the top.
+     */
+    private int sites(@Nullable Object value) {
+        if (value == null || value instanceof Number) {
             return 1;
         }
         List<?> elements = Containers.elements(value);
         if (elements != null) {
-            return elements.isEmpty() ? 1 : NESTED_WEIGHT;
+            return elements.isEmpty() ? 1 : LIST_SITES + sites(elements.get(elements.size() - 1));
         }
-        return schema.of(value) instanceof Fixed ? 0 : isLeaf(value) ? 1 : NESTED_WEIGHT;
+        Record parts = schema.partsOf(value);
+        if (parts == null || !isEditable(value)) {
+            return schema.of(value) instanceof Fixed ? 0 : 1;
+        }
+        int sites = 1;
+        for (Object part : RecordType.of(parts).values(parts)) {
+            sites += sites(part);
+        }
+        return sites;
     }
 
     private boolean oneIn(int count) {

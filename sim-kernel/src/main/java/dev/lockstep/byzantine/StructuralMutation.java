@@ -1,5 +1,6 @@
 package dev.lockstep.byzantine;
 
+import dev.lockstep.byzantine.Mutator.Mutant;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.node.Damaged;
 import dev.lockstep.node.Internal;
@@ -12,6 +13,7 @@ import dev.lockstep.protocol.Outbox;
 import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -70,14 +72,19 @@ public final class StructuralMutation implements ByzantineBehaviour {
         /** A type is rare if at most one in this many messages has it. */
         private static final int RARE = 16;
 
-        private static final int MAX_VARIANTS = 8;
+        private static final int MIN_VARIANTS = 4;
+        private static final int MAX_VARIANTS = 24;
+        /** Receivers pay for validating each variant, and flooding them is a different attack. */
+        private static final int VARIANT_BYTES = 1 << 16;
+
         private static final int FREQUENT_TYPE_ONE_IN = 3;
         private static final int WHOLE_MESSAGE_ONE_IN = 8;
+        private static final int EQUIVOCATION_ONE_IN = 4;
 
         private final MessageSchema schema;
         private final int replicas;
         private final Material material;
-        private final Map<String, Long> sentByType = new TreeMap<>();
+        private final Map<String, SentOfType> sentByType = new TreeMap<>();
         private long sent;
 
         // of the message that is being sent, possibly to several receivers
@@ -120,34 +127,51 @@ public final class StructuralMutation implements ByzantineBehaviour {
         private void beginMessage(Outbox outbox, Message message) {
             current = message;
             sharedMutants = null;
-            material.sent(message);
-            String type = message.kindName();
-            long ofType = sentByType.merge(type, 1L, Long::sum);
-            if ((ofType - 1) * RARE <= sent++) {
-                variants = 1 + (int) Draws.below(outbox.draw(), MAX_VARIANTS);
-            } else {
-                variants = Draws.below(outbox.agreed(ContentHash.hash(type)), FREQUENT_TYPE_ONE_IN) == 0 ? 1 : 0;
+            SentOfType ofType = sentByType.computeIfAbsent(message.kindName(), unseen -> new SentOfType());
+            long hash = message.contentHash();
+            boolean isRetransmission = ofType.count > 0 && ofType.lastHash == hash;
+            boolean isRare = ofType.count * RARE <= sent;
+            if (!isRetransmission) {
+                material.sent(message);
+                ofType.lastHash = hash;
+                ofType.count++;
+                sent++;
             }
-            equivocates = variants > 0 && (outbox.draw() & 1) == 0;
+            if (isRare && !isRetransmission) {
+                variants = Math.max(MIN_VARIANTS, Math.min(MAX_VARIANTS, VARIANT_BYTES / Math.max(1, message.sizeBytes())));
+            } else {
+                long aboutType = outbox.agreed(ContentHash.hash(message.kindName()));
+                variants = Draws.below(aboutType, FREQUENT_TYPE_ONE_IN) == 0 ? 1 : 0;
+            }
+            equivocates = variants > 0 && Draws.below(outbox.draw(), EQUIVOCATION_ONE_IN) == 0;
         }
 
-        /** What to send instead of a message. In half of the cases the original follows its mutants. */
+        /**
+         * What to send instead of a message. A valid variant hides those after it, so in half of the cases the deepest edits, which are
+         * the least likely to be valid, go first. Independently, in half of the cases the original goes last.
+         */
         private List<Message> mutants(Outbox outbox, int to, Message message) {
-            List<Message> mutants = new ArrayList<>();
+            boolean isDeepestFirst = (outbox.draw() & 1) == 0;
+            List<Mutant> mutants = new ArrayList<>();
             for (int i = 0; i < variants; i++) {
                 long bits = outbox.draw();
-                Message mutant = Draws.below(bits, WHOLE_MESSAGE_ONE_IN) == 0
+                Mutant mutant = Draws.below(bits, WHOLE_MESSAGE_ONE_IN) == 0
                         ? null
-                        : new Mutator(schema, material, outbox.self(), bits).mutate(message);
-                mutant = mutant == null ? wholeMessage(to, message, Mix.mix64(bits)) : mutant;
+                        : new Mutator(schema, material, outbox.self(), bits, isDeepestFirst).mutate(message);
+                Message whole = mutant == null ? wholeMessage(to, message, Mix.mix64(bits)) : null;
                 if (mutant != null) {
                     mutants.add(mutant);
+                } else if (whole != null) {
+                    mutants.add(new Mutant(whole, 0));
                 }
             }
-            if (mutants.isEmpty() || (outbox.draw() & 1) == 0) {
-                mutants.add(message);
+            if (isDeepestFirst) {
+                mutants.sort(Comparator.comparingInt(Mutant::depth).reversed());
             }
-            return mutants;
+            if (mutants.isEmpty() || (outbox.draw() & 1) == 0) {
+                mutants.add(new Mutant(message, 0));
+            }
+            return mutants.stream().map(Mutant::message).distinct().toList();
         }
 
         /** A genuine message of this or another node, of a type that the receiver expects. */
@@ -156,5 +180,11 @@ public final class StructuralMutation implements ByzantineBehaviour {
                     ? material.messageForReplica(bits)
                     : material.message(like.getClass(), bits);
         }
+    }
+
+    /** The distinct messages of one type that a node has sent. */
+    private static final class SentOfType {
+        private long count;
+        private long lastHash;
     }
 }

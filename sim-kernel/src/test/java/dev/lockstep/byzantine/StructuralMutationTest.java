@@ -145,7 +145,7 @@ class StructuralMutationTest {
     /** What the node sends instead of a message, over many faults. */
     private static List<Message> mutants(MessageSchema schema, Message message, Message... alsoReceived) {
         Sent sent = new Sent();
-        for (int fault = 0; fault < 400; fault++) {
+        for (int fault = 0; fault < 100; fault++) {
             Deviation deviation = StructuralMutation.of(schema).begin(new RecordingContext(SELF), new Cluster(4, 1));
             OLD.forEach(vote -> deviation.onReceive(sent, vote.replica(), vote));
             VOTES.forEach(vote -> deviation.onReceive(sent, vote.replica(), vote));
