@@ -1,6 +1,9 @@
 package dev.lockstep.pbft;
 
-import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+import static dev.lockstep.node.NodeAssertions.checkBelow;
+import static dev.lockstep.node.NodeAssertions.checkEqual;
+import static dev.lockstep.node.NodeAssertions.checkNot;
 
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.NodeContext;
@@ -58,7 +61,7 @@ final class Checkpoints {
         bytesUnwritten += batch == null ? 0 : batch.sizeBytes();
         if (slot.sequence % interval == 0) {
             ServiceState state = execution.state();
-            check(!execution.isTentative(), "checkpoint %d includes a tentative batch", slot.sequence);
+            checkNot(execution.isTentative(), "a checkpoint includes no tentative batch");
             context.charge(CpuWork.SNAPSHOT_KIB, (int) Math.min(Integer.MAX_VALUE, (bytesSince + 1023) >> 10));
             context.charge(CpuWork.DIGEST, 1);
             hold(context, state);
@@ -74,8 +77,8 @@ final class Checkpoints {
     }
 
     private void hold(NodeContext context, ServiceState state) {
-        check(state.sequence() == replica.executed, "checkpoint %d is taken after batch %d", state.sequence(), replica.executed);
-        check(state.sequence() > replica.log.low(), "checkpoint %d is not above low watermark %d", state.sequence(), replica.log.low());
+        checkEqual(state.sequence(), replica.executed, "a checkpoint is taken of the current state");
+        checkBelow(replica.log.low(), state.sequence(), "a new checkpoint is above the low watermark");
         own.put(state.sequence(), state);
         context.emit(new PbftEvent.CheckpointTaken(state.sequence(), state.digest()));
         // copied on write: the disk has the pages of earlier states
@@ -222,8 +225,8 @@ final class Checkpoints {
     }
 
     private void settleAt(NodeContext context, ServiceState state, List<Checkpoint> itsProof) {
-        check(state.sequence() > replica.log.low(), "stable checkpoint %d is not above low watermark %d", state.sequence(), replica.log.low());
-        check(state.sequence() <= replica.executed, "checkpoint %d is stable but only %d is executed", state.sequence(), replica.executed);
+        checkBelow(replica.log.low(), state.sequence(), "the stable checkpoint only advances");
+        checkAtMost(state.sequence(), replica.executed, "the stable checkpoint is executed");
         proof = replica.authentication.signs() ? itsProof : List.of();
         own.headMap(state.sequence()).clear();
         tallies.headMap(state.sequence(), true).clear();

@@ -1,6 +1,6 @@
 package dev.lockstep.pbft;
 
-import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkNot;
 
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.NodeContext;
@@ -107,7 +107,7 @@ final class ClientDesk {
     }
 
     private void answerRead(NodeContext context, Request request) {
-        check(!execution.isTentative(), "a read sees tentative batch %d", replica.executed + 1);
+        checkNot(execution.isTentative(), "a read sees no tentative batch");
         Outcome outcome = machine.apply(request.operation());
         context.charge(CpuWork.APPLY, 1);
         context.emit(new PbftEvent.ReadAnswered(request.client(), request.lane(), request.timestamp()));

@@ -1,7 +1,6 @@
 package dev.lockstep.pbft;
 
-import static dev.lockstep.node.NodeAssertions.check;
-
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
 import static dev.lockstep.pbft.AnsweredRequests.PAGE;
 
 import dev.lockstep.pbft.AnsweredRequests.Answer;
@@ -73,7 +72,7 @@ final class ClientTable {
 
     /** Goes back to what was noted before. */
     void takeBack(Before before) {
-        check(before.timestamp <= timestamps[before.index], "a rollback advances lane %d", before.index);
+        checkAtMost(before.timestamp, timestamps[before.index], "a rollback does not advance a timestamp");
         Outcome outcome = before.outcome;
         set(before.index, before.timestamp, outcome, outcome == null ? 0 : OutcomeDigest.of(outcome));
     }

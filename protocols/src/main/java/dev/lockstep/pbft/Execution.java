@@ -1,6 +1,7 @@
 package dev.lockstep.pbft;
 
-import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkEqual;
+import static dev.lockstep.node.NodeAssertions.checkNot;
 
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.NodeContext;
@@ -81,7 +82,7 @@ final class Execution {
         if (batch == null) {
             return false;
         }
-        check(slot.sequence == replica.executed + 1, "batch %d is executed after batch %d", slot.sequence, replica.executed);
+        checkEqual(slot.sequence, replica.executed + 1, "batches are executed in order, each once");
         long[] outcomes = confirmed(batch.digest());
         if (outcomes == null) {
             takeBack(context);
@@ -89,7 +90,7 @@ final class Execution {
         }
         replica.executed = slot.sequence;
         slot.settle(batch);
-        check(tentative == null, "a tentative batch remains after batch %d is executed", slot.sequence);
+        checkNot(isTentative(), "executing a batch confirms or rolls back the tentative one");
         for (int i = 0; i < batch.size(); i++) {
             Request request = batch.request(i);
             if (replica.lanes.contains(request.client(), request.lane())) {
@@ -124,7 +125,8 @@ final class Execution {
         if (undone != null) {
             tentative = null;
             machine.restore(undone.machineBefore);
-            check(undone.sequence == replica.executed + 1, "batch %d is rolled back after batch %d", undone.sequence, replica.executed);
+            checkEqual(
+                    undone.sequence, replica.executed + 1, "only the batch after the last executed one is tentative");
             for (int i = undone.before.size() - 1; i >= 0; i--) {
                 table.takeBack(undone.before.get(i));
             }
@@ -147,7 +149,7 @@ final class Execution {
     private long[] apply(
             NodeContext context, Batch batch, boolean notCommitted, @Nullable List<ClientTable.Before> undo) {
         long[] outcomes = new long[batch.size()];
-        check(tentative == null, "batch %d is applied on top of a tentative one", replica.executed + 1);
+        checkNot(isTentative(), "no batch is applied on top of a tentative one");
         int applied = 0;
         for (int i = 0; i < outcomes.length; i++) {
             Request request = batch.request(i);
@@ -169,7 +171,7 @@ final class Execution {
             if (undo != null) {
                 undo.add(table.before(index));
             }
-            check(!table.isExecuted(index, request.timestamp()), "request %d of client %d is executed twice", request.timestamp(), request.client());
+            checkNot(table.isExecuted(index, request.timestamp()), "a request is executed at most once");
             outcomes[i] = OutcomeDigest.of(outcome);
             table.note(index, request.timestamp(), outcome, outcomes[i]);
             replies.send(context, request, outcome, outcomes[i], notCommitted);

@@ -1,6 +1,9 @@
 package dev.lockstep.pbft;
 
 import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkEqual;
+import static dev.lockstep.node.NodeAssertions.checkNot;
+import static dev.lockstep.node.NodeAssertions.checkSame;
 
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.NodeContext;
@@ -10,6 +13,7 @@ import dev.lockstep.pbft.OrderingMessage.Prepare;
 import dev.lockstep.pbft.PbftEvent.MessageKind;
 import dev.lockstep.pbft.Slot.Stage;
 import java.util.BitSet;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,7 +102,7 @@ final class Ordering {
 
     /** A new view assigns a batch that a view change chose; its requests may have to be fetched. */
     void assignChosen(NodeContext context, Slot slot, PrePrepare chosen) {
-        check(chosen.view() == replica.view(), "a choice of view %d is assigned in view %d", chosen.view(), replica.view());
+        checkEqual(chosen.view(), replica.view(), "a new-view assigns batches only in its own view");
         slot.assign(chosen, slot.content(chosen.digest()));
         slot.chosen = true;
         tryAccept(context, slot);
@@ -171,7 +175,7 @@ final class Ordering {
     /** This replica's prepare of what it accepted. */
     Prepare prepare(NodeContext context, Slot slot) {
         check(slot.isAtLeast(Stage.PRE_PREPARED), "prepare for slot %d, which is not pre-prepared", slot.sequence);
-        check(replica.primary() != replica.id, "the primary of view %d sends a prepare", replica.view());
+        checkNot(replica.leads(), "the primary sends no prepare");
         long content = Prepare.signedContent(replica.view(), slot.sequence, slot.digest, replica.id);
         Authenticator authenticator = replica.authentication.forAll(context, content);
         return new Prepare(replica.view(), slot.sequence, slot.digest, replica.id, authenticator);
@@ -208,10 +212,10 @@ final class Ordering {
 
     private void accept(NodeContext context, Slot slot, PrePrepare assigned, Batch batch) {
         check(replica.isActive(), "slot %d is accepted during a view change", slot.sequence);
-        check(assigned.view() == replica.view(), "a pre-prepare of view %d is accepted in view %d", assigned.view(), replica.view());
-        check(slot.stage == Stage.INCOMPLETE, "slot %d is accepted twice in one view", slot.sequence);
+        checkEqual(assigned.view(), replica.view(), "a pre-prepare is accepted only in its own view");
+        checkSame(slot.stage, Stage.INCOMPLETE, "a slot accepts one batch per view");
         check(batch.isComplete(), "slot %d is accepted without all of its requests", slot.sequence);
-        check(batch.digest() == slot.digest, "the batch of slot %d does not match its digest", slot.sequence);
+        checkEqual(batch.digest(), slot.digest, "an accepted batch matches its digest");
         slot.batch = batch;
         slot.stage = Stage.PRE_PREPARED;
         slot.acceptedNanos = context.monotonicNanos();
@@ -232,8 +236,8 @@ final class Ordering {
     }
 
     private void count(NodeContext context, Slot slot, Prepare message) {
-        check(message.view() == replica.view(), "a prepare of view %d is counted in view %d", message.view(), replica.view());
-        check(message.replica() != replica.primary(), "a prepare of the primary is counted for slot %d", slot.sequence);
+        checkEqual(message.view(), replica.view(), "a prepare counts only in its own view");
+        checkEqual(message.sequence(), slot.sequence, "a prepare counts only for its own slot");
         if (slot.prepares.add(message.replica(), message.digest())) {
             if (replica.authentication.signs()) {
                 slot.keep(message);
@@ -266,7 +270,10 @@ final class Ordering {
                 && slot.commits.count(slot.digest) >= commitsNeeded
                 && slot.commits.has(replica.id)) {
             slot.stage = Stage.COMMITTED;
-            check(slot.prepared() != null, "slot %d is committed but would be missing from a view change", slot.sequence);
+            check(
+                    Objects.nonNull(slot.prepared()),
+                    "slot %d is committed but would be missing from a view change",
+                    slot.sequence);
             context.emit(new PbftEvent.Vouched(
                     MessageKind.COMMIT, replica.view(), slot.sequence, slot.digest, slot.commits.voters(slot.digest)));
             context.emit(new PbftEvent.Committed(replica.view(), slot.sequence, slot.digest));

@@ -1,6 +1,6 @@
 package dev.lockstep.pbft;
 
-import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkNot;
 
 import dev.lockstep.pbft.ClientMessage.Reply;
 import dev.lockstep.protocol.Invoke;
@@ -55,7 +55,7 @@ final class OutstandingRequest {
 
     /** Takes up an operation. */
     void begin(Invoke next, long sinceNanos, long newTimestamp, boolean isRead) {
-        check(invoke == null, "lane %d already has an operation in flight", number);
+        checkNot(isBusy(), "a lane has one operation in flight");
         invoke = next;
         invokedNanos = sinceNanos;
         readOnly = isRead;

@@ -1,6 +1,6 @@
 package dev.lockstep.pbft;
 
-import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkEqual;
 
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.pbft.ViewMessage.PrePrepared;
@@ -47,7 +47,7 @@ final class OwnViewChange {
     }
 
     private ViewChange bare() {
-        check(replica.log.low() == checkpoints.stable().sequence(), "low watermark %d is not stable checkpoint %d", replica.log.low(), checkpoints.stable().sequence());
+        checkEqual(replica.log.low(), checkpoints.stable().sequence(), "the low watermark is the stable checkpoint");
         List<Prepared> prepared = new ArrayList<>();
         List<PrePrepared> prePrepared = new ArrayList<>();
         boolean signs = replica.authentication.signs();

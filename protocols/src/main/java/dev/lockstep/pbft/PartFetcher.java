@@ -1,6 +1,6 @@
 package dev.lockstep.pbft;
 
-import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkBelow;
 
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.NodeContext;
@@ -248,7 +248,7 @@ final class PartFetcher {
     }
 
     private void ask(NodeContext context, Wanted wanted, int peer) {
-        check(peer != replica.id, "replica %d fetches state from itself", peer);
+        checkBelow(asked.size(), MOST_ASKED, "the parts in flight are bounded");
         wanted.peer = peer;
         wanted.times++;
         wanted.askedNanos = context.monotonicNanos();

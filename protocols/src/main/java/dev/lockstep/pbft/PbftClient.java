@@ -1,6 +1,6 @@
 package dev.lockstep.pbft;
 
-import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkBelow;
 
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
@@ -77,7 +77,7 @@ final class PbftClient implements Node {
         if (lastTimestamp == reservedUpTo) {
             reserveTimestamps(context);
         }
-        check(lastTimestamp < reservedUpTo, "the timestamp after %d is not reserved on disk", lastTimestamp);
+        checkBelow(lastTimestamp, reservedUpTo, "a timestamp is reserved on disk before it is used");
         return ++lastTimestamp;
     }
 

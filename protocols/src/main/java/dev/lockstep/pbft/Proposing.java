@@ -1,6 +1,6 @@
 package dev.lockstep.pbft;
 
-import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
 
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.pbft.ClientMessage.Request;
@@ -43,7 +43,7 @@ final class Proposing {
             lastAssigned++;
             Batch batch = pool.hasNext() ? new Batch(pool.next(batching)) : Batch.NULL;
             tellLimits(context, batch);
-            check(batch.size() <= batching.maxRequests(), "a batch has %d requests; the limit is %d", batch.size(), batching.maxRequests());
+            checkAtMost(batch.size(), batching.maxRequests(), "a batch has at most maxRequests requests");
             ordering.propose(context, slot, batch);
         }
         isHeldBack = replica.leads() && isWindowFull() && pool.isLinedUp();

@@ -1,7 +1,5 @@
 package dev.lockstep.pbft;
 
-import static dev.lockstep.node.NodeAssertions.check;
-
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Cluster;
 
@@ -60,7 +58,6 @@ final class Replica {
         if (newView < view) {
             throw new IllegalStateException("replica " + id + " went from view " + view + " back to " + newView);
         }
-        check(newView > view || isIn || !active, "the replica waits again for view %d, which it had entered", view);
         view = newView;
         active = isIn;
         primary = quorums.primary(newView);

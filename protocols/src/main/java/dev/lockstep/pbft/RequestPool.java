@@ -1,6 +1,6 @@
 package dev.lockstep.pbft;
 
-import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
 
 import dev.lockstep.pbft.ClientMessage.Request;
 import java.util.ArrayDeque;
@@ -145,7 +145,7 @@ final class RequestPool {
         if (known != null && known.timestamp() <= timestamp) {
             pending[index] = null;
             waiting--;
-            check(waiting >= 0, "the number of waiting requests is %d", waiting);
+            checkAtMost(0, waiting, "the number of waiting requests is not negative");
         }
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.pbft;
 
 import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkEqual;
 
 import dev.lockstep.pbft.OrderingMessage.PrePrepare;
 import dev.lockstep.pbft.OrderingMessage.Prepare;
@@ -8,6 +9,7 @@ import dev.lockstep.pbft.ViewMessage.PrePrepared;
 import dev.lockstep.pbft.ViewMessage.Prepared;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -73,7 +75,7 @@ final class Slot {
 
     /** Takes what the primary assigned. */
     void assign(PrePrepare assigned, @Nullable Batch complete) {
-        check(assigned.sequence() == sequence, "slot %d got the pre-prepare for %d", sequence, assigned.sequence());
+        checkEqual(assigned.sequence(), sequence, "a slot holds only its own pre-prepare");
         prePrepare = assigned;
         digest = assigned.digest();
         batch = complete;
@@ -128,7 +130,7 @@ final class Slot {
 
     /** The batch is prepared: makes what proves it in view changes. */
     Prepared certify(long view, Quorums quorums, boolean withCertificate) {
-        check(prePrepare != null, "slot %d is prepared without a pre-prepare", sequence);
+        check(Objects.nonNull(prePrepare), "slot %d is prepared without a pre-prepare", sequence);
         Prepared made = new Prepared(sequence, view, digest, withCertificate ? certificate(quorums) : null);
         prepared = made;
         return made;

@@ -1,6 +1,7 @@
 package dev.lockstep.pbft;
 
-import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkBelow;
+import static dev.lockstep.node.NodeAssertions.checkEqual;
 
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,9 @@ final class SlotLog {
             return null;
         }
         Slot slot = ring[(int) sequence & mask];
-        check(slot == null || slot.sequence == sequence, "the log has a stale slot for sequence number %d", sequence);
+        if (slot != null) {
+            checkEqual(slot.sequence, sequence, "the log holds no stale slot");
+        }
         return slot != null ? slot : add(sequence);
     }
 
@@ -95,7 +98,7 @@ final class SlotLog {
             limit = Long.MAX_VALUE;
         }
         high = Math.min(low + distance, limit);
-        check(low < high, "low watermark %d is not below high watermark %d", low, high);
+        checkBelow(low, high, "the low watermark is below the high one");
     }
 
     private Slot add(long sequence) {

@@ -1,6 +1,7 @@
 package dev.lockstep.pbft;
 
-import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkBelow;
+import static dev.lockstep.node.NodeAssertions.checkEqual;
 
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.NodeContext;
@@ -111,8 +112,8 @@ final class StateTransfer {
     private void moveTo(NodeContext context, Target wanted, PartFetcher done) {
         ServiceState state = done.complete();
         context.sometimes(done.wrong() > 0, "a state transfer completes despite corrupted parts");
-        check(state.sequence() > replica.executed, "a state transfer to %d undoes batch %d", state.sequence(), replica.executed);
-        check(state.digest() == wanted.checkpoint.digest(), "the transferred state is not checkpoint %d", wanted.checkpoint.sequence());
+        checkBelow(replica.executed, state.sequence(), "a state transfer undoes no executed batch");
+        checkEqual(state.digest(), wanted.checkpoint.digest(), "a transferred state matches its checkpoint");
         execution.restore(state);
         context.emit(new PbftEvent.StateTransferred(
                 state.sequence(), state.digest(), state.sizeBytes(), done.parts(), done.bytes(), done.wrong()));

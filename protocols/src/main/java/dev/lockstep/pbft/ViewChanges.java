@@ -1,6 +1,9 @@
 package dev.lockstep.pbft;
 
-import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+import static dev.lockstep.node.NodeAssertions.checkBelow;
+import static dev.lockstep.node.NodeAssertions.checkEqual;
+import static dev.lockstep.node.NodeAssertions.checkNot;
 
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.pbft.CrashRecovery.SavedView;
@@ -97,7 +100,7 @@ final class ViewChanges {
     /** Gives up the view, and asks for this later one. */
     void start(NodeContext context, long newView) {
         context.sometimes(newView > replica.view() + 1, "a replica skips a view");
-        check(newView > replica.view(), "a view change to %d starts in view %d", newView, replica.view());
+        checkBelow(replica.view(), newView, "a view change moves to a later view");
         execution.takeBack(context);
         replica.moveTo(newView, false);
         current = null;
@@ -282,7 +285,8 @@ final class ViewChanges {
     private void begin(NodeContext context, @Nullable Begun begun) {
         if (begun != null) {
             made = begun;
-            check(replica.primary() == replica.id && !replica.isActive(), "replica %d is not due to begin view %d", replica.id, replica.view());
+            checkEqual(replica.primary(), replica.id, "only the primary begins a view");
+            checkNot(replica.isActive(), "a primary begins its view once");
             NewView newView = begun.newView();
             boolean showsAll = replica.authentication.signs();
             save(context, new SavedView(newView.view(), newView, showsAll ? List.of() : begun.viewChanges()));
@@ -295,8 +299,9 @@ final class ViewChanges {
     }
 
     private void enter(NodeContext context, Begun begun, Decision decision) {
-        check(!isOld(begun.newView()), "view %d is entered in view %d", begun.newView().view(), replica.view());
-        check(begun.viewChanges().size() >= replica.quorums.quorum(), "a view begins with only %d view changes", begun.viewChanges().size());
+        checkNot(isOld(begun.newView()), "views are entered in order, each once");
+        checkAtMost(
+                replica.quorums.quorum(), begun.viewChanges().size(), "a view begins with a quorum of view changes");
         NewView newView = begun.newView();
         execution.takeBack(context);
         replica.moveTo(newView.view(), true);

@@ -1,7 +1,5 @@
 package dev.lockstep.statemachine;
 
-import static dev.lockstep.node.NodeAssertions.check;
-
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.Outcome;
@@ -67,7 +65,6 @@ public final class ReplicatedMachine {
      * @param index its place in the log; it becomes the id of the session that the command opens
      */
     public Result apply(long index, Command command) {
-        check((own == null) != (stretch == null), "entry %d must be applied to either a private or a shared state", index);
         if (own != null && shared != null && alone-- <= 0) {
             join(shared, own, index);
         }

@@ -1,6 +1,7 @@
 package dev.lockstep.statemachine;
 
-import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+import static dev.lockstep.node.NodeAssertions.checkSame;
 
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
@@ -78,7 +79,7 @@ public final class Session {
     }
 
     void used(long index, long tick) {
-        check(tick >= usedTick, "a session is used at tick %d after tick %d", tick, usedTick);
+        checkAtMost(usedTick, tick, "session time does not go back");
         usedAt = index;
         usedTick = tick;
     }
@@ -116,8 +117,8 @@ public final class Session {
 
     /** Remembers the outcome of an operation that is not discarded. */
     void remember(long sequence, Outcome outcome) {
-        check(!isDiscarded(sequence), "operation %d is stored although all before %d are discarded", sequence, firstUnanswered);
-        check(outcome(sequence) == null, "operation %d of session %d is executed twice", sequence, id);
+        checkAtMost(firstUnanswered, sequence, "no outcome is stored for a discarded operation");
+        checkSame(outcome(sequence), null, "an operation is executed once per session");
         while (sequence - firstUnanswered >= outcomes.length) {
             grow();
         }

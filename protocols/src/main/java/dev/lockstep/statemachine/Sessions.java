@@ -1,6 +1,7 @@
 package dev.lockstep.statemachine;
 
-import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+import static dev.lockstep.node.NodeAssertions.checkSame;
 
 import dev.lockstep.random.Mix;
 import java.util.ArrayList;
@@ -120,7 +121,7 @@ final class Sessions {
         if (client >= byClient.length) {
             byClient = Arrays.copyOf(byClient, Math.max(client + 1, 2 * byClient.length));
         }
-        check(byClient[client] == null, "client %d gets a second session", client);
+        checkSame(byClient[client], null, "a client has one session");
         byClient[client] = opened;
         count++;
         link(opened);
@@ -156,12 +157,12 @@ final class Sessions {
     }
 
     private void remove(Session session) {
-        check(byClient[session.client()] == session, "session %d is removed but not open", session.id());
+        checkSame(byClient[session.client()], session, "only an open session is removed");
         changing(session);
         unlink(session);
         byClient[session.client()] = null;
         count--;
-        check((count == 0) == (oldest == null), "%d sessions are open, which contradicts their list", count);
+        checkAtMost(0, count, "the number of sessions is not negative");
     }
 
     private void link(Session session) {

@@ -138,7 +138,8 @@ public final class StructuralMutation implements ByzantineBehaviour {
                 sent++;
             }
             if (isRare && !isRetransmission) {
-                variants = Math.max(MIN_VARIANTS, Math.min(MAX_VARIANTS, VARIANT_BYTES / Math.max(1, message.sizeBytes())));
+                variants = Math.max(
+                        MIN_VARIANTS, Math.min(MAX_VARIANTS, VARIANT_BYTES / Math.max(1, message.sizeBytes())));
             } else {
                 long aboutType = outbox.agreed(ContentHash.hash(message.kindName()));
                 variants = Draws.below(aboutType, FREQUENT_TYPE_ONE_IN) == 0 ? 1 : 0;
