@@ -1,6 +1,9 @@
 package dev.lockstep.gossip;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.KeyedDraw;
+import java.util.List;
 
 /**
  * Whom a node contacts.
@@ -36,6 +39,18 @@ public record Peers(Selection selection, double exponent, int viewSize) {
     /** These with another selection. */
     public Peers with(Selection newSelection) {
         return new Peers(newSelection, exponent, viewSize);
+    }
+
+    /** For exploration: mostly these peers, and rarely a partial view or a ring. */
+    @Internal
+    public Peers varied(int fanOut, KeyedDraw draw) {
+        if (!draw.rarely("peers")) {
+            return this;
+        }
+        return new Peers(
+                draw.oneOf("selection", List.of(Selection.PARTIAL, Selection.RING)),
+                draw.oneOf("exponent", List.of(1.0, 2.0)),
+                fanOut * draw.oneOf("view size", List.of(1, 3)));
     }
 
     /**

@@ -146,7 +146,7 @@ public final class PbftProtocol implements Protocol<PbftOptions> {
 
     @Override
     public PbftOptions randomOptions(PbftOptions options, Cluster cluster, KeyedDraw draw) {
-        return RandomOptions.draw(options, draw);
+        return RandomOptions.draw(options, cluster, draw);
     }
 
     @Override
@@ -183,6 +183,22 @@ public final class PbftProtocol implements Protocol<PbftOptions> {
     @Override
     public int survivedByzantine(PbftOptions options, Cluster cluster) {
         return options.quorums(cluster.replicas()).faulty();
+    }
+
+    @Override
+    public boolean clientsGiveUp(PbftOptions options, Cluster cluster) {
+        return !options.clients().giveUpAfter().isZero();
+    }
+
+    @Override
+    public boolean survivesFailedWrites() {
+        return true;
+    }
+
+    /** Proactive recovery relies on the co-processor's counter (TOCS §5.1), which is stored on the simulated disk. */
+    @Override
+    public boolean survivesDataLoss(PbftOptions options) {
+        return !options.recovery().isOn();
     }
 
     @Override

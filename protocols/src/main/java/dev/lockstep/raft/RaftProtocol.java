@@ -160,6 +160,18 @@ public final class RaftProtocol implements Protocol<RaftOptions> {
     }
 
     @Override
+    public boolean clientsGiveUp(RaftOptions options, Cluster cluster) {
+        return !options.giveUpAfter().isZero()
+                || options.requests().forwarding()
+                || options.sessions().areTimed();
+    }
+
+    @Override
+    public boolean survivesFailedWrites() {
+        return true;
+    }
+
+    @Override
     public boolean stopsGracefully() {
         return true;
     }

@@ -29,18 +29,20 @@ final class RandomOptions {
         Duration shortest = Duration.ofMillis(draw.oneOf("election", List.of(200, 300, 600)));
         Duration longest = shortest.multipliedBy(2);
         // the first leaves little of a lease; with the last, some heartbeats pass while a disk writes
+        boolean hasTicks = base.tickTimers() || draw.rarely("ticks");
         Duration heartbeat =
-                shortest.dividedBy(draw.oneOf("heartbeat", base.tickTimers() ? List.of(3, 5, 10) : List.of(2, 3, 10)));
+                shortest.dividedBy(draw.oneOf("heartbeat", hasTicks ? List.of(3, 5, 10) : List.of(2, 3, 10)));
         ReadOptions reads = reads();
         RaftOptions drawn = base.withReads(new ReadOptions(ReadMode.LOG))
                 .withTimeouts(shortest, longest, heartbeat)
+                .withTickTimers(hasTicks)
                 .withElections(elections(reads.mode() == ReadMode.LEASE))
                 .withPersistence(draw.oneOf("persistence", List.of(Persistence.values())))
                 .withReplication(replication())
                 .withSnapshots(snapshots())
                 .withClients(retryTimeout(shortest), shortest.dividedBy(6), Duration.ZERO)
                 .withMembership(membership());
-        return drawn.withReads(reads);
+        return new RandomFeatures(cluster, draw).addTo(drawn.withReads(reads));
     }
 
     /** A limit of the backoff must remain above the retry timeout. */
@@ -59,7 +61,8 @@ final class RandomOptions {
     private ElectionOptions elections(boolean hasLeases) {
         boolean preVote = draw.happens("pre-vote", HALF);
         boolean stickiness = hasLeases || !preVote || draw.happens("stickiness", HALF);
-        return new ElectionOptions(preVote, draw.happens("check quorum", HALF), stickiness, true);
+        boolean transfers = !base.leaderPriorities().isEmpty() || !draw.rarely("no transfers");
+        return new ElectionOptions(preVote, draw.happens("check quorum", HALF), stickiness, transfers);
     }
 
     /**
@@ -68,12 +71,17 @@ final class RandomOptions {
      */
     private ReplicationOptions replication() {
         int batch = draw.oneOf("batch", List.of(1, 2, 4, 512));
+        int batchBytes =
+                draw.mostly("batch bytes", draw.oneOf("batch bytes", List.of(200, 1 << 20, 1 << 20)), List.of(1));
+        boolean hasLargeBatches = batch >= FEWEST_ON_THEIR_WAY && batchBytes == 1 << 20;
         return new ReplicationOptions(
                 Duration.ofMillis(draw.oneOf("batch delay", List.of(0, 0, 5))),
                 batch,
-                draw.oneOf("batch bytes", List.of(200, 1 << 20, 1 << 20)),
+                batchBytes,
                 Math.max(draw.oneOf("pipeline", List.of(1, 4, 16, 4096)), FEWEST_ON_THEIR_WAY / batch),
-                32 << 20,
+                hasLargeBatches && draw.happens("narrow pipeline", HALF)
+                        ? draw.oneOf("pipeline bytes", List.of(1, 1_000))
+                        : 32 << 20,
                 draw.oneOf("silent", List.of(0, 1, 3)),
                 draw.happens("parallel", HALF));
     }
@@ -82,24 +90,28 @@ final class RandomOptions {
         if (draw.happens("no snapshots", 0.2)) {
             return SnapshotOptions.NEVER;
         }
+        boolean byBytes = draw.rarely("snapshot by bytes");
         return new SnapshotOptions(
-                draw.oneOf("snapshot", List.of(3, 10, 50, 200)),
-                0,
-                0,
-                draw.oneOf("trailing", List.of(0, 0, 3, 20)),
+                byBytes ? 0 : draw.mostly("snapshot", draw.oneOf("snapshot", List.of(3, 10, 50, 200)), List.of(1)),
+                byBytes ? draw.oneOf("log bytes", List.of(1, 1_000, 10_000)) : 0,
+                byBytes ? draw.oneOf("times last", List.of(0.0, 0.5, 4.0)) : 0,
+                draw.mostly("trailing", draw.oneOf("trailing", List.of(0, 0, 3, 20)), List.of(1)),
                 draw.oneOf("chunk", List.of(100, 300, 1_000, 1 << 20)));
     }
 
     private MembershipOptions membership() {
         int servers = cluster.replicas();
         int first = servers > 3 && draw.happens("spare", HALF) ? servers - 1 - (int) draw.below("spares", 2) : servers;
-        int voters = Math.max(Math.min(3, servers), first);
+        // 0 stands for all servers
+        int initial = draw.mostly("voters", Math.max(Math.min(3, servers), first), List.of(0, 1, Math.min(2, servers)));
+        int voters = initial == 0 ? servers : initial;
+        boolean fits = Witnesses.objection(base, Configuration.ofFirst(voters).voters()) == null
+                && base.initialState().equals(InitialState.NONE)
+                && base.requests().members().stream().allMatch(member -> member < voters);
         return new MembershipOptions(
-                Witnesses.objection(base, Configuration.ofFirst(voters).voters()) == null
-                        ? voters
-                        : base.membership().initialServers(),
+                fits ? initial : base.membership().initialServers(),
                 draw.oneOf("changes", List.of(MembershipOptions.Changes.values())),
                 true,
-                base.membership().catchUpRounds());
+                draw.mostly("rounds", base.membership().catchUpRounds(), List.of(1, 2)));
     }
 }

@@ -11,6 +11,8 @@ import java.util.List;
  */
 public final class KeyedDraw {
 
+    private static final double RARELY = 0.1;
+
     private final long key;
 
     /**
@@ -43,6 +45,16 @@ public final class KeyedDraw {
     /** Whether something of this probability happens. */
     public boolean happens(String purpose, double probability) {
         return Draws.happens(bits(purpose), probability);
+    }
+
+    /** Whether an unusual feature is on, which it is for one key in ten. */
+    public boolean rarely(String purpose) {
+        return happens("unusual " + purpose, RARELY);
+    }
+
+    /** The usual value, or {@linkplain #rarely rarely} one of the others. */
+    public <T> T mostly(String purpose, T usual, List<T> others) {
+        return rarely(purpose) ? oneOf("which " + purpose, others) : usual;
     }
 
     /** One of some values, each as likely. */

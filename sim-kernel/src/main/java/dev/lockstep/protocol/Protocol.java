@@ -312,6 +312,30 @@ public interface Protocol<O extends Record> {
      */
     default void preload(O options, Cluster cluster, int replica, Storage storage) {}
 
+    /**
+     * Whether an operation can end without success under these options, as it does when a client times out or its session has
+     * expired. Exploration then requires success only some timeouts after the last fault.
+     */
+    default boolean clientsGiveUp(O options, Cluster cluster) {
+        return false;
+    }
+
+    /**
+     * Whether exploration may inject {@code diskErrors} and {@code diskFull}. A node exits at a write that fails, so this is safe for
+     * any protocol that survives crashes. A hosted library must instead handle the {@code IOException}.
+     */
+    default boolean survivesFailedWrites() {
+        return false;
+    }
+
+    /**
+     * Whether a replica that loses synced data merely counts as one of the {@link #survivedByzantine} faulty ones, in the
+     * protocol's invariants too. Exploration then wipes, truncates and restores disks.
+     */
+    default boolean survivesDataLoss(O options) {
+        return false;
+    }
+
     /** Whether its replicas handle {@link Shutdown}. If not, a {@code stop} fault ends their process at once. */
     default boolean stopsGracefully() {
         return false;

@@ -301,6 +301,21 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     }
 
     @Override
+    public boolean clientsGiveUp(O options, Cluster cluster) {
+        return protocol.clientsGiveUp(options, ids(cluster).one());
+    }
+
+    @Override
+    public boolean survivesFailedWrites() {
+        return protocol.survivesFailedWrites();
+    }
+
+    @Override
+    public boolean survivesDataLoss(O options) {
+        return protocol.survivesDataLoss(options);
+    }
+
+    @Override
     public boolean stopsGracefully() {
         return protocol.stopsGracefully();
     }

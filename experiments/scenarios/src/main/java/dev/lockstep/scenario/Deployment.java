@@ -123,6 +123,16 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
         return randomAction(new KeyedDraw(0, "administration", "probe", 0)) != null;
     }
 
+    /** Whether a replica may lose synced data. */
+    public boolean survivesDataLoss() {
+        return protocol.survivesDataLoss(options) && survivedByzantine() > 0;
+    }
+
+    /** Whether an operation can end without success under these options. */
+    public boolean clientsGiveUp() {
+        return protocol.clientsGiveUp(options, cluster);
+    }
+
     NodeFactory replica() {
         return context -> protocol.replica(options, cluster, context);
     }
@@ -217,7 +227,8 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
                 protocol.livenessRule(options, cluster));
     }
 
-    boolean recoversByReboot() {
+    /** Whether a reboot makes a Byzantine replica correct again. */
+    public boolean recoversByReboot() {
         return protocol.recoversByReboot(options, cluster);
     }
 

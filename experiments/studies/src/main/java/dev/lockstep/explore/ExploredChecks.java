@@ -85,8 +85,8 @@ final class ExploredChecks {
      * Whether the recovery check must start some timeouts after the faults. It fails on any abandoned operation, and clients with
      * timeouts of the user or of an unknown protocol may give up during an election. A bound of the user is never relaxed.
      */
-    boolean needsGracePeriod() {
-        return clientsMayGiveUp && requested.recovery() == null;
+    boolean needsGracePeriod(Deployment<?> deployment) {
+        return (clientsMayGiveUp || deployment.clientsGiveUp()) && requested.recovery() == null;
     }
 
     /** The checks for the user's scenario as it is written. */

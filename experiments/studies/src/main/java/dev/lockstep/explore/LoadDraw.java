@@ -11,6 +11,7 @@ import dev.lockstep.workload.KeyChoice;
 import dev.lockstep.workload.Keys;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationMix;
+import dev.lockstep.workload.Rate;
 import dev.lockstep.workload.ValueSize;
 import dev.lockstep.workload.Workload;
 import dev.lockstep.workload.WriteMix;
@@ -69,12 +70,14 @@ final class LoadDraw {
                     ? Math.min(
                             maxRateWithRetries(), 1e9 / times.scale().longest().toNanos())
                     : maxRateWithRetries();
-            return new OpenLoop(Arrivals.POISSON, Math.min(rate, rounded(limit)), start, stop, operations());
+            Arrivals arrivals = draw.rarely("arrivals") ? Arrivals.CONSTANT : Arrivals.POISSON;
+            return new OpenLoop(arrivals, shape(Math.min(rate, rounded(limit))), start, stop, operations());
         }
         int outstanding =
                 Math.min(draw.oneOf("outstanding", List.of(1, 2, 8)), Math.max(1, MOST_WAITING / Math.max(1, clients)));
         Duration think = Duration.ofMillis((long) (1_000 * outstanding * clients / rate));
-        return new ClosedLoop(outstanding, think, start, stop, operations());
+        ClosedLoop load = new ClosedLoop(outstanding, think, start, stop, operations());
+        return draw.rarely("late clients") ? load.joiningOver(times.healAt().dividedBy(2)) : load;
     }
 
     /** A light load to the end of the run, under which every client sends about one request per timeout or more. */
@@ -92,6 +95,20 @@ final class LoadDraw {
     /** One operation per client at this time. */
     Workload probe(Duration at) {
         return new ClosedLoop(1, Duration.ofMillis(2), at, at.plusMillis(1), operations());
+    }
+
+    /** A steady rate, or rarely one that varies below this peak. */
+    private Rate shape(double peak) {
+        double low = rounded(peak / 10);
+        Duration timeout = times.scale().longest();
+        Duration half = times.healAt().dividedBy(2);
+        return draw.mostly(
+                "shape",
+                Rate.steady(peak),
+                List.of(
+                        new Rate.Ramp(low, peak, half),
+                        new Rate.Spike(low, peak, timeout, half),
+                        new Rate.Burst(low, peak, timeout.multipliedBy(3), timeout)));
     }
 
     private double maxRate(Duration stop) {
@@ -114,12 +131,22 @@ final class LoadDraw {
 
     /** Every kind of operation on few keys, so that answers say a lot about each other. */
     private OperationMix operations() {
-        return new OperationMix(
-                new Keys(cluster.groups() * draw.oneOf("keys", List.of(1, 3, 20)), KeyChoice.UNIFORM, 0),
+        KeyChoice choice = draw.mostly(
+                "key choice", KeyChoice.UNIFORM, List.of(KeyChoice.ZIPFIAN, KeyChoice.HOTSPOT, KeyChoice.LATEST));
+        WriteMix writes = draw.oneOf(
+                "writes", List.of(new WriteMix(1, 0, 0, 0), new WriteMix(4, 1, 1, 1), new WriteMix(1, 4, 0, 1)));
+        int bytes = draw.oneOf("size", List.of(20, 100, 300));
+        OperationMix mix = new OperationMix(
+                new Keys(
+                        cluster.groups() * draw.oneOf("keys", List.of(1, 3, 20)),
+                        choice,
+                        choice == KeyChoice.UNIFORM ? 0 : 1),
                 draw.oneOf("reads", List.of(0.1, 0.5, 0.9)),
-                draw.oneOf(
-                        "writes",
-                        List.of(new WriteMix(1, 0, 0, 0), new WriteMix(4, 1, 1, 1), new WriteMix(1, 4, 0, 1))),
-                new ValueSize.Fixed(new ByteSize(draw.oneOf("size", List.of(20, 100, 300)))));
+                writes,
+                draw.rarely("sizes")
+                        ? new ValueSize.Uniform(new ByteSize(bytes / 20), new ByteSize(2L * bytes))
+                        : new ValueSize.Fixed(new ByteSize(bytes)));
+        // few, because the state grows with each; a new key would belong to no group
+        return draw.rarely("inserts") && cluster.groups() == 1 ? mix.withInserts(0.1) : mix;
     }
 }

@@ -1,12 +1,9 @@
 package dev.lockstep.explore;
 
 import com.google.common.collect.Comparators;
-import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
-import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.network.NetworkConfig;
-import dev.lockstep.network.Topology;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.OperationKind;
@@ -41,8 +38,6 @@ final class SwarmStrategy implements Strategy {
     private static final List<Integer> SIZES_OF_CROWDS = List.of(3, 4, 5, 7, 16, 32);
 
     private static final double HALF = 0.5;
-    /** The longest way of a message, as a part of the shortest timeout: a question, its answer and more must fit in. */
-    private static final double FARTHEST = 0.08;
     /** Load continues for this many timeouts after the healing, and the run for as many after the last deadline. */
     private static final int TAIL_TIMEOUTS = 5;
 
@@ -61,7 +56,6 @@ final class SwarmStrategy implements Strategy {
     private final Pins pins;
     private final boolean isScheduled;
     private final ExploredChecks checks;
-    private final Set<OperationKind> operations;
 
     /** The user's cluster without faults, load or checks. */
     private final Scenario idle;
@@ -82,7 +76,7 @@ final class SwarmStrategy implements Strategy {
                 .workload(OperationKinds.IDLE)
                 .checks(Checks.none())
                 .build();
-        this.operations = OperationKinds.supported(Protocols.named(base.protocol()), base.options(), base.workload());
+
         this.pins = pins;
         this.isScheduled = isScheduled;
     }
@@ -120,7 +114,7 @@ final class SwarmStrategy implements Strategy {
         // delayed and retransmitted messages outlast the faults
         Duration healed = run.healedAt().orElse(healAt);
         List<Fault> faults = new ArrayList<>(faulty.faults().faults());
-        if (ending != Ending.CORE_ONLY && checks.needsGracePeriod() && !healed.isZero()) {
+        if (ending != Ending.CORE_ONLY && checks.needsGracePeriod(faulty.deployment()) && !healed.isZero()) {
             healed = Comparators.max(healed, healAt).plus(tail(times).multipliedBy(2));
             faults.addAll(List.of(new Fault.Heal(healAt), new Fault.Heal(healed)));
         }
@@ -175,7 +169,7 @@ final class SwarmStrategy implements Strategy {
             load = new Phases(List.of(load, loads.probe(end)));
             end = end.plus(tail);
         }
-        return builder.workload(OperationKinds.restrict(load, operations))
+        return builder.workload(OperationKinds.restrict(load, operations(healing.run().scenario())))
                 .checks(plan.checks())
                 .duration(end.plusSeconds(1));
     }
@@ -202,7 +196,7 @@ final class SwarmStrategy implements Strategy {
         LoadDraw loads = healing.loads();
         Workload load = new Phases(List.of(
                 loads.between(times.scale().shortest(), from, true, checks.hasDeadline()), loads.sustained(from)));
-        return builder.workload(OperationKinds.restrict(load, operations))
+        return builder.workload(OperationKinds.restrict(load, operations(healing.run().scenario())))
                 .checks(plan.checks())
                 .duration(end);
     }
@@ -213,6 +207,10 @@ final class SwarmStrategy implements Strategy {
 
     private boolean isFaultFree(long seed) {
         return checks.hasWatchdog() && seed % FAULT_FREE_EVERY == 2;
+    }
+
+    private Set<OperationKind> operations(Scenario cluster) {
+        return OperationKinds.supported(Protocols.named(base.protocol()), cluster.options(), base.workload());
     }
 
     private Trouble trouble(long seed, KeyedDraw draw, Scenario cluster, Duration from, TroubleTimes times) {
@@ -232,7 +230,14 @@ final class SwarmStrategy implements Strategy {
     /** Size, options and network of a run. The user's timeouts stay if one is pinned, or if generated ones are too short. */
     private Scenario cluster(KeyedDraw draw) {
         Cluster size = size(draw);
-        Record options = base.deployment().with(base.options(), size).randomOptions(draw);
+        Record options = OptionDraw.of(
+                idle.toBuilder()
+                        .nodes(size.replicas())
+                        .clients(size.clients())
+                        .build()
+                        .deployment(),
+                draw,
+                checks.hasDeadline() || Trouble.isAdministered(draw));
         Scenario generated = cluster(draw, size, pins.options(options, idle, size));
         if (!pins.hasTimeoutOf(base.options()) && new FaultModel(generated).timeoutsCover(HOPS_PER_TIMEOUT)) {
             return generated;
@@ -241,11 +246,20 @@ final class SwarmStrategy implements Strategy {
     }
 
     private Scenario cluster(KeyedDraw draw, Cluster size, Record options) {
-        ScenarioBuilder sized =
-                idle.toBuilder().nodes(size.replicas()).clients(size.clients()).options(options);
-        Scenario ownNetwork = sized.build();
-        NetworkConfig network = network(draw, TimeoutScale.of(ownNetwork.deployment()));
-        return pins.only("network").applyTo(sized.network(network).build(), ownNetwork);
+        Scenario ownNetwork = idle.toBuilder()
+                .nodes(size.replicas())
+                .clients(size.clients())
+                .options(options)
+                .build();
+        TimeoutScale scale = TimeoutScale.of(ownNetwork.deployment());
+        // an impairment may not be tolerable with the user's fields
+        NetworkConfig network = pins.has("network") ? NetworkDraw.healthy(draw, scale) : NetworkDraw.any(draw, scale);
+        return pins.only("network")
+                .applyTo(
+                        ReplicaDraw.addTo(ownNetwork, draw, pins)
+                                .network(network)
+                                .build(),
+                        ownNetwork);
     }
 
     private Cluster size(KeyedDraw draw) {
@@ -271,19 +285,5 @@ final class SwarmStrategy implements Strategy {
         } catch (IllegalArgumentException e) {
             return false;
         }
-    }
-
-    private static NetworkConfig network(KeyedDraw draw, TimeoutScale scale) {
-        Duration farthest = scale.draw(
-                draw,
-                "farthest",
-                0.005,
-                FARTHEST * scale.shortest().toNanos() / scale.longest().toNanos());
-        DurationDistribution delay = draw.happens("even", 0.3)
-                ? DurationDistribution.constant(farthest)
-                : DurationDistribution.uniform(farthest.dividedBy(20), farthest);
-        return NetworkConfig.defaults()
-                .withOrdering(draw.happens("in order", 0.3) ? LinkOrdering.IN_ORDER : LinkOrdering.DATAGRAM)
-                .withTopology(Topology.mesh(delay));
     }
 }

@@ -84,6 +84,7 @@ record Trouble(
         }
         faults.addAll(new LiarDraw(draw, deployment).always(from));
         faults.addAll(bursts.faults());
+        faults.addAll(MachineFaultDraw.inAdditionTo(faults, random, draw, deployment, times, from));
         faults.addAll(goneForGood(draw, cluster, healAt));
         faults.addAll(brokenLink(draw, deployment, from, healAt));
         return new Trouble(new FaultPlan(faults), random, bursts.actions(), administration);
@@ -142,11 +143,16 @@ record Trouble(
                 List.of(NodeTarget.node(receiver))));
     }
 
+    /** Whether a run has administrative actions, if its protocol has any. */
+    static boolean isAdministered(KeyedDraw draw) {
+        return draw.happens("administration", HALF);
+    }
+
     private static @Nullable RandomAdministration administration(
             KeyedDraw draw, Deployment<?> deployment, Duration from, Duration until) {
         boolean isWanted = deployment.cluster().clients() > 0
                 && deployment.hasRandomActions()
-                && draw.happens("administration", HALF);
+                && isAdministered(draw);
         return isWanted ? new RandomAdministration(from, until, 1 + (int) draw.below("actions", 20)) : null;
     }
 

@@ -34,9 +34,14 @@ final class TroubleDraw {
         this.deployment = deployment;
         this.scale = times.scale();
         this.honestClients = honestClients;
+        this.maxSlowdown = maxSlowdown(deployment, times);
+    }
+
+    /** The largest factor by which a node may be slow, with all overlapping faults together. */
+    static double maxSlowdown(Deployment<?> deployment, TroubleTimes times) {
         double stepNanos = Math.max(
                 times.syncNanos(), times.messageNanos() * deployment.cluster().replicas());
-        this.maxSlowdown = Math.max(2, Math.min(MAX_SLOWDOWN, Math.floor(LONGEST_STEP_NANOS / stepNanos)));
+        return Math.max(2, Math.min(MAX_SLOWDOWN, Math.floor(LONGEST_STEP_NANOS / stepNanos)));
     }
 
     /**

@@ -143,6 +143,10 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
                             Stream.of(scenario.toBuilder()
                                     .eventLimit(plain.eventLimit())
                                     .shuffleTies(false)),
+                            Stream.ofNullable(scenario.overrides())
+                                    .map(some -> scenario.toBuilder().overrides(null)),
+                            Stream.ofNullable(scenario.preload())
+                                    .map(some -> scenario.toBuilder().preload(null)),
                             reset(
                                     scenario.options(),
                                     plain.options(),
@@ -164,7 +168,10 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
 
         /** How much is said. */
         Complexity complexity(Scenario scenario) {
-            int others = (scenario.shuffleTies() ? 1 : 0) + (scenario.eventLimit() == plain.eventLimit() ? 0 : 1);
+            int others = (scenario.shuffleTies() ? 1 : 0)
+                    + (scenario.eventLimit() == plain.eventLimit() ? 0 : 1)
+                    + (scenario.overrides() == null ? 0 : 1)
+                    + (scenario.preload() == null ? 0 : 1);
             return Plain.complexity(scenario.options(), plain.options())
                     .plus(Plain.complexity(scenario.checks(), plain.checks()))
                     .plus(Plain.complexity(scenario.costs(), plain.costs()))

@@ -71,7 +71,8 @@ class ExploredChecksTest {
     @ParameterizedTest
     @ValueSource(strings = {"raft", "rumor", "swim"})
     void exactlyTheDeclaredOperationsAreGenerated(String protocol) {
-        assertThat(Explorations.generate(Explorations.plan("protocol: " + protocol, StrategyName.SWARM, 12)).stream()
+        String options = protocol.equals("swim") ? "\noptions: {extensions: {userEvents: {enabled: false}}}" : "";
+        assertThat(Explorations.generate(Explorations.plan("protocol: " + protocol + options, StrategyName.SWARM, 12)).stream()
                         .flatMap(scenario -> OperationKinds.usedBy(scenario.workload()).stream())
                         .distinct())
                 .containsExactlyInAnyOrderElementsOf(Protocols.named(protocol).operations());

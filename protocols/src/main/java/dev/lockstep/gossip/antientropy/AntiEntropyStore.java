@@ -35,15 +35,7 @@ abstract class AntiEntropyStore implements Protocol<AntiEntropyOptions> {
 
     @Override
     public AntiEntropyOptions randomOptions(AntiEntropyOptions options, Cluster cluster, KeyedDraw draw) {
-        return new AntiEntropyOptions(
-                draw.oneOf("direction", List.of(AntiEntropyOptions.Direction.values())),
-                options.period(),
-                draw.oneOf("fan-out", List.of(1, 2)),
-                options.peers(),
-                draw.oneOf("depth", List.of(1, 2, 3)),
-                options.certificates(),
-                options.answerTimeout(),
-                options.seeding());
+        return RandomOptions.draw(options, cluster, draw);
     }
 
     @Override

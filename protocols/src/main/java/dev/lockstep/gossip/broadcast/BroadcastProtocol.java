@@ -56,24 +56,7 @@ public final class BroadcastProtocol implements Protocol<BroadcastOptions> {
 
     @Override
     public BroadcastOptions randomOptions(BroadcastOptions options, Cluster cluster, KeyedDraw draw) {
-        int active = draw.oneOf("active", List.of(2, 3, 5));
-        BroadcastOptions.Views views = options.views();
-        return new BroadcastOptions(
-                draw.oneOf("dissemination", List.of(BroadcastOptions.Dissemination.values())),
-                draw.oneOf("fan-out", List.of(2, 4)),
-                new BroadcastOptions.Views(
-                        active,
-                        draw.oneOf("passive", List.of(3, 30)),
-                        views.activeWalk(),
-                        views.passiveWalk(),
-                        views.shuffledActive(),
-                        views.shuffledPassive(),
-                        views.shuffleInterval()),
-                options.keepAlive(),
-                draw.oneOf("patience", List.of(2, 3)),
-                options.graftTimeout(),
-                options.joinWindow(),
-                options.retryTimeout());
+        return RandomOptions.draw(options, draw);
     }
 
     @Override

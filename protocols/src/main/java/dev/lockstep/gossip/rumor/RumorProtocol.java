@@ -56,21 +56,12 @@ public final class RumorProtocol implements Protocol<RumorOptions> {
 
     @Override
     public RumorOptions randomOptions(RumorOptions options, Cluster cluster, KeyedDraw draw) {
-        boolean isSynchronous = draw.happens("synchronous", 0.5);
-        int fanOut = draw.oneOf("fan-out", List.of(1, 2));
-        // where each contacts all others there is no chance in who comes first, and the same may be turned away for
-        // ever
-        int limit = fanOut < cluster.replicas() - 1 ? draw.oneOf("limit", List.of(0, 1)) : 0;
-        return options.withVariation(
-                        draw.oneOf("exchange", List.of(RumorOptions.Exchange.values())),
-                        draw.oneOf("response", List.of(RumorOptions.Response.values())),
-                        draw.oneOf("removal", List.of(RumorOptions.Removal.values())),
-                        draw.oneOf("k", List.of(1, 2, 4)))
-                .withContacts(fanOut, limit, 0, options.peers())
-                .withTiming(
-                        isSynchronous ? RumorOptions.Timing.SYNCHRONOUS : RumorOptions.Timing.PERIODIC,
-                        options.period(),
-                        isSynchronous ? 0 : draw.oneOf("jitter", List.of(0.0, 0.5)));
+        return RandomOptions.draw(options, cluster, draw);
+    }
+
+    @Override
+    public boolean survivesFailedWrites() {
+        return true;
     }
 
     @Override

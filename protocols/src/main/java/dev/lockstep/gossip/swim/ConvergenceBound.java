@@ -7,7 +7,7 @@ import java.time.Duration;
  * goes, in closed form.
  *
  * <pre>
- *   C + 2 n h T + F S + L T
+ *   C + 2 n h T + F S + L T ceil(n / P)
  *
  *   C   time between two attempts to reach those that are taken for dead
  *   n   number of replicas
@@ -17,13 +17,14 @@ import java.time.Duration;
  *   F   factor by which a suspicion is longer that nobody confirms; 1 without dynamic suspicion,
  *       and where too few are there to confirm it
  *   L   how often a member passes on a piece of news
+ *   P   most updates in one message
  * </pre>
  *
  * <p>After C, those that were cut off from no fewer members than they are have reached some of these: all of them try, and
  * each tries up to k, so that it is not in vain where some are gone for good. In two passes of probes each member has its
  * turn with each other that it takes for one: so each crash is found, and who is taken for dead by somebody whom he probes
  * hears of it and refutes it. What then is still suspected rightly ends after F S, and the last news takes L periods to be
- * passed on.
+ * passed on, or a multiple of that if updates on all members do not fit in one message.
  *
  * <p>News is passed on so often that it misses a member with a chance of n to the minus (2 lambda - 2) (SWIM, §4.1). Whom
  * it missed hears of it by a probe later, so only two members that take each other for dead, and of whom no third one does
@@ -50,9 +51,10 @@ public final class ConvergenceBound {
                     + " must be at least twice checks.synchronousHop=" + hop + ", or membership views never converge");
         }
         SwimOptions.Lifeguard lifeguard = options.lifeguard();
+        long messagesForAll = 1 + (members - 1L) / options.piggybackLimit();
         return options.reconnectInterval()
                 .plus(options.period().multipliedBy((long) PASSES * members * lifeguard.longestStretch()))
                 .plus(Duration.ofNanos((long) (options.suspicionNanos(members) * lifeguard.factor(members))))
-                .plus(options.period().multipliedBy(options.transmissions(members)));
+                .plus(options.period().multipliedBy(options.transmissions(members) * messagesForAll));
     }
 }

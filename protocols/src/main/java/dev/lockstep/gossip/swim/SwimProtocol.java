@@ -60,16 +60,7 @@ public final class SwimProtocol implements Protocol<SwimOptions> {
 
     @Override
     public SwimOptions randomOptions(SwimOptions options, Cluster cluster, KeyedDraw draw) {
-        SwimOptions.Lifeguard all = SwimOptions.Lifeguard.ALL;
-        return options.withLifeguard(new SwimOptions.Lifeguard(
-                        draw.happens("local health", 0.5),
-                        draw.happens("dynamic suspicion", 0.5),
-                        draw.happens("buddies", 0.5),
-                        all.maxHealth(),
-                        all.maxFactor(),
-                        draw.oneOf("confirmations", List.of(1, 3))))
-                .withSuspicion(draw.happens("suspicion", 0.8), draw.oneOf("multiplier", List.of(2.0, 4.0)))
-                .withInitialMembers(draw.happens("some outside", 0.3) ? (cluster.replicas() + 2) / 2 : 0);
+        return RandomOptions.draw(options, cluster, draw);
     }
 
     /** Members come as often as they go; what makes no sense at the moment changes nothing. */

@@ -1,0 +1,145 @@
+package dev.lockstep.raft;
+
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.KeyedDraw;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+
+/** Switches on optional features for exploration, each in a minority of the runs. */
+final class RandomFeatures {
+
+    private static final double HALF = 0.5;
+
+    private final Cluster cluster;
+    private final KeyedDraw draw;
+
+    RandomFeatures(Cluster cluster, KeyedDraw draw) {
+        this.cluster = cluster;
+        this.draw = draw;
+    }
+
+    RaftOptions addTo(RaftOptions plain) {
+        RaftOptions options = maybe("witnesses", plain, this::witnesses);
+        options = maybe("priorities", options, this::priorities);
+        options = maybe("initial state", options, this::initialState);
+        options = maybe("forwarding", options, this::forwarding);
+
+        options = maybe("session timeout", options, this::sessionTimeout);
+        options = maybe("session capacity", options, this::sessionCapacity);
+        options = maybe("client timeout", options, this::clientTimeout);
+        return maybe("overload control", options, this::overloadControl);
+    }
+
+    /** A feature that contradicts the scenario's own options stays off. */
+    private RaftOptions maybe(String name, RaftOptions options, UnaryOperator<RaftOptions> feature) {
+        if (!draw.rarely(name)) {
+            return options;
+        }
+        try {
+            RaftOptions changed = feature.apply(options);
+            new RaftProtocol().validate(changed, cluster);
+            return changed;
+        } catch (IllegalArgumentException contradiction) {
+            return options;
+        }
+    }
+
+    private RaftOptions witnesses(RaftOptions options) {
+        int count = 1 + (int) draw.below("witnesses", voters(options) / 2);
+        int first = (int) draw.below("first witness", cluster.replicas());
+        return options.withWitnesses(IntStream.range(first, first + count)
+                .map(server -> server % cluster.replicas())
+                .sorted()
+                .boxed()
+                .toList());
+    }
+
+    private RaftOptions priorities(RaftOptions options) {
+        return options.withLeaderPriorities(IntStream.range(0, cluster.replicas())
+                .mapToObj(server -> options.isWitness(server) ? 0 : (int) draw.below("priority " + server, 3))
+                .toList());
+    }
+
+    private RaftOptions initialState(RaftOptions options) {
+        int voters = voters(options);
+        List<Integer> lengths = new ArrayList<>();
+        for (int server = 0; server < cluster.replicas(); server++) {
+            lengths.add(server < voters ? draw.oneOf("log length " + server, List.of(0, 1, 5, 30)) : 0);
+        }
+        int longest = draw.oneOf("longest log", votersWithData(options));
+        lengths.set(longest, Collections.max(lengths));
+        return options.withInitialState(new InitialState(
+                draw.oneOf("term", List.of(1, 7)), draw.happens("initial leader", HALF) ? longest : null, lengths));
+    }
+
+    private RaftOptions forwarding(RaftOptions options) {
+        RequestOptions requests = options.requests();
+        // a spare server cannot serve the clients that are attached to it
+        List<Integer> members = voters(options) == cluster.replicas() && draw.happens("all members", HALF)
+                ? List.of()
+                : votersWithData(options);
+        return withLargeChunks(options)
+                .withRequests(new RequestOptions(
+                        true,
+                        members,
+                        options.electionTimeoutMax().multipliedBy(draw.oneOf("request timeout", List.of(2, 5))),
+                        requests.maxUncommitted(),
+                        requests.maxBackoff(),
+                        requests.deduplicateAcrossTerms()));
+    }
+
+    private RaftOptions overloadControl(RaftOptions options) {
+        RequestOptions requests = options.requests();
+        // a rejected request would use up its timeout even without faults
+        boolean mayReject = !requests.forwarding() && options.giveUpAfter().isZero();
+        return options.withRequests(new RequestOptions(
+                requests.forwarding(),
+                requests.members(),
+                requests.timeout(),
+                mayReject ? draw.oneOf("uncommitted", List.of(0, 16, 64)) : requests.maxUncommitted(),
+                options.retryTimeout().multipliedBy(draw.oneOf("backoff", List.of(0, 2, 4))),
+                draw.happens("deduplicate", HALF)));
+    }
+
+    private RaftOptions sessionTimeout(RaftOptions options) {
+        int retries = SessionOptions.TICKS * draw.oneOf("session timeout", List.of(1, 2));
+        return options.withSessions(new SessionOptions(
+                options.sessions().capacity(), options.retryTimeout().multipliedBy(retries)));
+    }
+
+    private RaftOptions sessionCapacity(RaftOptions options) {
+        return options.withSessions(
+                new SessionOptions(cluster.clients(), options.sessions().timeout()));
+    }
+
+    private RaftOptions clientTimeout(RaftOptions options) {
+        Duration giveUp = options.retryTimeout().multipliedBy(draw.oneOf("give up", List.of(3, 10)));
+        return withLargeChunks(options).withClients(options.retryTimeout(), options.searchInterval(), giveUp);
+    }
+
+    /** In small chunks, a snapshot can be outdated whenever it arrives. Requests to its receiver then time out without any fault. */
+    private static RaftOptions withLargeChunks(RaftOptions options) {
+        SnapshotOptions snapshots = options.snapshots();
+        return options.withSnapshots(new SnapshotOptions(
+                snapshots.everyEntries(),
+                snapshots.everyLogBytes(),
+                snapshots.timesLastSnapshot(),
+                snapshots.trailingEntries(),
+                SnapshotOptions.DEFAULTS.chunkBytes()));
+    }
+
+    private List<Integer> votersWithData(RaftOptions options) {
+        return IntStream.range(0, voters(options))
+                .filter(server -> !options.isWitness(server))
+                .boxed()
+                .toList();
+    }
+
+    private int voters(RaftOptions options) {
+        return options.membership().initial(cluster).voters().cardinality();
+    }
+}
