@@ -119,6 +119,16 @@ final class Conversation {
         }
     }
 
+    /**
+     * A response came for an operation that is no longer pending. A search probes with the oldest operation, which under steady load is
+     * always about to be abandoned, so a late response must end it too.
+     */
+    void answeredLate(NodeContext context, int from) {
+        if (searching && giveUpNanos > 0 && !pending.isEmpty()) {
+            found(context, from);
+        }
+    }
+
     /** A member has stopped waiting for an operation. */
     void timedOut(NodeContext context, long sequence) {
         Pending operation = pending.of(sequence);

@@ -159,6 +159,8 @@ final class RaftClient implements Node {
                 context.emit(new ClientEvent.Succeeded(answered.operationId, answer.outcome()));
             }
             commands.answered(context, from, answered);
+        } else if (answer.session() == session) {
+            commands.answeredLate(context, from);
         }
     }
 
@@ -169,6 +171,8 @@ final class RaftClient implements Node {
             context.emit(new RaftEvent.ReadAnswered(answered.operationId, answer.index()));
             context.emit(new ClientEvent.Succeeded(answered.operationId, answer.outcome()));
             reads.answered(context, from, answered);
+        } else if (answer.nonce() == readNonce) {
+            reads.answeredLate(context, from);
         }
     }
 

@@ -265,6 +265,23 @@ class RaftClientTest {
     }
 
     @Test
+    void aResponseToAnAbandonedOperationEndsTheSearchForTheLeader() {
+        open();
+        invoke(0);
+        expireRetryUntilSomethingIsSent();
+        invoke(1);
+        invoke(2);
+        while (context.emitted(ClientEvent.Abandoned.class).isEmpty()) {
+            expireRetry();
+        }
+        context.clearEffects();
+
+        reply(1, new Answer(9, 1, Outcome.DONE));
+
+        assertThat(requestsTo(1)).containsExactly(request(2, 2, 1), request(3, 2, 2));
+    }
+
+    @Test
     void whenItsSessionExpiredItAbandonsWhatItSentAndOpensAnother() {
         open();
         invoke(0);
