@@ -1,5 +1,9 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+import static dev.lockstep.node.NodeAssertions.checkEqual;
+import static dev.lockstep.node.NodeAssertions.checkNot;
+
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.raft.ClientMessage.Answer;
@@ -56,6 +60,7 @@ final class Application {
 
     /** Takes over the state of a snapshot, which is ahead of what was applied here (§7). */
     void restore(NodeContext context, Snapshot snapshot) {
+        checkEqual(server.log.baseIndex(), snapshot.lastIndex(), "the log continues where an installed snapshot ends");
         machine.restore(snapshot.state());
         lastApplied = snapshot.lastIndex();
         server.commitIndex = lastApplied;
@@ -66,6 +71,9 @@ final class Application {
     }
 
     private void apply(NodeContext context, long first, long last) {
+        checkEqual(first, lastApplied + 1, "entries are applied in order, each once");
+        checkAtMost(last, server.commitIndex, "only committed entries are applied");
+        checkNot(server.isWitness, "a witness applies nothing");
         LogSlice entries = server.log.slice(first, last);
         Result[] results = new Result[entries.size()];
         long[] stateHashes = new long[results.length];

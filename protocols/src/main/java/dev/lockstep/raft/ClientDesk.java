@@ -1,5 +1,7 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.checkNot;
+
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.raft.ClientMessage.Answer;
@@ -68,6 +70,7 @@ final class ClientDesk {
 
     /** Takes a request while no transfer is in progress. */
     void serve(NodeContext context, int client, Command command) {
+        checkNot(transfer.isUnderWay(), "no request is ordered during a leadership transfer");
         if (server.role() instanceof Leader leader) {
             if (answerFromSession(context, client, command)) {
                 return;

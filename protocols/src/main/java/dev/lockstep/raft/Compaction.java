@@ -1,5 +1,9 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+import static dev.lockstep.node.NodeAssertions.checkBelow;
+import static dev.lockstep.node.NodeAssertions.checkSame;
+
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Storage;
@@ -71,6 +75,7 @@ final class Compaction {
         if (index > server.log.baseIndex()) {
             server.log.compactTo(context.storage(), index);
             context.emit(new RaftEvent.LogCompacted(index, snapshotIndex));
+            checkAtMost(server.log.baseIndex(), latest.lastIndex(), "a durable snapshot covers all compacted entries");
         }
     }
 
@@ -82,6 +87,9 @@ final class Compaction {
     }
 
     private void take(NodeContext context, long index) {
+        checkSame(beingStored, null, "one snapshot is stored at a time");
+        checkAtMost(index, server.commitIndex, "a snapshot contains only committed entries");
+        checkBelow(server.log.baseIndex(), index, "a snapshot is newer than the last one");
         Snapshot snapshot = new Snapshot(
                 index, server.log.termAt(index), server.log.configurations().asOf(index), machine.snapshot());
         beingStored = snapshot;

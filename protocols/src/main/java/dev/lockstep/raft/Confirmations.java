@@ -1,5 +1,7 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+
 /**
  * The rounds that reads wait for (dissertation 6.4, step 3). A confirmation begins when something is sent to all
  * followers. When a majority answered that, or anything that was sent later, no other leader had been elected when it
@@ -52,6 +54,10 @@ final class Confirmations {
 
     /** A confirmation begins now; what is sent in this round, or in a later one, counts for it. */
     void begin(int leader, long round, long nowNanos) {
+        checkAtMost(doneSinceNanos, nowNanos, "a lease does not begin in the future");
+        if (isUnderWay()) {
+            checkAtMost(rounds[slot(begun)], round, "confirmations begin in the order of their rounds");
+        }
         if (begun - done == rounds.length) {
             grow();
         }
@@ -80,6 +86,7 @@ final class Confirmations {
             done = passed.majorityIndex();
             doneSinceNanos = startNanos[slot(done)];
             passed.committed(done);
+            checkAtMost(done, begun, "only a confirmation that has begun completes");
         }
     }
 

@@ -1,5 +1,9 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+import static dev.lockstep.node.NodeAssertions.checkEqual;
+import static dev.lockstep.node.NodeAssertions.checkSame;
 import static dev.lockstep.raft.RaftMessage.NOBODY;
 
 import dev.lockstep.node.NodeContext;
@@ -110,6 +114,7 @@ final class Election {
                         && request.lastLogIndex() > server.log.lastIndex()
                         && request.lastLogTerm() < server.log.lastTerm(),
                 "a candidate has a longer but older log than a voter");
+        checkAtMost(request.term(), server.term(), "a higher term is entered before a vote is considered");
         boolean granted = request.term() == server.term() && mayVoteFor(request);
         if (granted) {
             voteFor(context, request.candidate());
@@ -119,6 +124,7 @@ final class Election {
             }
         }
         server.savePromises(context);
+        server.persistent.checkSaved();
         context.send(from, new Vote(server.term(), granted));
     }
 
@@ -142,6 +148,7 @@ final class Election {
     }
 
     private void campaign(NodeContext context, RoleChange reason) {
+        check(server.mayCampaign(), "only a server that may be needed as a voter campaigns");
         server.enterTerm(context, server.term() + 1);
         Candidate candidate = new Candidate();
         server.become(context, candidate, reason);
@@ -161,6 +168,7 @@ final class Election {
     }
 
     private void sendToOtherVoters(NodeContext context, ServerMessage message) {
+        server.persistent.checkSaved();
         for (int other = 0; other < server.servers; other++) {
             if (other != server.id && server.configuration().isVoter(other)) {
                 context.send(other, message);
@@ -186,6 +194,7 @@ final class Election {
     }
 
     private void countPreVote(NodeContext context, PreCandidate candidate, int voter) {
+        checkSame(server.role(), candidate, "pre-votes count only for the current attempt");
         candidate.votes.set(voter);
         if (server.configuration().isQuorum(candidate.votes)) {
             campaign(context, RoleChange.MAJORITY_OF_PRE_VOTES);
@@ -193,6 +202,8 @@ final class Election {
     }
 
     private void countVote(NodeContext context, Candidate candidate, int voter) {
+        checkSame(server.role(), candidate, "votes count only for the current candidacy");
+        checkEqual(server.persistent.votedFor(), server.id, "a candidate has voted for itself");
         candidate.votes.set(voter);
         if (server.configuration().isQuorum(candidate.votes)) {
             Leader leader = newLeader();

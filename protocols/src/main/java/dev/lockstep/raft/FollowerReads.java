@@ -1,5 +1,6 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
 import static dev.lockstep.raft.RaftMessage.NOBODY;
 import static dev.lockstep.raft.RaftMessage.NO_INDEX;
 
@@ -96,6 +97,7 @@ final class FollowerReads {
         Ready read = ready.peek();
         while (read != null && read.readIndex <= lastApplied) {
             ready.remove();
+            checkAtMost(read.readIndex, server.commitIndex, "a follower serves a read only at its read index");
             reads.answer(context, read.client, read.request);
             read = ready.peek();
         }

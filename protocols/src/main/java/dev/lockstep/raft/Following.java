@@ -1,5 +1,8 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+import static dev.lockstep.node.NodeAssertions.checkEqual;
+import static dev.lockstep.node.NodeAssertions.checkNot;
 import static dev.lockstep.raft.RaftMessage.NO_ROUND;
 
 import dev.lockstep.node.NodeContext;
@@ -29,6 +32,7 @@ final class Following {
         }
         Follower follower = follow(context, message.leader());
         server.savePromises(context);
+        checkEqual(message.term(), server.term(), "entries are accepted only in the current term");
         long previous = message.prevLogIndex();
         if (!server.log.matches(previous, message.prevLogTerm())) { // 2.
             long hint =
@@ -86,15 +90,20 @@ final class Following {
         }
         long first = previous + known + 1;
         if (first <= server.log.lastIndex()) { // 3.
+            checkNot(server.log.matches(first, entries.get(known).term()), "only a conflicting entry is truncated");
+            server.assume(first > server.commitIndex);
             server.log.truncateFrom(context.storage(), first);
             context.emit(new RaftEvent.LogTruncated(first));
             context.sometimes(first <= server.log.baseIndex() + 1, "a follower truncates its log back to its snapshot");
             context.sometimes(known > 0, "a follower finds a conflict in the middle of a batch");
         }
+        checkEqual(first, server.log.lastIndex() + 1, "appended entries leave no gap");
         LogSlice missing = entries.skip(known); // 4.
         for (int i = 0; i < missing.size(); i++) {
             server.log.append(context.storage(), missing.get(i));
         }
+        checkEqual(server.log.lastIndex(), previous + entries.size(), "the log ends with the new entries");
+        server.assume(entries.get(entries.size() - 1).term() <= server.term());
         context.emit(new RaftEvent.EntriesAppended(first, missing));
         server.useLatestConfiguration(context);
     }
@@ -109,6 +118,9 @@ final class Following {
 
     private void acknowledge(NodeContext context, Follower follower) {
         long index = Math.min(follower.verifiedIndex, server.log.durableIndex());
+        checkAtMost(index, server.log.durableIndex(), "only durable entries are acknowledged");
+        checkAtMost(index, follower.verifiedIndex, "only entries of this leader are acknowledged");
+        server.persistent.checkSaved();
         context.send(follower.leader, new Appended(server.term(), follower.round, index));
     }
 }

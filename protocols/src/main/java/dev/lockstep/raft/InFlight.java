@@ -1,5 +1,7 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+
 import java.util.Arrays;
 
 /**
@@ -40,6 +42,9 @@ final class InFlight {
 
     /** A message leaves, behind those that are on the way. */
     void add(long lastIndex, int entries, long bytes) {
+        if (count > 0) {
+            checkAtMost(ring[slot(count - 1) + LAST_INDEX], lastIndex - entries, "messages in flight do not overlap");
+        }
         if (count * STRIDE == ring.length) {
             grow();
         }
@@ -61,6 +66,7 @@ final class InFlight {
             oldest = slot(1);
             count--;
         }
+        checkAtMost(count, entries(), "each message in flight has an entry");
         return before - count;
     }
 

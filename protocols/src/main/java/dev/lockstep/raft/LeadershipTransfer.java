@@ -1,5 +1,6 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.check;
 import static dev.lockstep.raft.RaftMessage.NOBODY;
 
 import dev.lockstep.node.NodeContext;
@@ -108,6 +109,8 @@ final class LeadershipTransfer {
             isTold = true;
             leader.gaveLeaseUp = true;
             leader.nextRound();
+            check(server.mayLead(action.to()), "leadership goes only to a server that may lead");
+            check(leader.gaveLeaseUp, "the lease ends before another server is told to campaign");
             context.send(action.to(), new TimeoutNow(server.term(), leader.round));
         }
     }

@@ -1,5 +1,7 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +66,7 @@ final class MatchIndexes {
 
     /** Entries up to this one are committed: their counts are no longer needed. */
     void committed(long index) {
+        checkAtMost(index, majorityIndex(), "only what a majority holds is committed");
         committed = Math.max(committed, index);
         holders.committed(index);
         if (nextHolders != null) {

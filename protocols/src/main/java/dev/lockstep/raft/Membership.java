@@ -1,5 +1,7 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkNot;
 import static dev.lockstep.raft.RaftMessage.NOBODY;
 
 import dev.lockstep.node.NodeContext;
@@ -151,6 +153,7 @@ final class Membership {
     }
 
     private void begin(NodeContext context, Leader leader, Change current, BitSet newVoters) {
+        check(leader.newcomers.isEmpty(), "no server still catches up for an earlier change");
         if (newVoters.isEmpty()) {
             propose(context, leader, current);
             return;
@@ -163,6 +166,8 @@ final class Membership {
     }
 
     private void propose(NodeContext context, Leader leader, Change current) {
+        checkNot(current.isProposed, "a change is proposed once");
+        checkNot(server.configuration().isJoint(), "no change begins in a joint configuration");
         current.catchUp = null;
         current.isProposed = true;
         leader.newcomers.clear();

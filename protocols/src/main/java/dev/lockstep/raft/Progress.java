@@ -1,5 +1,11 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+import static dev.lockstep.node.NodeAssertions.checkBelow;
+import static dev.lockstep.node.NodeAssertions.checkEqual;
+import static dev.lockstep.node.NodeAssertions.checkSame;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,7 +104,9 @@ final class Progress {
 
     /** A message has left: with entries up to this index, or with none. */
     void sent(long lastIndex, int entries, long bytes) {
+        checkEqual(lastIndex, nextIndex - 1 + entries, "a message continues at nextIndex");
         if (entries > 0) {
+            check(hasRoom(Integer.MAX_VALUE, Long.MAX_VALUE), "entries are sent only while the window is open");
             inFlight.add(lastIndex, entries, bytes);
             nextIndex = lastIndex + 1;
         }
@@ -110,6 +118,7 @@ final class Progress {
         heard();
         nextIndex = Math.max(nextIndex, matchIndex + 1);
         mostMessages = (int) Math.min(Integer.MAX_VALUE, (long) mostMessages + inFlight.storedUpTo(matchIndex));
+        checkBelow(matchIndex, nextIndex, "acknowledged entries are not sent again");
         if (state == State.PROBE && isCurrent(round)) {
             state = State.REPLICATE;
         }
@@ -120,6 +129,7 @@ final class Progress {
      * the coming round on. What else was on the way will be rejected, too, and is not sent once more for each of them.
      */
     void rejected(long agreedIndex, long comingRound) {
+        checkAtMost(validRound, comingRound, "an outdated round never becomes valid again");
         heard();
         nextIndex = agreedIndex + 1;
         validRound = comingRound;
@@ -174,6 +184,8 @@ final class Progress {
 
     /** No snapshot is needed any more. */
     void snapshotEnds() {
+        checkSame(state, State.SNAPSHOT, "only a snapshot transfer in progress ends");
+        checkEqual(inFlight.messages(), 0, "no entries are in flight during a snapshot transfer");
         state = State.PROBE;
         transfer = null;
         asked = false;

@@ -1,5 +1,9 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+import static dev.lockstep.node.NodeAssertions.checkBelow;
+import static dev.lockstep.node.NodeAssertions.checkEqual;
+
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Storage;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +58,7 @@ final class RaftLog {
         for (long position = base; position < storage.endPosition(); position++) {
             log.add((LogEntry) storage.read(position));
         }
+        checkEqual(storage.endPosition(), log.lastIndex, "recovery reads the whole stored log");
         log.durableIndex = log.lastIndex;
         return log;
     }
@@ -123,6 +128,8 @@ final class RaftLog {
 
     /** The entries from one index to another, both included and both behind the base. */
     LogSlice slice(long first, long last) {
+        checkBelow(baseIndex, first, "a slice contains no compacted entry");
+        checkAtMost(last, lastIndex, "a slice ends within the log");
         return first > last ? LogSlice.EMPTY : LogSlice.copyOfRing(ring, slot(first), (int) (last - first + 1));
     }
 
@@ -155,6 +162,8 @@ final class RaftLog {
 
     /** Removes the entries from this index to the end. */
     void truncateFrom(Storage storage, long index) {
+        checkBelow(baseIndex, index, "a snapshot is never truncated");
+        checkAtMost(index, lastIndex, "a truncation removes an entry");
         lastTerm = termAt(index - 1);
         clear(index, lastIndex);
         lastIndex = index - 1;
@@ -162,10 +171,14 @@ final class RaftLog {
         storage.truncate(lastIndex);
         durableIndex = Math.min(durableIndex, lastIndex);
         syncingIndex = Math.min(syncingIndex, lastIndex);
+        checkEqual(storage.endPosition(), lastIndex, "a truncation reaches the storage");
+        checkAtMost(configurations.latestIndex(), lastIndex, "a truncated configuration is no longer used");
     }
 
     /** Removes the entries up to this index, which a durable snapshot replaces (§7). */
     void compactTo(Storage storage, long index) {
+        checkBelow(baseIndex, index, "a compaction removes an entry");
+        checkAtMost(index, lastIndex, "a compaction ends within the log");
         baseTerm = termAt(index);
         clear(baseIndex + 1, index);
         baseIndex = index;
@@ -184,6 +197,7 @@ final class RaftLog {
         durableIndex = 0;
         syncingIndex = 0;
         replaceStored(storage, baseIndex);
+        checkEqual(storage.endPosition(), lastIndex, "no stored entry outlives an installed snapshot");
     }
 
     /** Up to here the log is known to be on disk. */
@@ -220,6 +234,7 @@ final class RaftLog {
 
     /** The sync has ended. */
     void synced() {
+        checkAtMost(syncingIndex, lastIndex, "a sync does not cover truncated entries");
         syncing = false;
         durableIndex = Math.max(durableIndex, syncingIndex);
     }

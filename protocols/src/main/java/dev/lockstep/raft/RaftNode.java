@@ -1,5 +1,7 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.checkEqual;
+
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
@@ -118,6 +120,7 @@ final class RaftNode implements Node {
                 log.baseIndex(),
                 log.configurations().asOf(log.baseIndex()),
                 log.slice(log.baseIndex() + 1, log.lastIndex())));
+        checkEqual(log.baseIndex(), server.commitIndex, "a recovered log begins where the snapshot ends");
         context.emit(new RaftEvent.LogStored(log.durableIndex()));
         if (leadsFromTheBeginning) {
             election.resumeLeading(context);
@@ -199,6 +202,7 @@ final class RaftNode implements Node {
             forwarding.settle(context, application.lastApplied());
         }
         sessionClock.settle(context);
+        server.checkState(application.lastApplied());
     }
 
     private void hear(NodeContext context, int from, ServerMessage message, long term) {

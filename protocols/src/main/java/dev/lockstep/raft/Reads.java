@@ -1,5 +1,8 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+import static dev.lockstep.node.NodeAssertions.checkSame;
 import static dev.lockstep.raft.RaftMessage.NO_INDEX;
 
 import dev.lockstep.node.CpuWork;
@@ -152,15 +155,31 @@ public final class Reads {
         // 6.4, step 2; entries of earlier terms may be committed without the leader knowing, but not behind its no-op
         // (step 1)
         long readIndex = Math.max(server.commitIndex, leader.firstIndex);
+        checkAtMost(server.commitIndex, readIndex, "a read index covers all committed entries");
+        if (!leader.reads.isEmpty()) {
+            checkAtMost(leader.reads.getLast().readIndex(), readIndex, "reads wait in the order of their indexes");
+        }
         leader.reads.add(new WaitingRead(from, request, question, readIndex, leader.confirmations.begun() + 1));
         leading = leader;
     }
 
     private void answerWhatIsDue(NodeContext context, Leader leader) {
+        checkSame(server.role(), leader, "only the current leader confirms reads");
+        if (leader.awaitsConfirmation()) {
+            check(leader.confirmations.isUnderWay(), "a read waits only for a confirmation in progress");
+        }
         WaitingRead read = leader.reads.peek();
         while (read != null && read.isDue(leader.confirmations.done(), application.lastApplied())) {
             leader.reads.remove();
+            checkAtMost(
+                    read.confirmation(),
+                    leader.confirmations.done(),
+                    "leadership is confirmed before a read is served");
             if (read.request() != null) {
+                checkAtMost(
+                        read.readIndex(),
+                        application.lastApplied(),
+                        "the read index is applied before a read is served");
                 answer(context, read.from(), read.request());
             } else {
                 context.send(read.from(), new ReadIndex(server.term(), read.question(), read.readIndex()));

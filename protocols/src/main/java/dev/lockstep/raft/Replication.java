@@ -1,5 +1,12 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+import static dev.lockstep.node.NodeAssertions.checkBelow;
+import static dev.lockstep.node.NodeAssertions.checkEqual;
+import static dev.lockstep.node.NodeAssertions.checkNot;
+import static dev.lockstep.node.NodeAssertions.checkSame;
+
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.raft.Role.Leader;
 import dev.lockstep.raft.ServerMessage.AppendEntries;
@@ -43,6 +50,8 @@ final class Replication {
 
     /** A new leader makes itself known, with a no-op of its own term that will commit what came before it (§8). */
     void begin(NodeContext context, Leader leader) {
+        checkEqual(leader.firstIndex, server.log.lastIndex() + 1, "a term begins with the no-op");
+        server.persistent.checkSaved();
         leader.matchIndexes.raise(server.id, server.log.durableIndex());
         if (server.options.requests().deduplicateAcrossTerms()) {
             inheritRequests(leader);
@@ -63,12 +72,19 @@ final class Replication {
 
     /** A client's command becomes an entry of the leader's log (§5.3). */
     void propose(NodeContext context, Leader leader, Command command) {
+        checkSame(server.role(), leader, "only the current leader proposes");
         append(context, new LogEntry(server.term(), command));
         releaseIfDue(context, leader);
     }
 
     /** A change of members begins or goes on; the new ones count from here on, committed or not (dissertation 4.1). */
     void propose(NodeContext context, Leader leader, Configuration configuration) {
+        checkSame(server.role(), leader, "only the current leader changes the members");
+        checkNot(configuration.voters().isEmpty(), "a configuration has a voter");
+        checkAtMost(
+                server.log.configurations().latestIndex(),
+                server.commitIndex,
+                "at most one configuration is uncommitted");
         append(context, new LogEntry(server.term(), configuration));
         server.useLatestConfiguration(context);
         releaseIfDue(context, leader);
@@ -85,6 +101,11 @@ final class Replication {
      * not acknowledged anything lately: entries are acknowledged when they are on disk, a heartbeat is at once.
      */
     void onHeartbeatTimeout(NodeContext context, Leader leader) {
+        checkAtMost(leader.committedAtHeartbeat, server.commitIndex, "the commit index never decreases");
+        checkAtMost(
+                leader.matchIndexes.of(server.id),
+                server.log.durableIndex(),
+                "a leader counts only its durable entries");
         leader.nextRound();
         leader.committedAtHeartbeat = server.commitIndex;
         for (int follower : leader.receivers) {
@@ -167,6 +188,7 @@ final class Replication {
 
     /** Sends something to one server, empty if need be, in a round of its own. */
     void sendTo(NodeContext context, Leader leader, int follower) {
+        check(leader.sendsTo(follower), "entries go only to members and newcomers");
         leader.nextRound();
         send(context, leader, follower);
     }
@@ -180,6 +202,7 @@ final class Replication {
     }
 
     private void append(NodeContext context, LogEntry entry) {
+        server.checkTermOrder(entry);
         server.log.append(context.storage(), entry);
         context.emit(new RaftEvent.EntriesAppended(server.log.lastIndex(), LogSlice.of(entry)));
     }
@@ -200,6 +223,7 @@ final class Replication {
     }
 
     private void release(NodeContext context, Leader leader) {
+        checkBelow(leader.releasedIndex, server.log.lastIndex(), "a batch has an entry");
         context.emit(new RaftEvent.BatchReleased((int) (server.log.lastIndex() - leader.releasedIndex)));
         leader.releasedIndex = server.log.lastIndex();
         leader.batchDue = false;
@@ -307,6 +331,7 @@ final class Replication {
 
     private void transmit(
             NodeContext context, int follower, Progress progress, AppendEntries message, long entryBytes) {
+        checkEqual(message.term(), server.term(), "a shared message is from the current term");
         context.send(follower, message);
         progress.sent(message.lastIndex(), message.entries().size(), entryBytes);
         if (savesHeartbeats) {
@@ -351,6 +376,7 @@ final class Replication {
             }
             last++;
         }
+        checkAtMost(last, sendableIndex(leader), "only released entries are sent");
         return last;
     }
 

@@ -1,5 +1,9 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+import static dev.lockstep.node.NodeAssertions.checkEqual;
+import static dev.lockstep.node.NodeAssertions.checkNot;
 import static dev.lockstep.raft.RaftMessage.NOBODY;
 
 import dev.lockstep.node.NodeContext;
@@ -22,6 +26,12 @@ final class Server {
     /** Index of the highest entry known to be committed. */
     long commitIndex;
 
+    /**
+     * False once there is evidence that some server has lost its disk or is Byzantine. Assertions that rest on the fault model then
+     * no longer apply: reporting the damage is left to the invariants.
+     */
+    private boolean isWithinFaultModel;
+
     private final long electionMinNanos;
     private final long electionMaxNanos;
     private final boolean leases;
@@ -42,6 +52,45 @@ final class Server {
         this.electionMinNanos = options.electionTimeoutMin().toNanos();
         this.electionMaxNanos = options.electionTimeoutMax().toNanos();
         this.leases = options.reads().mode() == ReadMode.LEASE;
+        this.isWithinFaultModel = log.lastTerm() <= persistent.term();
+    }
+
+    /** Notes whether what a leader has sent is consistent with the fault model. */
+    void assume(boolean isConsistent) {
+        isWithinFaultModel &= isConsistent;
+    }
+
+    /** Asserts what holds between any two callbacks. */
+    void checkState(long lastApplied) {
+        persistent.checkSaved();
+        checkEqual(lastApplied, commitIndex, "all committed entries are applied, and no others");
+        checkAtMost(log.baseIndex(), commitIndex, "only committed entries are compacted");
+        checkAtMost(log.durableIndex(), log.lastIndex(), "only entries of the log are durable");
+        if (isWithinFaultModel) {
+            checkAtMost(commitIndex, log.lastIndex(), "the log contains all committed entries");
+            checkAtMost(log.lastTerm(), term(), "no entry is from a future term");
+        }
+        if (role instanceof Leader leader) {
+            checkLeader(leader);
+        }
+    }
+
+    private void checkLeader(Leader leader) {
+        checkAtMost(leader.releasedIndex, log.lastIndex(), "only entries of the log are released");
+        if (!log.isSyncing()) {
+            checkAtMost(leader.releasedIndex, log.durableIndex(), "released entries are durable or being synced");
+            if (!leader.batchTimerSet) {
+                checkEqual(
+                        leader.releasedIndex, log.lastIndex(), "collected entries wait for a sync or the batch timer");
+            }
+        }
+    }
+
+    /** Asserts that the terms in the log stay monotonic if this entry is appended. */
+    void checkTermOrder(LogEntry entry) {
+        if (isWithinFaultModel) {
+            checkAtMost(log.lastTerm(), entry.term(), "terms in the log never decrease");
+        }
     }
 
     /** Whether a server has a vote in the configuration that this one uses. */
@@ -126,6 +175,9 @@ final class Server {
         role = next;
         if (next instanceof Leader) {
             context.cancelTimer(RaftTimer.ELECTION);
+            checkEqual(persistent.votedFor(), id, "a leader has voted for itself");
+            checkNot(isWitness, "a witness never leads");
+            check(configuration.equals(log.configurations().latest()), "a leader uses the latest configuration");
         } else if (from == RoleName.LEADER) {
             context.cancelTimer(RaftTimer.HEARTBEAT);
             context.cancelTimer(RaftTimer.QUORUM);

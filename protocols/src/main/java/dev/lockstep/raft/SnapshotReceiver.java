@@ -1,5 +1,7 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.checkBelow;
+import static dev.lockstep.node.NodeAssertions.checkEqual;
 import static dev.lockstep.raft.RaftMessage.NO_ROUND;
 
 import dev.lockstep.node.NodeContext;
@@ -46,6 +48,8 @@ final class SnapshotReceiver {
             following.verified(context, follower, message.lastIndex());
             return;
         }
+        checkEqual(message.term(), server.term(), "chunks are accepted only in the current term");
+        checkBelow(server.commitIndex, message.lastIndex(), "a snapshot never moves the state back");
         Incoming incoming = follower.incoming;
         if (incoming == null || incoming.lastIndex < message.lastIndex()) { // 2. and 5.
             incoming = new Incoming(message.lastIndex());
@@ -74,6 +78,8 @@ final class SnapshotReceiver {
     private void install(NodeContext context, Follower follower, Snapshot snapshot, int lastChunkBytes) {
         context.sometimes(
                 server.log.lastIndex() > snapshot.lastIndex(), "a snapshot replaces a longer, conflicting log");
+        server.assume(snapshot.lastTerm() <= server.term());
+        server.persistent.checkSaved();
         follower.incoming = null;
         Compaction.write(context.storage(), snapshot, lastChunkBytes);
         server.log.replaceBy(context.storage(), snapshot);

@@ -1,5 +1,7 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.raft.Role.Leader;
 import dev.lockstep.raft.ServerMessage.InstallSnapshot;
@@ -29,6 +31,10 @@ final class SnapshotSender {
 
     /** Begins to send the newest snapshot to a follower, or sends a heartbeat if that is under way, or it is silent. */
     void send(NodeContext context, Leader leader, int follower) {
+        checkAtMost(
+                leader.progress[follower].nextIndex(),
+                server.log.baseIndex(),
+                "a snapshot is sent only instead of compacted entries");
         Progress progress = leader.progress[follower];
         Transfer transfer = progress.transfer();
         if (transfer == null) {
@@ -84,6 +90,8 @@ final class SnapshotSender {
         }
         Transfer transfer =
                 new Transfer(server.options.isWitness(follower) ? Witnesses.metadataOf(snapshot) : snapshot);
+        checkAtMost(server.log.baseIndex(), snapshot.lastIndex(), "the log continues after the snapshot that is sent");
+        checkAtMost(snapshot.lastIndex(), server.commitIndex, "a snapshot that is sent is committed");
         progress.snapshotBegins(transfer);
         return transfer;
     }

@@ -1,5 +1,7 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+import static dev.lockstep.node.NodeAssertions.checkEqual;
 import static dev.lockstep.raft.RaftMessage.NOBODY;
 
 import dev.lockstep.node.NodeContext;
@@ -68,9 +70,16 @@ final class TermAndVote {
         votedFor = candidate;
     }
 
+    /** Asserts that a message may depend on the term and the vote. */
+    void checkSaved() {
+        checkEqual(saved.term, term, "the term is durable");
+        checkEqual(saved.votedFor, votedFor, "the vote is durable");
+    }
+
     /** Makes term and vote durable, and the log with them. Does nothing if they are. */
     void save(NodeContext context, RaftLog log) {
         if (saved.term != term || saved.votedFor != votedFor) {
+            checkAtMost(saved.term, term, "the durable term never decreases");
             saved = new Saved(term, votedFor);
             context.storage().put(CELL, saved, SIZE_BYTES);
             log.force(context.storage());

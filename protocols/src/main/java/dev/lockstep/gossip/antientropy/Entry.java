@@ -1,5 +1,7 @@
 package dev.lockstep.gossip.antientropy;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.gossip.antientropy.AntiEntropyMessage.KeyVersion;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.protocol.Value;
@@ -26,6 +28,7 @@ record Entry(String key, Version version, @Nullable Value value, long activatedN
 
     /** This certificate, active from another time on; later than it was. */
     Entry awakened(long nowNanos) {
+        check(isCertificate(), "only a death certificate is reactivated");
         return new Entry(key, version, value, Math.max(nowNanos, activatedNanos + 1));
     }
 

@@ -1,5 +1,7 @@
 package dev.lockstep.gossip.antientropy;
 
+import static dev.lockstep.node.NodeAssertions.checkBelow;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -25,6 +27,7 @@ final class EntryTable {
 
     /** Adds an entry, or replaces that of its key. */
     void put(Entry entry) {
+        checkBelow(size, slots.length, "a free slot ends every search");
         int slot = slotOf(entry.key());
         size += slots[slot] == null ? 1 : 0;
         slots[slot] = entry;

@@ -1,5 +1,7 @@
 package dev.lockstep.gossip.antientropy;
 
+import static dev.lockstep.node.NodeAssertions.checkEqual;
+
 import java.util.Arrays;
 
 /**
@@ -72,6 +74,7 @@ final class HashTree {
             System.arraycopy(fewer, position, leaves[index], position + 1, fewer.length - position);
             usedLeaves[index] = (char) (usedLeaves[index] | bit(leaf));
         }
+        checkEqual(leaves[index].length, Integer.bitCount(usedLeaves[index]), "each used leaf has a hash");
         leaves[index][position] ^= entryHash;
         for (int level = depth - 1; level >= 0; level--) {
             levels[level][index] ^= entryHash;

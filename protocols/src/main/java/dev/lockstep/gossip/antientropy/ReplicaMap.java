@@ -1,5 +1,8 @@
 package dev.lockstep.gossip.antientropy;
 
+import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkSame;
+
 import dev.lockstep.gossip.antientropy.AntiEntropyMessage.KeyVersion;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,6 +80,7 @@ final class ReplicaMap {
         if (certificate == null || certificate.version().compareTo(other.version()) <= 0) {
             return false;
         }
+        checkSame(table.get(certificate.key()), null, "a dormant certificate has no entry in the map");
         dormant.remove(other.key());
         put(certificate.awakened(clockNanos), find(other.key()));
         return true;
@@ -91,6 +95,7 @@ final class ReplicaMap {
                 oldest = certificates.peek()) {
             certificates.remove();
             if (oldest.equals(table.get(oldest.key()))) {
+                check(oldest.isCertificate(), "only death certificates expire");
                 table.remove(oldest.key());
                 tree.toggle(leafOf(oldest.key()), oldest.contentHash());
                 if (rule.isRetentionSite(oldest, self, replicas)) {

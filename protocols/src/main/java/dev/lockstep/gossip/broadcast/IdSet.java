@@ -1,5 +1,7 @@
 package dev.lockstep.gossip.broadcast;
 
+import static dev.lockstep.node.NodeAssertions.checkNot;
+
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.random.Draws;
 import java.util.Arrays;
@@ -32,6 +34,8 @@ final class IdSet {
 
     /** Adds an id that is not there; there must be room. */
     void add(int id) {
+        checkNot(isFull(), "a view stays within its capacity");
+        checkNot(contains(id), "a view contains a node once");
         ids[size++] = id;
     }
 

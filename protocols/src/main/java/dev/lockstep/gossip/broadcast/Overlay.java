@@ -1,5 +1,8 @@
 package dev.lockstep.gossip.broadcast;
 
+import static dev.lockstep.node.NodeAssertions.checkEqual;
+import static dev.lockstep.node.NodeAssertions.checkNot;
+
 import dev.lockstep.gossip.broadcast.BroadcastMessage.Disconnect;
 import dev.lockstep.gossip.broadcast.BroadcastMessage.ForwardJoin;
 import dev.lockstep.gossip.broadcast.BroadcastMessage.KeepAlive;
@@ -196,6 +199,8 @@ final class Overlay {
                 break;
             }
         }
+        checkEqual(tree.links(), active.size(), "each neighbour has one link in the tree");
+        checkNot(passive.contains(other), "the active and passive views are disjoint");
         context.emit(new BroadcastEvent.Linked(other));
         context.emit(new BroadcastEvent.NeighboursChanged(active.size()));
     }
@@ -210,6 +215,7 @@ final class Overlay {
                 heardIds[i] = NOBODY;
             }
         }
+        checkEqual(tree.links(), active.size(), "a dropped neighbour leaves the tree");
         context.emit(new BroadcastEvent.Unlinked(neighbour));
         context.emit(new BroadcastEvent.NeighboursChanged(active.size()));
         return true;

@@ -37,6 +37,11 @@ final class Tree {
         this.options = options;
     }
 
+    /** Number of eager and lazy links. */
+    int links() {
+        return eager.size() + lazy.size();
+    }
+
     void neighbourUp(int neighbour) {
         eager.add(neighbour);
     }

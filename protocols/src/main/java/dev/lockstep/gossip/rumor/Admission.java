@@ -1,5 +1,7 @@
 package dev.lockstep.gossip.rumor;
 
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+
 /** Counts the contacts that a node has admitted in a cycle, where their number is limited. */
 final class Admission {
 
@@ -21,6 +23,7 @@ final class Admission {
             return false;
         }
         admitted++;
+        checkAtMost(admitted, limit, "admissions stay within connectionLimit");
         return true;
     }
 }

@@ -1,5 +1,8 @@
 package dev.lockstep.gossip.rumor;
 
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+import static dev.lockstep.node.NodeAssertions.checkBelow;
+
 import dev.lockstep.gossip.rumor.RumorOptions.Removal;
 import dev.lockstep.gossip.rumor.RumorOptions.Response;
 import dev.lockstep.node.NodeContext;
@@ -47,6 +50,7 @@ final class HotRumors {
             counters = Arrays.copyOf(counters, capacity);
             tallies = Arrays.copyOf(tallies, capacity);
         }
+        checkAtMost(newestCycle, cycle, "rumors are stored in the order of their cycles");
         rumors[hot] = rumor;
         learnt[hot] = cycle;
         counters[hot] = 0;
@@ -163,6 +167,7 @@ final class HotRumors {
                 kept++;
             }
         }
+        checkBelow(kept, hot, "losing interest removes a rumor");
         hot = kept;
         noteNewest();
     }

@@ -1,5 +1,7 @@
 package dev.lockstep.gossip.rumor;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.gossip.ClientMessage.Publish;
 import dev.lockstep.gossip.ClientMessage.Published;
 import dev.lockstep.gossip.PeerChoice;
@@ -190,6 +192,9 @@ final class RumorNode implements Node {
             } else if (mine.learntIn(rumor.id(), ofCycle)) {
                 needed.set(i);
             }
+        }
+        if (!mine.isEmpty()) {
+            check(awake, "an infective node has its timer set");
         }
         return options.wantsVerdict() ? new RumorFeedback(told, needed) : RumorFeedback.NONE;
     }

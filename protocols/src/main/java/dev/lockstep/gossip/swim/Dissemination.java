@@ -1,5 +1,7 @@
 package dev.lockstep.gossip.swim;
 
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+
 import java.util.Arrays;
 
 /**
@@ -64,6 +66,7 @@ final class Dissemination {
             rotate(count);
         }
         drop(transmissions);
+        checkAtMost(taken.length, limit, "a message has at most piggybackLimit updates");
         return News.of(taken);
     }
 

@@ -1,5 +1,8 @@
 package dev.lockstep.gossip.swim;
 
+import static dev.lockstep.node.NodeAssertions.checkBelow;
+import static dev.lockstep.node.NodeAssertions.checkEqual;
+
 import dev.lockstep.gossip.ClientMessage.Publish;
 import dev.lockstep.gossip.swim.UserEvent.Source;
 import dev.lockstep.node.NodeContext;
@@ -52,6 +55,8 @@ final class EventBroadcast {
         while (isExpired(recent.element())) {
             recentItems.remove(recent.remove().item());
         }
+        checkEqual(recent.size(), recentItems.size(), "each remembered event is indexed");
+        checkBelow(event.time(), clock, "the Lamport clock is above every delivered event");
         context.emit(new UserEvent.Delivered(event.item(), event.time(), source));
         // an event that fits in no packet would block the queue
         if (source != Source.SYNC && SwimMessage.HEADER_BYTES + event.wireBytes() <= options.packetBytes()) {

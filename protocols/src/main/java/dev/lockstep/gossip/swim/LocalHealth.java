@@ -1,5 +1,7 @@
 package dev.lockstep.gossip.swim;
 
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+
 import dev.lockstep.gossip.swim.SwimOptions.Lifeguard;
 
 /**
@@ -25,6 +27,8 @@ final class LocalHealth {
     }
 
     long stretched(long nanos) {
+        checkAtMost(0, score, "local health never shortens a probe");
+        checkAtMost(score, worst, "local health stays within maxHealth");
         return nanos * (score + 1);
     }
 }

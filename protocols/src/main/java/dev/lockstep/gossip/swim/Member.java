@@ -1,5 +1,11 @@
 package dev.lockstep.gossip.swim;
 
+import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+import static dev.lockstep.node.NodeAssertions.checkBelow;
+import static dev.lockstep.node.NodeAssertions.checkNot;
+import static dev.lockstep.node.NodeAssertions.checkSame;
+
 import dev.lockstep.gossip.ClientMessage.Publish;
 import dev.lockstep.node.NodeContext;
 import java.util.Map;
@@ -126,6 +132,7 @@ final class Member {
 
     /** Says goodbye with the messages to come. */
     void leave() {
+        checkNot(leaving, "a member leaves once");
         leaving = true;
         view.put(self, Status.LEFT, incarnation);
         dissemination.add(Update.of(self, Status.LEFT, incarnation, self));
@@ -179,6 +186,7 @@ final class Member {
 
     /** A probe of a member failed (§4.2). */
     void suspect(NodeContext context, int member) {
+        check(view.status(member).isPresent(), "only a present member is suspected");
         int known = view.incarnation(member);
         if (!options.suspicion()) {
             change(context, member, Status.DEAD, known, self, true);
@@ -198,6 +206,7 @@ final class Member {
     void endSuspicions(NodeContext context) {
         long nowNanos = context.monotonicNanos();
         for (int member = suspicions.takeDue(nowNanos); member >= 0; member = suspicions.takeDue(nowNanos)) {
+            checkSame(view.status(member), Status.SUSPECT, "only an open suspicion expires");
             change(context, member, Status.DEAD, view.incarnation(member), self, true);
         }
         setSuspicionTimer(context);
@@ -214,6 +223,16 @@ final class Member {
                 && view.status(member) == Status.SUSPECT
                 && view.incarnation(member) == newsIncarnation) {
             confirm(context, member, newsIncarnation, from);
+        }
+        checkHeard(member, status, newsIncarnation);
+    }
+
+    /** Asserts that a refutation or a departure has taken effect. */
+    private void checkHeard(int member, Status heard, int heardIncarnation) {
+        if (heard == Status.ALIVE && member != self) {
+            checkAtMost(heardIncarnation, view.incarnation(member), "a refutation is never ignored");
+        } else if (heard == Status.LEFT && member != self && view.status(member) != Status.LEFT) {
+            checkBelow(heardIncarnation, view.incarnation(member), "only a stale departure is ignored");
         }
     }
 
@@ -235,6 +254,7 @@ final class Member {
         context.emit(new SwimEvent.Refuted(incarnation));
         context.sometimes(status == Status.DEAD, "a member refutes its own death");
         context.sometimes(status == Status.SUSPECT, "a member refutes a suspicion");
+        checkBelow(newsIncarnation, view.incarnation(self), "a refutation overrides what it refutes");
     }
 
     private void confirm(NodeContext context, int member, int newsIncarnation, int by) {

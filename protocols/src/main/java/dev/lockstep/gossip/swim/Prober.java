@@ -1,5 +1,8 @@
 package dev.lockstep.gossip.swim;
 
+import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkNot;
+
 import dev.lockstep.gossip.swim.SwimMessage.Ping;
 import dev.lockstep.gossip.swim.SwimMessage.PingRequest;
 import dev.lockstep.node.NodeContext;
@@ -103,6 +106,7 @@ final class Prober {
             waitForEnd(context);
             return;
         }
+        check(member.view().status(target).isPresent(), "only a present member is probed");
         context.send(target, new Ping(self, probe, member.newsFor(target)));
         long timeoutNanos = options.pingTimeout().toNanos();
         context.setTimer(
@@ -121,6 +125,7 @@ final class Prober {
     }
 
     private void askForHelp(NodeContext context) {
+        checkNot(answered, "only an unanswered probe needs helpers");
         askedForHelp = true;
         int k = member.options().helpers(ids);
         int[] helpers = new int[k];

@@ -1,5 +1,7 @@
 package dev.lockstep.gossip.swim;
 
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+
 import dev.lockstep.gossip.swim.SwimOptions.Lifeguard;
 import java.util.Arrays;
 import java.util.stream.IntStream;
@@ -65,6 +67,8 @@ final class Suspicion {
         }
         by[suspecting++] = another;
         deadlineNanos = computeDeadlineNanos();
+        checkAtMost(beganNanos + shortestNanos, deadlineNanos, "confirmations leave the minimum timeout");
+        checkAtMost(deadlineNanos, beganNanos + longestNanos, "confirmations never extend a suspicion");
         return true;
     }
 

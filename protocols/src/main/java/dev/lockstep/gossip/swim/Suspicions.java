@@ -1,5 +1,7 @@
 package dev.lockstep.gossip.swim;
 
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -62,6 +64,7 @@ final class Suspicions {
         for (int i = 0; i < open.size() && nextDeadlineNanos <= nowNanos; i++) {
             if (open.get(i).deadlineNanos() <= nowNanos) {
                 int member = open.get(i).member();
+                checkAtMost(nextDeadlineNanos, open.get(i).deadlineNanos(), "the cached deadline is the earliest");
                 remove(i);
                 return member;
             }

@@ -1,5 +1,7 @@
 package dev.lockstep.gossip.swim;
 
+import static dev.lockstep.node.NodeAssertions.checkSame;
+
 import dev.lockstep.gossip.ClientMessage.Publish;
 import dev.lockstep.gossip.ClientMessage.Published;
 import dev.lockstep.gossip.swim.MembershipChange.Join;
@@ -246,6 +248,8 @@ final class SwimNode implements Node {
     }
 
     private void enter(NodeContext context) {
+        checkSame(state, State.JOINING, "only a joining replica becomes a member");
+        checkSame(member.view().status(self), Status.ALIVE, "a new member is alive in its own view");
         state = State.MEMBER;
         // a probe of an earlier membership is not to be judged
         prober = new Prober(member, self, ids);
@@ -258,6 +262,7 @@ final class SwimNode implements Node {
     }
 
     private void depart(NodeContext context) {
+        checkSame(state, State.LEAVING, "only a leaving member departs");
         state = State.OUTSIDE;
         context.emit(new SwimEvent.Departed());
         for (SwimTimer timer : SwimTimer.values()) {

@@ -1,5 +1,7 @@
 package dev.lockstep.gossip.swim;
 
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+
 /**
  * What a member believes of all others, by the order of precedence of §4.2. Only what differs from the membership at the
  * beginning is kept: open addressing over one array. News of a higher incarnation wins; of the same incarnation dead beats
@@ -71,6 +73,8 @@ final class View {
             size++;
         }
         slots[slot] = (long) (member + 1) << Integer.SIZE | (incarnation << STATUS_BITS | status.ordinal());
+        checkAtMost(0, present, "the number of members is not negative");
+        checkAtMost(dead, size, "each dead member has an entry");
         // a quarter stays free, so that searches end soon
         if (size * 4 > slots.length * 3) {
             grow();
