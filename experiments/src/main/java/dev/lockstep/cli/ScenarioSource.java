@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** Finds what {@code SCENARIO} on the command line stands for. */
@@ -94,6 +95,11 @@ public final class ScenarioSource {
     /** The scenario of an experiment as a tree. One out of a file has only what the file says. */
     public static ScenarioTree tree(CatalogEntry entry) {
         return entry instanceof FileEntry file ? file.tree : ScenarioTree.of(entry.scenario());
+    }
+
+    /** The seed that a scenario file names. */
+    static OptionalLong seed(CatalogEntry entry) {
+        return entry instanceof FileEntry file ? file.tree.seed() : OptionalLong.empty();
     }
 
     private record FileEntry(Path file, String text, ScenarioTree tree) implements CatalogEntry {

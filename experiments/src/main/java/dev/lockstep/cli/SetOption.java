@@ -1,6 +1,7 @@
 package dev.lockstep.cli;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Scenario;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,5 +25,13 @@ public final class SetOption {
     /** The scenario of this name or file, with the changes. */
     public Scenario changed(String scenario) {
         return ScenarioSource.changed(ScenarioSource.find(scenario), assignments);
+    }
+
+    /** As {@link #changed(String)}, and makes the seed of a file the default of the option. */
+    public Scenario changed(String scenario, SeedOption seed) {
+        CatalogEntry entry = ScenarioSource.find(scenario);
+        Scenario changed = ScenarioSource.changed(entry, assignments);
+        seed.defaultFrom(entry);
+        return changed;
     }
 }

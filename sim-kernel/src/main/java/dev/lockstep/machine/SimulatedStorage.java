@@ -204,7 +204,8 @@ public final class SimulatedStorage implements Storage {
     }
 
     /** A copy without the writes that are not durable at this time. */
-    SimulatedStorage syncedCopy(long nowNanos) {
+    @Internal
+    public SimulatedStorage syncedCopy(long nowNanos) {
         SimulatedStorage copy = new SimulatedStorage(node, seed, disk, host);
         copy.log = log.copy();
         cells.forEach(cell -> copy.cells.add(cell.copy()));

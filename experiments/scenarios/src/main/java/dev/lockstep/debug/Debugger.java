@@ -2,6 +2,8 @@ package dev.lockstep.debug;
 
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.Message;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
@@ -10,6 +12,7 @@ import dev.lockstep.story.Futures;
 import dev.lockstep.story.Recording;
 import dev.lockstep.trace.Dispatch;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -152,6 +155,24 @@ public final class Debugger {
         return passage.node(node);
     }
 
+    /** The storage of a node after the current event. */
+    @Internal
+    public StorageState storage(int node) {
+        goAgainIfAhead();
+        return passage.storage(node);
+    }
+
+    /** A message that a node has handed to its host. */
+    @Internal
+    public record Sent(int to, Message message) {}
+
+    /** The messages that the current event sent. */
+    @Internal
+    public List<Sent> sent() {
+        goAgainIfAhead();
+        return passage.sent();
+    }
+
     /**
      * Carries the run out from its beginning, and calls somebody right before an event is dispatched, on this thread: a
      * breakpoint there stops in time to step into the event.
@@ -186,12 +207,17 @@ public final class Debugger {
 
     /** Has a node hear nothing of one event, a message or a timer, and compares what becomes of the run. */
     public Futures withoutEvent(long number, ProgressListener progress) {
-        Recording instead = Recording.without(number, scenario, seed, expected, Recording.USUAL_EVENTS, progress);
+        Recording instead = Recording.without(number, scenario, seed, atEnd(), Recording.USUAL_EVENTS, progress);
         return Futures.of(record(scenario, progress), instead);
     }
 
     private Recording record(Scenario run, ProgressListener progress) {
-        return Recording.of(run, seed, expected, Recording.USUAL_EVENTS, progress);
+        return Recording.of(run, seed, atEnd(), Recording.USUAL_EVENTS, progress);
+    }
+
+    /** Runs are compared up to their ends, so a recording must not stop at a violation that occurred earlier. */
+    private @Nullable Violation atEnd() {
+        return expected == null || expected.facts().occurredNanos() != null ? null : expected;
     }
 
     private boolean advance() {

@@ -3,6 +3,7 @@ package dev.lockstep.debug;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
+import dev.lockstep.machine.SimulatedStorage;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Timer;
@@ -34,6 +35,10 @@ final class Passage implements DispatchListener, Observer {
     private final List<Step> steps = new ArrayList<>();
     private final PriorityQueue<RunState.OnItsWay> underWay =
             new PriorityQueue<>(Comparator.comparingLong(RunState.OnItsWay::arrivesNanos));
+
+    /** During the last event. */
+    private final List<Debugger.Sent> sent = new ArrayList<>();
+
     private @Nullable InvariantViolation violation;
     private boolean hasEnded;
 
@@ -45,7 +50,7 @@ final class Passage implements DispatchListener, Observer {
     Passage(Scenario scenario, long seed, Consumer<Dispatch> before) {
         this.before = before;
         this.words = EventWords.of(scenario);
-        this.run = Runner.prepare(scenario, seed, List.of(this));
+        this.run = Runner.prepare(scenario, seed, List.of(this), node -> new SendWatcher(node, sent::add));
         run.simulation().listen(this);
     }
 
@@ -54,6 +59,7 @@ final class Passage implements DispatchListener, Observer {
         if (steps.size() == MOST_REMEMBERED) {
             steps.subList(0, MOST_REMEMBERED / 2).clear();
         }
+        sent.clear();
         steps.add(new Step(dispatch, new ArrayList<>()));
         before.accept(dispatch);
     }
@@ -124,7 +130,16 @@ final class Passage implements DispatchListener, Observer {
     /** The object of a node, or null if it is down. */
     @Nullable
     Object node(int node) {
-        return run.simulation().node(node);
+        return run.simulation().node(node) instanceof SendWatcher watcher ? watcher.node() : null;
+    }
+
+    StorageState storage(int node) {
+        SimulatedStorage storage = (SimulatedStorage) run.simulation().storage(node);
+        return StorageState.of(storage, storage.syncedCopy(run.simulation().nowNanos()));
+    }
+
+    List<Debugger.Sent> sent() {
+        return List.copyOf(sent);
     }
 
     RunState state() {

@@ -36,6 +36,7 @@ public final class ScenarioSchema {
         ArrayNode names = properties.putObject(PROTOCOL).put("type", "string").putArray("enum");
         properties.putObject(OPTIONS).put("type", "object");
         properties.putObject(ADMINISTRATION).put("type", "array");
+        properties.set(ScenarioTree.SEED, types.of(long.class));
         Presets.names()
                 .forEach(properties
                         .putObject(Presets.PRESET)

@@ -12,6 +12,7 @@ import dev.lockstep.preset.Presets;
 import dev.lockstep.protocol.Protocol;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,8 @@ import org.jspecify.annotations.Nullable;
  * change.
  */
 public final class ScenarioTree {
+
+    static final String SEED = "seed";
 
     private static final String PROTOCOL = "protocol";
     private static final String OPTIONS = "options";
@@ -80,6 +83,9 @@ public final class ScenarioTree {
                     .filter(field -> assignment.startsWith(field + "."))
                     .forEach(field -> MeasuredParts.resolve(changed, field, file));
             FieldAssignment field = FieldAssignment.parse(assignment);
+            if (field.path().equals(List.of(SEED))) {
+                throw new InvalidInputException(assignment + " must not be set as a field; use --seed or --seeds");
+            }
             Presets.unset(changed, field.path());
             field.applyTo(changed);
             if (!Suggestions.isSameName(changed.path(PROTOCOL).asText(), before.asText())) {
@@ -99,6 +105,23 @@ public final class ScenarioTree {
         changed.remove(RANDOM_ADMINISTRATION);
         return new ScenarioTree(changed, file);
     }
+
+    /**
+     * The field {@code seed}: the seed with which the file is meant to run. It is not part of the {@link Scenario}.
+     *
+     * @throws InvalidInputException if it is not a 64-bit integer
+     */
+    public OptionalLong seed() {
+        JsonNode seed = root.path(SEED);
+        if (seed.isMissingNode() || seed.isNull()) {
+            return OptionalLong.empty();
+        }
+        return OptionalLong.of(LockstepMapper.json()
+                .bindOver(new Seed(0), emptyObject().set(SEED, seed))
+                .seed());
+    }
+
+    private record Seed(long seed) {}
 
     /**
      * Turns the tree into a scenario.
@@ -163,6 +186,9 @@ public final class ScenarioTree {
         // options need not fit the default number of nodes, but the one that the tree names
         Scenario base = Scenario.builder(protocol.name()).options(options).unvalidated();
         ObjectNode rest = root.deepCopy();
+        if (seed().isPresent() || root.path(SEED).isNull()) {
+            rest.remove(SEED);
+        }
         rest.remove(OPTIONS);
         rest.remove(ADMINISTRATION);
         MeasuredParts.FIELDS.forEach(field -> MeasuredParts.resolve(rest, field, file));

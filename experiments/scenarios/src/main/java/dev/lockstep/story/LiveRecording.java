@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.host.Observer;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Run;
@@ -20,6 +21,7 @@ public final class LiveRecording {
 
     /** Starts to record, before the first event. */
     public void attach(Run run) {
+        tape.focusOn(run.scenario(), ViolationFacts.NONE);
         tape.follow(run.roles());
         run.simulation().listen(tape);
     }

@@ -66,6 +66,20 @@ final class Mentions {
         return mentions;
     }
 
+    /** Adds the operations of a conflict and their clients. */
+    Mentions with(Conflict conflict) {
+        for (LoggedOperation operation : conflict.shown()) {
+            nodes.set(operation.client());
+            subjects.add(new Subject(OPERATION, operation.id()));
+        }
+        return this;
+    }
+
+    /** What the violation states. */
+    ViolationFacts facts() {
+        return facts;
+    }
+
     /** When the property was broken if it was detected later, in nanoseconds; otherwise the greatest number. */
     long latestNanos() {
         Long occurredNanos = facts.occurredNanos();

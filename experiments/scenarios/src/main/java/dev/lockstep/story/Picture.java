@@ -47,6 +47,9 @@ final class Picture {
                 .replace("{heading}", recording.violation() == null ? "Main events" : "Causal trace")
                 .replace("{style}", resource("picture.css"))
                 .replace("{script}", script)
+                .replace(
+                        "{conflict}",
+                        recording.conflict().map(Picture::conflict).orElse(""))
                 .replace("{story}", story(story, recording.violation() != null))
                 .replace("{data}", data);
     }
@@ -61,7 +64,23 @@ final class Picture {
                 recording.result().virtualSeconds(),
                 dispatches.size() == events
                         ? ""
-                        : String.format(Locale.ROOT, ", of which the last %,d are shown", dispatches.size()));
+                        : String.format(
+                                Locale.ROOT,
+                                endsEarly(recording, dispatches)
+                                        ? ", of which %,d around the violation are shown"
+                                        : ", of which the last %,d are shown",
+                                dispatches.size()));
+    }
+
+    /** Whether the run continues after the events that are drawn. */
+    static boolean endsEarly(Recording recording, List<Dispatch> dispatches) {
+        return !dispatches.isEmpty()
+                && dispatches.get(dispatches.size() - 1).event()
+                        < recording.result().events();
+    }
+
+    private static String conflict(Conflict conflict) {
+        return "<pre id=\"conflict\" tabindex=\"0\">" + escaped(String.join("\n", conflict.timeline())) + "</pre>\n";
     }
 
     private static String verdict(Recording recording) {
@@ -71,7 +90,11 @@ final class Picture {
             return (result.status() == CheckStatus.PASSED ? "<p class=\"good\">" : "<p>")
                     + HtmlEscapers.htmlEscaper().escape(CheckText.verdict(result.checks())) + "</p>";
         }
-        return "<p class=\"bad\">" + escaped(violation.text()) + "</p>";
+        String text = recording
+                .conflict()
+                .map(conflict -> "violation of " + violation.invariant() + ": " + conflict.summary())
+                .orElse(violation.text());
+        return "<p class=\"bad\">" + escaped(text) + "</p>";
     }
 
     private static String story(Story story, boolean isBroken) {

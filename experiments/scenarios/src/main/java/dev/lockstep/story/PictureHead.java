@@ -24,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param block how many events have their contents in one block
  * @param marks what the protocol told, what matters most first
  * @param down when nodes were down or froze
+ * @param conflict the operations that cannot be linearized; empty for other violations
  */
 record PictureHead(
         long first,
@@ -38,6 +39,7 @@ record PictureHead(
         List<Band> faults,
         List<Mark> marks,
         List<Lost> losses,
+        List<Interval> conflict,
         @Nullable End violation) {
 
     private static final int MOST_MARKS = 20_000;
@@ -54,13 +56,24 @@ record PictureHead(
     /** A message that did not arrive. */
     record Lost(long time, int from, int to, String text) {}
 
+    /**
+     * A conflicting operation.
+     *
+     * @param isOpen whether it had no response, so that {@code to} is only where the diagram ends
+     * @param events those that its invocation caused, counted from the first event of the diagram
+     */
+    record Interval(
+            int node, long from, long to, boolean isOpen, boolean isUnexplained, String text, List<Long> events) {}
+
     /** Where a check failed. */
     record End(long time, String name) {}
 
     static PictureHead of(Recording recording, List<Dispatch> dispatches, List<PictureEvents.Kind> kinds) {
         long first = dispatches.isEmpty() ? 0 : dispatches.get(0).event();
         long start = first <= 1 ? 0 : dispatches.get(0).timeNanos();
-        long end = Math.round(recording.result().virtualSeconds() * 1e9);
+        long end = Picture.endsEarly(recording, dispatches)
+                ? dispatches.get(dispatches.size() - 1).timeNanos()
+                : Math.round(recording.result().virtualSeconds() * 1e9);
         Wording wording = recording.wording();
         List<String> nodes = new ArrayList<>();
         for (int node = 0; node < recording.cluster().size(); node++) {
@@ -87,7 +100,29 @@ record PictureHead(
                                 loss.to(),
                                 loss.name() + " lost: " + words(loss.reason())))
                         .toList(),
-                violation == null ? null : new End(violation.timeNanos(), violation.invariant()));
+                recording
+                        .conflict()
+                        .map(found -> intervals(found, recording, dispatches, end))
+                        .orElse(List.of()),
+                violation == null ? null : new End(recording.violatedNanos(violation), violation.invariant()));
+    }
+
+    private static List<Interval> intervals(
+            Conflict conflict, Recording recording, List<Dispatch> dispatches, long end) {
+        long untilNanos = conflict.last().timeNanos();
+        return conflict.shown().stream()
+                .map(operation -> new Interval(
+                        operation.client(),
+                        operation.invokedNanos(),
+                        Math.min(end, operation.completedNanos()),
+                        operation.response() == null,
+                        conflict.isUnexplained(operation),
+                        operation.id() + ": " + Conflict.label(operation),
+                        new OperationMessages(operation, recording, dispatches, untilNanos)
+                                .events().stream()
+                                        .map(event -> event - dispatches.get(0).event())
+                                        .toList()))
+                .toList();
     }
 
     private static String words(DropReason reason) {

@@ -33,6 +33,8 @@ final class Plot {
     private static final double TURN = 8;
     private static final double STEP = 1.5;
     private static final double FAULT = 4;
+    /** For the operations of a conflict: above a change of course, below a fault. */
+    private static final double CONFLICTING = TURN + FAULT / 2;
     /** For each change of course since. */
     private static final double FORGETTING = 0.3;
 
@@ -75,7 +77,8 @@ final class Plot {
     List<Scene> scenes(int limit) {
         List<Scene> candidates = new ArrayList<>();
         // what shows at the end of a run may have happened long before
-        long endNanos = mentions.latestNanos();
+        long endNanos =
+                recording.conflict().map(found -> found.last().timeNanos()).orElse(mentions.latestNanos());
         List<Happening> notables = recording.tape().notables().inOrder().stream()
                 .filter(happening -> happening.timeNanos() <= endNanos && isInFailedGroup(happening.node()))
                 .toList();
@@ -135,6 +138,10 @@ final class Plot {
     }
 
     private double weight(Happening happening, Wording.Told told) {
+        Conflict conflict = recording.conflict().orElse(null);
+        if (conflict != null && happening.what() instanceof ClientEvent client) {
+            return conflict.shown().stream().anyMatch(shown -> shown.id() == client.operationId()) ? CONFLICTING : 0;
+        }
         int shared = mentions.sharedWith(happening.what());
         double weight = SHARED * Math.min(3, shared);
         if (told.weight() == Weight.TURN) {

@@ -1,6 +1,8 @@
 package dev.lockstep.story;
 
+import com.google.common.base.Suppliers;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.ProgressListener;
@@ -15,8 +17,10 @@ import dev.lockstep.trace.Dispatch;
 import dev.lockstep.trace.DispatchListener;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A run and what happened in it: the latest events, and what matters of those before. */
@@ -32,6 +36,7 @@ public final class Recording {
     private final RunResult result;
     private final Tape tape;
     private final @Nullable Violation violation;
+    private final Supplier<Optional<Conflict>> conflict = Suppliers.memoize(this::findConflict);
 
     Recording(Run run, RunResult result, Tape tape, @Nullable Violation violation) {
         this.run = run;
@@ -72,13 +77,13 @@ public final class Recording {
         requireRoom("events", events);
         Recording first = record(leftOut, scenario, seed, Mentions.of(expected), events, progress);
         Mentions found = first.mentions();
+        boolean hasMoved = Mentions.of(expected).latestNanos() != found.latestNanos();
         if (expected == null
-                || first.violation == null
-                || !first.tape.notables().mayLack(found)) {
+                || !(hasMoved
+                        || (first.violation != null && first.tape.notables().mayLack(found)))) {
             return first;
         }
-        // The expected violation had no facts, so only the run has shown which events matter. Memory has room for one
-        // tape.
+        // Only the run has shown which events matter. Memory has room for one tape.
         first.tape.clear();
         return record(leftOut, scenario, seed, found, events, progress);
     }
@@ -86,6 +91,7 @@ public final class Recording {
     private static Recording record(
             long leftOut, Scenario scenario, long seed, Mentions mentions, int events, ProgressListener progress) {
         Tape tape = new Tape(Math.max(events, MemoryNeed.usual()), new Notables(mentions));
+        tape.focusOn(scenario, mentions.facts());
         Run run = leftOut == NOTHING
                 ? Runner.prepare(scenario, seed, List.of(tape))
                 : Runner.prepare(scenario, seed, List.of(tape), node -> new Deaf(node, tape, leftOut));
@@ -147,9 +153,36 @@ public final class Recording {
         return index < 0 || index >= kept.size() ? Optional.empty() : Optional.of(kept.get((int) index));
     }
 
-    /** How the run came to its end, in at most so many sentences. */
+    /**
+     * How the run came to its end, in at most so many sentences. For a violation of linearizability, the last one continues with
+     * a timeline of the conflicting operations, on further lines.
+     */
     public Story story(int sentences) {
-        return Storyteller.of(this).tell(sentences);
+        Story story = Storyteller.of(this).tell(sentences);
+        return conflict().map(found -> story.followedBy(found.timeline())).orElse(story);
+    }
+
+    /** The operations that cannot be linearized, if that is the violation. */
+    Optional<Conflict> conflict() {
+        return conflict.get();
+    }
+
+    private Optional<Conflict> findConflict() {
+        if (violation == null
+                || !violation.invariant().equals(LinearizableClients.NAME)
+                || violation.facts().keys().isEmpty()) {
+            return Optional.empty();
+        }
+        List<LoggedOperation> history =
+                tape.operationsOn(violation.facts().keys().get(0));
+        return new ConflictSearch(history, scenario().initialRecords()).find(violation.facts());
+    }
+
+    /** When the violation occurred, which may be long before it was detected. */
+    long violatedNanos(Violation detected) {
+        return conflict()
+                .map(found -> found.last().timeNanos())
+                .orElse(Objects.requireNonNullElse(detected.facts().occurredNanos(), detected.timeNanos()));
     }
 
     /**
@@ -164,7 +197,8 @@ public final class Recording {
 
     /** What the violation involves. */
     Mentions mentions() {
-        return Mentions.of(violation, tape.happenings());
+        Mentions mentions = Mentions.of(violation, tape.happenings());
+        return conflict().map(mentions::with).orElse(mentions);
     }
 
     /** How the events of this run are put into words. */
@@ -177,10 +211,15 @@ public final class Recording {
         return tape.notables().countOf(happening) <= (long) FEW * cluster().replicas();
     }
 
-    /** The latest events, at most so many. */
+    /** The latest events, at most so many; earlier ones if these would not include the violation. */
     List<Dispatch> latest(int events) {
         List<Dispatch> all = tape.dispatches();
-        return all.subList(Math.max(0, all.size() - events), all.size());
+        long focusNanos = violation == null ? Long.MAX_VALUE : violatedNanos(violation);
+        long upToFocus =
+                all.stream().filter(event -> event.timeNanos() <= focusNanos).count();
+        int end = (int) Math.min(
+                all.size(), Math.max(events, upToFocus + Math.min(Tape.EVENTS_AFTER_FOCUS, events / 10)));
+        return all.subList(Math.max(0, end - events), end);
     }
 
     Scenario scenario() {

@@ -11,7 +11,7 @@ public enum RunFormat {
     PICTURE(".html") {
         @Override
         String text(Recording recording, int events) {
-            return Picture.html(recording, recording.story(Story.USUAL_SENTENCES), events);
+            return Picture.html(recording, Storyteller.of(recording).tell(Story.USUAL_SENTENCES), events);
         }
     },
     /** The trace events of Chrome, for Perfetto. */

@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -15,6 +16,15 @@ public record Story(List<Sentence> sentences) {
     /** Copies the list. */
     public Story {
         sentences = List.copyOf(sentences);
+    }
+
+    /** This story with more lines in its last sentence. */
+    Story followedBy(List<String> lines) {
+        List<Sentence> all = new ArrayList<>(sentences);
+        Sentence last = all.remove(all.size() - 1);
+        all.add(new Sentence(
+                last.event(), last.timeNanos(), last.node(), last.text() + "\n\n" + String.join("\n", lines)));
+        return new Story(all);
     }
 
     /** One line for each sentence, with its time in front. */

@@ -1,10 +1,12 @@
 package dev.lockstep.story;
 
 import dev.lockstep.node.Message;
+import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -49,7 +51,16 @@ final class Storyteller {
             sentences.add(sentence(scene, others, next));
         }
         Violation violation = recording.violation();
-        if (violation != null) {
+        Conflict conflict = recording.conflict().orElse(null);
+        if (violation != null && conflict != null) {
+            addRequests(sentences, conflict, limit);
+            Happening last = conflict.last();
+            sentences.add(new Sentence(
+                    last.event(),
+                    last.timeNanos(),
+                    last.node(),
+                    violation.invariant() + " is violated: " + conflict.summary()));
+        } else if (violation != null) {
             sentences.add(new Sentence(
                     violation.event(),
                     violation.timeNanos(),
@@ -61,9 +72,25 @@ final class Storyteller {
         return new Story(sentences);
     }
 
+    /** Fills the remaining sentences with the latest requests of the conflicting operations. */
+    private void addRequests(List<Sentence> sentences, Conflict conflict, int limit) {
+        long untilNanos = conflict.last().timeNanos();
+        sentences.addAll(conflict.shown().stream()
+                .flatMap(operation ->
+                        new OperationMessages(operation, recording, dispatches, untilNanos).requests().stream())
+                .sorted(Comparator.comparingLong(Sentence::event).reversed())
+                .limit(Math.max(0, limit - sentences.size()))
+                .toList());
+        sentences.sort(Comparator.comparingLong(Sentence::event));
+    }
+
     private CausalPast past() {
         Violation violation = recording.violation();
         int nodes = recording.cluster().size();
+        Conflict conflict = recording.conflict().orElse(null);
+        if (conflict != null) {
+            return CausalPast.of(dispatches, conflict.last().event(), mentions.nodes(), nodes);
+        }
         if (violation == null || violation.node() < 0) {
             return CausalPast.ofEnd(nodes);
         }
@@ -73,9 +100,11 @@ final class Storyteller {
     }
 
     /** Whether the next scene is the same node's, soon after, and nobody else does the same. */
-    private static boolean goesOn(Plot.Scene scene, List<Plot.Scene> left, int told) {
+    private boolean goesOn(Plot.Scene scene, List<Plot.Scene> left, int told) {
         Plot.Scene next = left.get(0);
+        // the times of conflicting operations matter, so each has its own line
         return told < MOST_IN_ONE
+                && !(recording.conflict().isPresent() && next.happening().what() instanceof ClientEvent)
                 && scene.told().isOfNode()
                 && next.told().isOfNode()
                 && scene.happening().node() >= 0

@@ -1,15 +1,19 @@
 package dev.lockstep.story;
 
+import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Observer;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Roles;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.trace.Dispatch;
 import dev.lockstep.trace.DispatchListener;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the latest events of a run, what observers were told during them, and of the time before what may matter for the
@@ -19,6 +23,10 @@ final class Tape implements DispatchListener, Observer {
 
     private static final int MOST_LOSSES = 20_000;
 
+    /** Events that are kept after the time of a violation that is detected later. */
+    static final int EVENTS_AFTER_FOCUS = 200;
+
+    private final int capacity;
     private final LatestItems<Dispatch> dispatches;
     private final LatestItems<Happening> happenings;
     private final LatestItems<Loss> losses = new LatestItems<>(MOST_LOSSES);
@@ -29,6 +37,10 @@ final class Tape implements DispatchListener, Observer {
     private Roles roles = Roles.NONE;
     private long event;
     private long told;
+    private @Nullable OperationLog operations;
+    private long focusNanos = Long.MAX_VALUE;
+    private int afterFocus;
+    private boolean isStopped;
 
     /** A message that did not arrive. */
     record Loss(long sentNanos, int from, int to, String name, DropReason reason) {}
@@ -46,6 +58,7 @@ final class Tape implements DispatchListener, Observer {
      * @param capacity how many events it keeps
      */
     Tape(int capacity, Notables notables) {
+        this.capacity = capacity;
         this.dispatches = new LatestItems<>(capacity);
         this.happenings = new LatestItems<>(capacity);
         this.notables = notables;
@@ -56,15 +69,42 @@ final class Tape implements DispatchListener, Observer {
         this.roles = roles;
     }
 
+    /**
+     * Prepares for a violation that is detected only at the end of the run. Once the tape is full, later events do not displace
+     * those that led to it.
+     *
+     * @param expected what is known of the violation
+     */
+    void focusOn(Scenario scenario, ViolationFacts expected) {
+        focusNanos = Objects.requireNonNullElse(expected.occurredNanos(), Long.MAX_VALUE);
+        if (scenario.checks().linearizability()) {
+            operations = new OperationLog(capacity, expected.keys(), focusNanos);
+        }
+    }
+
+    /** The recorded operations on a key; none if linearizability is not checked. */
+    List<LoggedOperation> operationsOn(String key) {
+        return operations == null ? List.of() : operations.on(key);
+    }
+
     @Override
     public void dispatched(Dispatch dispatch) {
         event = dispatch.event();
-        dispatches.add(dispatch);
+        isStopped |= dispatch.timeNanos() > focusNanos && ++afterFocus > EVENTS_AFTER_FOCUS && event > capacity;
+        if (!isStopped) {
+            dispatches.add(dispatch);
+        }
     }
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent what) {
         Happening happening = new Happening(++told, event, timeNanos, node, what);
+        if (operations != null) {
+            operations.add(happening);
+        }
+        if (isStopped) {
+            return;
+        }
         happenings.add(happening);
         notables.add(happening);
         for (String role : roles.names()) {
@@ -78,7 +118,9 @@ final class Tape implements DispatchListener, Observer {
 
     @Override
     public void lost(long sentNanos, int from, int to, Message message, DropReason reason, long cause) {
-        losses.add(new Loss(sentNanos, from, to, message.kindName(), reason));
+        if (!isStopped) {
+            losses.add(new Loss(sentNanos, from, to, message.kindName(), reason));
+        }
     }
 
     /** Frees the memory of the recorded events. */

@@ -16,6 +16,7 @@ import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Telling;
 import dev.lockstep.protocol.Telling.Weight;
+import dev.lockstep.protocol.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -115,19 +116,32 @@ final class Wording {
         throw new IllegalStateException("no description for " + event);
     }
 
-    private static String asked(Operation operation) {
-        if (operation instanceof KeyValueOperation keyed) {
-            return operation.kind() + " " + keyed.key();
+    /** Such as {@code put k0 "a"}. */
+    static String asked(Operation operation) {
+        if (!(operation instanceof KeyValueOperation keyed)) {
+            return shortened(operation);
         }
-        return shortened(operation);
+        Value written = ConflictSearch.written(keyed);
+        return operation.kind() + " " + keyed.key()
+                + (keyed instanceof KeyValueOperation.CompareAndSet swap ? " " + value(swap.expected()) + " to" : "")
+                + (written == null ? "" : " " + value(written));
+    }
+
+    /** A value in quotes. The end of a long one is what was appended last. */
+    static String value(@Nullable Value value) {
+        if (value == null) {
+            return "nothing";
+        }
+        String text = value.text();
+        return "\"" + (text.length() <= LONGEST_VALUE ? text : "…" + text.substring(text.length() - LONGEST_VALUE))
+                + "\"";
     }
 
     private static String outcome(Outcome outcome) {
         if (outcome.equals(Outcome.DONE)) {
             return "completed with no value";
         }
-        return (outcome.applied() ? "returned " : "was not applied and found ")
-                + (outcome.value() == null ? "nothing" : shortened(outcome.value()));
+        return (outcome.applied() ? "returned " : "was not applied and found ") + value(outcome.value());
     }
 
     private static String administration(AdministrationEvent event) {

@@ -49,6 +49,14 @@ final class Invoker {
         return true;
     }
 
+    /** Invokes this operation, unless the client is down. */
+    void invokeIfUp(Host host, int client, Operation operation) {
+        int node = cluster.replicas() + client;
+        if (host.isUp(node)) {
+            invoke(host, node, operation);
+        }
+    }
+
     /** Invokes an operation on the client with this node id. */
     void invoke(Host host, int node, Operation operation) {
         Invoke invoke = new Invoke(nextId(node - cluster.replicas()), operation);

@@ -61,11 +61,13 @@ public final class OperationKinds {
             phases.phases().forEach(phase -> kinds.addAll(usedBy(phase)));
         } else if (workload instanceof Trace trace) {
             trace.rows().forEach(row -> kinds.addAll(usedBy(row, trace.operations())));
+        } else if (workload instanceof Script script) {
+            script.operations().forEach(operation -> kinds.add(operation.kind()));
         }
         return kinds;
     }
 
-    /** The workload without the kinds that are not allowed. A trace is returned unchanged. */
+    /** The workload without the kinds that are not allowed. A trace or script is returned unchanged. */
     public static Workload restrict(Workload workload, Set<OperationKind> allowed) {
         if (allowed.isEmpty()) {
             return IDLE;

@@ -25,7 +25,11 @@ public record Phases(List<Workload> phases) implements Workload {
                 throw new IllegalArgumentException("phases[" + i + "] must not contain nested phases");
             }
             if (i > 0) {
-                requireAfter(i, phases.get(i - 1).stop(), phases.get(i).start());
+                Workload before = phases.get(i - 1);
+                requireAfter(
+                        i,
+                        before instanceof Script script ? script.last() : before.stop(),
+                        phases.get(i).start());
             }
         }
     }

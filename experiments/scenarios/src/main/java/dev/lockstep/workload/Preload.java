@@ -81,6 +81,9 @@ public record Preload(
         if (phase instanceof OpenLoop open) {
             return open.operations();
         }
-        return phase instanceof ClosedLoop closed ? closed.operations() : ((Trace) phase).operations();
+        if (phase instanceof Trace trace) {
+            return trace.operations();
+        }
+        return phase instanceof ClosedLoop closed ? closed.operations() : OperationMix.defaults();
     }
 }

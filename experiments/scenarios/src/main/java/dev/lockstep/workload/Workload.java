@@ -6,7 +6,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The load on a system: which operations its clients invoke, and when. */
-public sealed interface Workload permits OpenLoop, ClosedLoop, Trace, Phases {
+public sealed interface Workload permits OpenLoop, ClosedLoop, Trace, Phases, Script {
 
     /** Time of the run at which clients begin to invoke operations. */
     Duration start();

@@ -66,6 +66,8 @@ public final class WorkloadDriver implements Observer {
             return new ClosedLoopLoad(closed, window, clients, groups, seed, invoker);
         } else if (workload instanceof Trace trace) {
             return new TraceLoad(trace, window, clients, seed, invoker);
+        } else if (workload instanceof Script script) {
+            return new ScriptLoad(script, window, invoker);
         }
         throw new IllegalStateException("unknown kind of workload: " + workload);
     }

@@ -51,6 +51,11 @@ public final class Workloads {
         return RecordCopy.with(Trace.defaults(), "csv", csvFile);
     }
 
+    /** Invokes exactly these operations. */
+    public static Script script(ScriptedOperation... operations) {
+        return new Script(List.of(operations));
+    }
+
     /** Consecutive workloads. Each must stop before the next one starts. */
     public static Phases phases(Workload... phases) {
         return new Phases(List.of(phases));

@@ -97,6 +97,7 @@ function draw(view) {
     drawArrows(view, pen, ink, first, last);
   }
   drawMarks(view, pen, ink);
+  drawConflict(view, pen, ink);
   drawEnd(view, pen, ink);
   pen.restore();
   drawNames(view, pen, ink);
@@ -191,6 +192,37 @@ function drawNames(view, pen, ink) {
     write(pen, view.run.nodes[view.lanes[lane]], view.left - 8, view.y(lane), ink.ink, view.left - 8);
   }
   pen.textAlign = "left";
+}
+
+/** The operations that cannot be linearized, as bars below the lanes of their clients; overlapping ones are stacked. */
+function drawConflict(view, pen, ink) {
+  const drawn = [];
+  for (const operation of view.run.conflict) {
+    const lane = view.laneOf[operation.node];
+    if (lane < 0 || operation.to < view.from || operation.from > view.to) {
+      continue;
+    }
+    const text = (operation.isUnexplained ? "✗ " : "") + operation.text;
+    const width = pen.measureText(text).width;
+    const left = Math.max(view.left, view.x(operation.from));
+    const right = Math.max(left + 4, Math.min(view.width, view.x(operation.to)));
+    const x = Math.min(left, view.width - width - 4);
+    const box = { lane, row: 0, left: x, right: Math.max(right, x + width + 6) };
+    while (drawn.some((other) => other.lane === lane && other.row === box.row && other.left < box.right && box.left < other.right)) {
+      box.row++;
+    }
+    drawn.push(box);
+    const y = view.y(lane) + box.row * 22;
+    const colour = operation.isUnexplained ? ink.bad : ink.accent;
+    pen.fillStyle = colour;
+    pen.globalAlpha = operation.isOpen ? 0.4 : 0.85;
+    pen.fillRect(left, y - 4, right - left, 8);
+    pen.globalAlpha = 0.85;
+    pen.fillStyle = ink.page;
+    pen.fillRect(x - 2, y + 5, width + 4, 14);
+    pen.globalAlpha = 1;
+    write(pen, text, x, y + 12, colour, width + 1);
+  }
 }
 
 function drawEnd(view, pen, ink) {

@@ -42,6 +42,17 @@ function beginWithStory(view) {
   }
 }
 
+/** Centres on the conflicting operations, and fades the events that they did not cause. */
+function beginWithConflict(view) {
+  const { run } = view;
+  const from = Math.max(run.start, Math.min(...run.conflict.map((operation) => operation.from)));
+  const width = Math.max(2000, run.violation.time - from);
+  view.from = from - width * 0.1;
+  view.to = run.violation.time + width * 0.1;
+  view.past = new Uint8Array(run.count);
+  run.conflict.forEach((operation) => operation.events.forEach((event) => (view.past[event] = 1)));
+}
+
 /** The event or mark under a point, or -1. */
 function eventAt(view, x, y) {
   const { run } = view;
@@ -228,6 +239,8 @@ async function begin() {
   const wanted = /^#event-(\d+)$/.exec(location.hash);
   if (wanted && wanted[1] - run.first >= 0 && wanted[1] - run.first < run.count) {
     view.select(wanted[1] - run.first, true);
+  } else if (run.conflict.length > 0) {
+    beginWithConflict(view);
   } else if (run.violation) {
     beginWithStory(view);
   }

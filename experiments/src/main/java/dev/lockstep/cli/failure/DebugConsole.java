@@ -19,7 +19,8 @@ import java.util.Locale;
 final class DebugConsole {
 
     private static final List<String> COMMANDS = List.of(
-            "step", "back", "event", "time", "node", "end", "state", "show", "faults", "without", "help", "quit");
+            "step", "back", "event", "time", "node", "end", "state", "show", "storage", "changes", "faults", "without",
+            "help", "quit");
 
     private static final int MOST_MESSAGES = 20;
 
@@ -76,6 +77,8 @@ final class DebugConsole {
             }
             case "state" -> printState();
             case "show" -> printNode((int) Math.min(Integer.MAX_VALUE, number(words, 1)));
+            case "storage" -> printStorage((int) Math.min(Integer.MAX_VALUE, number(words, 1)));
+            case "changes", "c" -> printChanges();
             case "faults" -> printFaults();
             case "without", "w" -> printWithout(words);
             case "help", "h", "?" -> printHelp();
@@ -154,11 +157,28 @@ final class DebugConsole {
                         + EventText.shortened(message.message())));
     }
 
-    private void printNode(int node) {
+    private void printChanges() {
+        printHere();
+        Step here = debugger.here();
+        if (here != null) {
+            EventChanges.of(debugger, here.dispatch().node()).forEach(line -> out.println("  " + line));
+        }
+    }
+
+    private void printStorage(int node) {
+        requireNode(node);
+        StorageText.lines(debugger.storage(node)).forEach(line -> out.println("  " + line));
+    }
+
+    private void requireNode(int node) {
         if (node >= debugger.state().nodes().size()) {
             throw new InvalidInputException("node=" + node + " must be from 0 to "
                     + (debugger.state().nodes().size() - 1));
         }
+    }
+
+    private void printNode(int node) {
+        requireNode(node);
         Object object = debugger.node(node);
         if (object == null) {
             out.println("node " + node + " is down");
@@ -217,6 +237,8 @@ final class DebugConsole {
               end               jump to the event at which the check failed
               state             show nodes, roles, timers and in-flight messages
               show N            show the fields of node N
+              storage N         show the storage of node N, synced and unsynced
+              changes           show the fields, storage and timers that this event changed, and what it sent
               faults            list the faults with their numbers
               without fault N   rerun without fault N and compare
               without event N   rerun without delivering event N and compare

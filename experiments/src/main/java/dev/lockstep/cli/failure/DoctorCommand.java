@@ -75,7 +75,7 @@ public final class DoctorCommand extends Subcommand {
 
     @Override
     protected int execute() {
-        Scenario changed = changes.changed(scenario);
+        Scenario changed = changes.changed(scenario, seed);
         Optional<Machine> machine = WitnessProcess.machine();
         if (machine.isPresent()) {
             Probes probes = places().map(AddedPlaces::probes).orElseGet(() -> new Probes(0));

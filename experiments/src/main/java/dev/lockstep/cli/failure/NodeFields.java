@@ -44,7 +44,7 @@ final class NodeFields {
     }
 
     /** Whether an object says nothing of itself in words: neither a value nor a collection of the JDK. */
-    private static boolean isMadeOfFields(Object value) {
+    static boolean isMadeOfFields(Object value) {
         Class<?> type = value.getClass();
         try {
             return !type.isArray()
@@ -65,7 +65,7 @@ final class NodeFields {
         return Arrays.toString(items);
     }
 
-    private static @Nullable Object valueOf(Field field, Object object) {
+    static @Nullable Object valueOf(Field field, Object object) {
         try {
             field.setAccessible(true);
             return field.get(object);

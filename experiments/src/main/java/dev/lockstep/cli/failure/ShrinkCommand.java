@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "shrink",
         description = "Reduce a failure to a minimal counterexample that violates the same check: the fewest"
-                + " faults, administrative actions, nodes, clients and non-default settings.%n",
+                + " faults, administrative actions, operations, nodes, clients and non-default settings.%n",
         footer = {
             "",
             "Writes a capsule, a minimal scenario, and a JUnit test that fails until the bug is fixed. Ctrl-C",

@@ -45,6 +45,6 @@ final class RealOptions {
 
     /** The scenario with all changes. */
     Scenario scenario(CommandSession session) {
-        return times.shortened(changes.changed(scenario), session);
+        return times.shortened(changes.changed(scenario, seed), session);
     }
 }

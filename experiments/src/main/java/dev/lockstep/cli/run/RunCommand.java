@@ -96,6 +96,7 @@ public final class RunCommand extends Subcommand {
         Map<Boolean, List<String>> ofExperiment =
                 assignments.stream().collect(Collectors.partitioningBy(ExperimentParameters::isAssignment));
         Scenario changed = ScenarioSource.changed(entry, ofExperiment.getOrDefault(false, List.of()));
+        seed.defaultFrom(entry);
         Record parameters = ExperimentParameters.changed(entry, ofExperiment.getOrDefault(true, List.of()));
         int count = trials == null ? entry.trials() : trials;
         OptionValues.requirePositive("--trials", count);

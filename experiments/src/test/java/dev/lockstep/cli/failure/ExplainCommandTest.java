@@ -10,7 +10,9 @@ import dev.lockstep.debug.Debugger;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.TwoLiars;
+import dev.lockstep.shrink.ShrunkFiles;
 import dev.lockstep.store.Capsule;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -100,6 +102,48 @@ class ExplainCommandTest {
         assertThat(console.obey("without fault 0")).isTrue();
         assertThat(printed()).contains("without fault 0:", "outcome: no check fails");
         assertThat(console.obey("quit")).isFalse();
+    }
+
+    @Test
+    void theDebuggerShowsWhatAnEventChangedAndWhenItsWritesAreSynced() {
+        Debugger debugger = Debugger.of(Scenario.fromYaml("""
+            protocol: raft
+            nodes: 3
+            clients: 1
+            disk: {fsync: 10ms}
+            workload: {script: [{at: 3s, client: 0, kind: PUT, value: payload}]}
+            """), 1);
+        DebugConsole console = new DebugConsole(
+                debugger, Capsule.read(capsule).violation(), new CommandSession(new Terminal(stream, stream)));
+        console.obey("time 2999ms");
+        do {
+            assertThat(debugger.step()).isTrue();
+        } while (!debugger.storage(0).written().toString().contains("payload"));
+
+        console.obey("changes");
+        assertThat(printed()).containsSubsequence("node 0", "fields:", " → ", "storage:", "UNSYNCED  log[");
+        console.obey("node 0");
+        console.obey("changes");
+        console.obey("time 3100ms");
+        console.obey("storage 0");
+        assertThat(printed()).contains("messages sent:", "timers:").containsPattern("synced    log.*payload");
+        console.obey("storage 9");
+        assertThat(printed()).contains("node=9 must be from 0 to 3");
+    }
+
+    @Test
+    void aShrunkScenarioRunsWithItsSeed() {
+        Run run = Runner.prepare(TwoLiars.scenario(), 3);
+        Capsule failed = Capsule.of(run, run.execute(ProgressListener.NONE));
+        String scenario =
+                ShrunkFiles.beside(failed.write(folder), failed).scenario().toString();
+
+        assertThat(execute("run", scenario, "--out", folder.resolve("a").toString()))
+                .isEqualTo(ExitCode.FAILED);
+        assertThat(printed()).startsWith("seed 3 ");
+        printed.reset();
+        execute("run", scenario, "--seed", "1", "--out", folder.resolve("b").toString());
+        assertThat(printed()).startsWith("seed 1 ");
     }
 
     private void requireRefused(String reason, String... words) {

@@ -15,6 +15,7 @@ import dev.lockstep.workload.OperationMix;
 import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Preload;
 import dev.lockstep.workload.Rate;
+import dev.lockstep.workload.Script;
 import dev.lockstep.workload.Trace;
 import dev.lockstep.workload.Workload;
 import dev.lockstep.workload.Workloads;
@@ -168,7 +169,8 @@ public final class ScorecardBuilder {
         } else if (workload instanceof OpenLoop open && open.rate() instanceof Rate.Steady steady) {
             load = Workloads.openLoop(steady.perSecond() / environment.groups()).withArrivals(open.arrivals());
         } else {
-            notes.add("the scenario's workload has no constant rate; using its operation mix at " + (int) DEFAULT_RATE
+            notes.add("the scenario's workload has no constant rate; using "
+                    + (workload instanceof Script ? "the default" : "its") + " operation mix at " + (int) DEFAULT_RATE
                     + " op/s");
         }
         return supportedByAll(load.withOperations(mixOf(workload)), notes);
@@ -179,8 +181,10 @@ public final class ScorecardBuilder {
             return mixOf(phases.phases().get(0));
         } else if (workload instanceof OpenLoop open) {
             return open.operations();
+        } else if (workload instanceof Trace trace) {
+            return trace.operations();
         }
-        return workload instanceof ClosedLoop closed ? closed.operations() : ((Trace) workload).operations();
+        return workload instanceof ClosedLoop closed ? closed.operations() : OperationMix.defaults();
     }
 
     private OpenLoop supportedByAll(OpenLoop load, List<String> notes) {

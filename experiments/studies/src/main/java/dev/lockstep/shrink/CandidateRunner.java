@@ -34,6 +34,9 @@ final class CandidateRunner implements AutoCloseable {
 
     private int runs;
 
+    /** A further condition under which no more runs are made; evaluated between runs. */
+    private BooleanSupplier isPhaseOver = () -> false;
+
     /**
      * Creates a runner.
      *
@@ -70,9 +73,17 @@ final class CandidateRunner implements AutoCloseable {
         return runs;
     }
 
+    /** Runs a part of the search, for which {@link #isOver} also holds once this condition does. */
+    void phase(BooleanSupplier end, Runnable search) {
+        isPhaseOver = end;
+        search.run();
+        isPhaseOver = () -> false;
+    }
+
     /** Whether no more runs may be made. */
     boolean isOver() {
         return runs >= limits.mostRuns()
+                || isPhaseOver.getAsBoolean()
                 || isOver.getAsBoolean()
                 || Thread.currentThread().isInterrupted();
     }

@@ -22,7 +22,7 @@ final class Rounding {
     }
 
     /** Durations that are rounder, below and above the given one; the roundest first. */
-    private static Stream<Duration> rounder(Duration duration) {
+    static Stream<Duration> rounder(Duration duration) {
         long nanos = duration.toNanos();
         return grids(duration)
                 .takeWhile(grid -> nanos % grid != 0)

@@ -6,6 +6,7 @@ import dev.lockstep.scenario.FaultModel;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
 import dev.lockstep.workload.OperationKinds;
+import dev.lockstep.workload.Script;
 import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,7 +18,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * What is simpler than a scenario: first fewer steps, then a smaller cluster, a plainer network, a smaller workload, options
+ * What is simpler than a scenario: first fewer steps and scripted operations, then a smaller cluster, a plainer network, a smaller workload, options
  * at their defaults, a shorter run, simpler faults. What makes the following runs cheaper is tried early.
  */
 @Internal
@@ -42,6 +43,7 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
     @Override
     public List<Function<Scenario, Stream<Scenario>>> passes() {
         List<Function<Scenario, Stream<Scenario>>> passes = new ArrayList<>(fewerSteps());
+        ScriptSimplifier.removals().forEach(pass -> passes.add(ofScript(pass)));
         passes.add(scenario -> clusters.simpler(scenario.cluster()).flatMap(cluster -> inCluster(scenario, cluster)));
         passes.add(scenario -> built(Stream.of(undisturbed(scenario))));
         passes.add(scenario -> built(networks.simpler(scenario.network())
@@ -50,11 +52,21 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
                 .simpler(scenario.workload())
                 .map(workload -> scenario.toBuilder().workload(supported(workload, scenario)))));
         passes.add(scenario -> built(settings.simpler(scenario)));
+        ScriptSimplifier.edits().forEach(pass -> passes.add(ofScript(pass)));
+        passes.add(TimeShift::earlier);
         passes.add(scenario -> built(shorter(scenario)));
         passes.add(scenario -> built(plans(scenario)
                 .simplerFaults(scenario.faults())
                 .map(plan -> scenario.toBuilder().faults(plan))));
+        passes.add(ofScript(ScriptSimplifier::rounderTimes));
         return passes.stream().map(ScenarioSimplifier::withinFaultModel).toList();
+    }
+
+    /** Applies a pass to the workload, if that is a script. */
+    static Function<Scenario, Stream<Scenario>> ofScript(Function<Script, Stream<Script>> pass) {
+        return scenario -> scenario.workload() instanceof Script script
+                ? built(pass.apply(script).map(simpler -> scenario.toBuilder().workload(simpler)))
+                : Stream.empty();
     }
 
     /** A pass without the candidates that demand more of the protocol than their parent does. */
@@ -83,16 +95,21 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
                 .toList();
     }
 
-    /** The same steps in a plain network under a plain workload. */
+    /** The same steps in a plain network under a plain workload, or the same script. */
     private ScenarioBuilder undisturbed(Scenario scenario) {
         return scenario.toBuilder()
                 .network(frame.plain().network())
-                .workload(supported(WorkloadSimplifier.PLAIN, scenario))
+                .workload(
+                        scenario.workload() instanceof Script script
+                                ? script
+                                : supported(WorkloadSimplifier.PLAIN, scenario))
                 .shuffleTies(false);
     }
 
     private static Workload supported(Workload workload, Scenario scenario) {
-        return OperationKinds.restrict(workload, new FaultModel(scenario).operations());
+        return workload instanceof Script
+                ? workload
+                : OperationKinds.restrict(workload, new FaultModel(scenario).operations());
     }
 
     /** Shorter runs, in whole seconds, that leave what must be left behind the last fault. */
@@ -121,6 +138,10 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
                 .map(plan -> scenario.toBuilder()
                         .nodes(cluster.replicas())
                         .clients(cluster.clients())
+                        .workload(
+                                scenario.workload() instanceof Script script
+                                        ? ScriptSimplifier.forClients(script, cluster.clients())
+                                        : scenario.workload())
                         .administration(Steps.possibleIn(cluster, scenario))
                         .faults(plan)));
     }

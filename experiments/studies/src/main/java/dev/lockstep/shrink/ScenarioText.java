@@ -12,6 +12,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.ClosedLoop;
 import dev.lockstep.workload.OpenLoop;
+import dev.lockstep.workload.Script;
 import dev.lockstep.workload.Workload;
 import java.util.ArrayList;
 import java.util.List;
@@ -52,6 +53,12 @@ public final class ScenarioText {
             if (field.getKey().equals("faults")) {
                 lines.add("faults:");
                 scenario.faults().faults().forEach(fault -> lines.add("  - " + flow(shortest(fault))));
+            } else if (field.getKey().equals("workload")
+                    && scenario.workload() instanceof Script script
+                    && !script.operations().isEmpty()) {
+                lines.add("workload:");
+                lines.add("  script:");
+                field.getValue().path("script").forEach(operation -> lines.add("    - " + flow(operation)));
             } else {
                 lines.add(field.getKey() + ": " + flow(field.getValue()));
             }

@@ -2,6 +2,7 @@ package dev.lockstep.shrink;
 
 import dev.lockstep.scenario.FaultModel;
 import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.FaultModel;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
@@ -9,12 +10,15 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.shrink.CandidateRunner.Winner;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.workload.Script;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -26,6 +30,9 @@ public final class Shrinker {
 
     /** After a stop, the original run still gets this many events to reproduce the failure. */
     private static final long SHORT_RUN_EVENTS = 50_000;
+
+    /** A script of this length is not worth a second search. */
+    private static final int FEW_OPERATIONS = 6;
 
     private final ShrinkLimits limits;
     private volatile boolean isStopped;
@@ -62,6 +69,12 @@ public final class Shrinker {
                 () -> isStopped
                         || System.nanoTime() - startNanos > limits.longest().toNanos(),
                 descent::tried)) {
+            BooleanSupplier isHalfSpent = () -> 2L * runner.runs() >= limits.mostRuns()
+                    || System.nanoTime() - startNanos > limits.longest().toNanos() / 2;
+            // A generated workload triggers a bug in many ways, so it survives changes that a minimal script does not.
+            runner.phase(isHalfSpent, () -> descent.follow(runner));
+            descent.followScript(runner, true);
+            descent.retryFrom(new Descent(scenario, original, listener), runner);
             descent.follow(runner);
             descent.followUnwrapped(runner);
             Capsule simplest = descent.capsule();
@@ -114,11 +127,80 @@ public final class Shrinker {
             listener.tried(runs, Steps.count(scenario));
         }
 
+        /**
+         * Simpler faults may have left a run that fails only by a coincidence that needs many operations. If so, and the violation
+         * names its operations, this tries the other order: operations first, then faults.
+         */
+        void retryFrom(Descent start, CandidateRunner runner) {
+            if (operations() <= FEW_OPERATIONS || start.capsule.violation().facts().operations().isEmpty()) {
+                return;
+            }
+            start.followScript(runner, false);
+            long saved = (long) operations() - start.operations();
+            if (saved > Math.max(0, Steps.count(start.scenario) - Steps.count(scenario))) {
+                scenario = start.scenario;
+                capsule = start.capsule;
+            }
+        }
+
+        /** The length of the script; a generated workload counts as longer than any script that is kept. */
+        private int operations() {
+            return scenario.workload() instanceof Script script
+                    ? script.operations().size()
+                    : ScriptSimplifier.MAX_BLOCKS + 1;
+        }
+
+        /**
+         * Replaces the workload by the operations that it invoked, if they reproduce the failure and reduce to few.
+         *
+         * @param triesAll whether to try the whole script if the cuts that the violation suggests do not fail
+         */
+        void followScript(CandidateRunner runner, boolean triesAll) {
+            if (scenario.workload() instanceof Script || scenario.clients() == 0 || runner.isOver()) {
+                return;
+            }
+            Scenario recorded = ScriptRecorder.scripted(scenario, capsule, runner::isOver)
+                    .orElse(null);
+            Winner scripted = recorded == null ? null : runner.first(scriptedCandidates(recorded, triesAll));
+            if (recorded == null || scripted == null) {
+                return;
+            }
+            Winner generated = new Winner(new Candidate(0, scenario), capsule);
+            accept(scripted);
+            follow(runner);
+            int invoked = ((Script) recorded.workload()).operations().size();
+            if (!ScriptSimplifier.isWorthKeeping((Script) scenario.workload(), invoked)) {
+                accept(generated);
+            }
+        }
+
+        /** The shortest scripts come first: checking a long history that passes can take seconds. */
+        private Iterator<Candidate> scriptedCandidates(Scenario recorded, boolean triesAll) {
+            return Stream.concat(focused(recorded).limit(2), triesAll ? Stream.of(recorded) : Stream.empty())
+                    .flatMap(ScriptRecorder::variants)
+                    .filter(new FaultModel(scenario)::admits)
+                    .map(candidate -> new Candidate(0, candidate))
+                    .iterator();
+        }
+
+        private Stream<Scenario> focused(Scenario from) {
+            return ScenarioSimplifier.ofScript(script ->
+                            ScriptSimplifier.focused(script, capsule.violation().facts()))
+                    .apply(from);
+        }
+
+        private void accept(Winner winner) {
+            scenario = winner.candidate().scenario();
+            capsule = winner.capsule();
+        }
+
         /** Tries every pass again and again, until none makes the scenario simpler. */
         void follow(CandidateRunner runner) {
             List<Function<Scenario, Stream<Scenario>>> passes = new ArrayList<>();
             passes.add(this::withoutWhatFollows);
             passes.add(Descent::withUsualChecks);
+            passes.add(this::focused);
+            passes.add(from -> focused(from).limit(1).flatMap(ScriptRecorder::variants));
             passes.replaceAll(ScenarioSimplifier::withinFaultModel);
             passes.addAll(simplifier.passes());
             boolean isSimpler = true;
@@ -164,7 +246,9 @@ public final class Shrinker {
 
         /** Without checks that take long and that the failure is not about, all later runs are faster. */
         private static Stream<Scenario> withUsualChecks(Scenario from) {
-            return Steps.built(from.toBuilder().checks(Checks.defaults())).stream();
+            Checks usual = Checks.defaults();
+            return (from.checks().linearizability() ? Stream.of(usual, usual.withLinearizability()) : Stream.of(usual))
+                    .flatMap(checks -> Steps.built(from.toBuilder().checks(checks)).stream());
         }
 
         /**
@@ -172,7 +256,9 @@ public final class Shrinker {
          * latest end on, as simpler runs may fail later.
          */
         private Stream<Scenario> withoutWhatFollows(Scenario from) {
-            Duration violated = Duration.ofNanos(capsule.violation().timeNanos());
+            Violation violation = capsule.violation();
+            Duration violated = Duration.ofNanos(
+                    Objects.requireNonNullElse(violation.facts().occurredNanos(), violation.timeNanos()));
             Scenario fewer = Steps.until(violated, from);
             Duration soon =
                     Duration.ofSeconds(violated.multipliedBy(5).dividedBy(4).toSeconds() + 2);
@@ -191,8 +277,7 @@ public final class Shrinker {
             boolean isSimpler = false;
             Winner winner = runner.first(candidates(pass, 0));
             while (winner != null) {
-                scenario = winner.candidate().scenario();
-                capsule = winner.capsule();
+                accept(winner);
                 isSimpler = true;
                 winner = runner.first(candidates(pass, winner.candidate().index()));
             }

@@ -50,7 +50,7 @@ public record ShrunkFiles(Path capsule, Path scenario, Path test) {
     private static ShrunkFiles write(Path capsule, Path scenario, String run, Capsule shrunk) {
         AtomicFiles.write(
                 scenario,
-                "# violates " + shrunk.violation().invariant().replaceAll("\\R", " ") + " with --seed " + shrunk.seed()
+                "# violates " + shrunk.violation().invariant().replaceAll("\\R", " ") + "\nseed: " + shrunk.seed()
                         + "\n" + ScenarioText.whole(shrunk.resolvedScenario()) + "\n");
         TestSource test = TestSource.of(run, shrunk);
         if (isTaken(capsule.resolveSibling(test.className() + ".java"), test)) {

@@ -6,6 +6,9 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
 import dev.lockstep.scenario.ScheduledAction;
+import dev.lockstep.workload.OperationKinds;
+import dev.lockstep.workload.Script;
+import dev.lockstep.workload.ScriptedOperation;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -25,9 +28,15 @@ final class Steps {
         return scenario.faults().size() + scenario.administration().size();
     }
 
-    /** The scenario without the steps that begin after this time. */
+    /** The scenario without the steps and scripted operations that begin after this time. */
     static Scenario until(Duration end, Scenario scenario) {
         return scenario.toBuilder()
+                .workload(
+                        scenario.workload() instanceof Script script
+                                ? new Script(kept(
+                                        script.operations(),
+                                        operation -> operation.at().compareTo(end) <= 0))
+                                : scenario.workload())
                 .faults(new FaultPlan(
                         kept(scenario.faults().faults(), fault -> fault.at().compareTo(end) <= 0)))
                 .administration(
@@ -65,14 +74,20 @@ final class Steps {
         return built(scenario.toBuilder()
                         .nodes(cluster.replicas())
                         .clients(cluster.clients())
+                        .workload(OperationKinds.IDLE)
                         .faults(FaultPlan.NONE)
                         .administration(List.of(action)))
                 .isPresent();
     }
 
-    /** When the last step begins; when clients begin if that is later. */
+    /** When the last step or scripted operation begins; when clients begin if that is later. */
     static Duration lastBegin(Scenario scenario) {
-        return latest(inOrder(scenario).stream().map(Step::at));
+        Stream<Duration> steps = inOrder(scenario).stream().map(Step::at);
+        return scenario.workload() instanceof Script script
+                ? Stream.concat(steps, script.operations().stream().map(ScriptedOperation::at))
+                        .max(Comparator.naturalOrder())
+                        .orElse(Duration.ZERO)
+                : latest(steps);
     }
 
     /** When no fault is in effect any more that has an end of its own, and a moment has passed since the last action. */

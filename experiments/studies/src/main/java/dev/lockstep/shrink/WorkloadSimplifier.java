@@ -9,6 +9,7 @@ import dev.lockstep.workload.Keys;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationMix;
 import dev.lockstep.workload.Phases;
+import dev.lockstep.workload.Script;
 import dev.lockstep.workload.ValueSize;
 import dev.lockstep.workload.Workload;
 import dev.lockstep.workload.WriteMix;
@@ -35,7 +36,7 @@ public final class WorkloadSimplifier implements Simplifier<Workload> {
     @Override
     public List<Function<Workload, Stream<Workload>>> passes() {
         return List.of(
-                workload -> Stream.of(PLAIN),
+                workload -> workload instanceof Script ? Stream.empty() : Stream.of(PLAIN),
                 workload -> workload instanceof Phases phases ? phases.phases().stream() : Stream.empty(),
                 workload -> Plain.plainer((Record) workload, plainOf(workload)).map(Workload.class::cast));
     }
@@ -46,6 +47,9 @@ public final class WorkloadSimplifier implements Simplifier<Workload> {
     }
 
     private static Complexity complexity(Workload workload) {
+        if (workload instanceof Script script) {
+            return ScriptSimplifier.complexity(script);
+        }
         Complexity kind = new Complexity(workload instanceof ClosedLoop ? 0 : 1, 0, 0);
         return kind.plus(
                 workload instanceof Phases phases

@@ -1,0 +1,141 @@
+package dev.lockstep.story;
+
+import dev.lockstep.check.Contradiction;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.Operation;
+import dev.lockstep.protocol.Outcome;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * A minimal set of operations that cannot be linearized, and its explanation.
+ *
+ * @param operations the core and the writes that it observes, in the order of invocation
+ * @param core those of which none can be left out
+ * @param contradiction what the checker says of these operations
+ */
+record Conflict(
+        List<LoggedOperation> operations, List<LoggedOperation> core, Contradiction<Operation, Outcome> contradiction) {
+
+    /** A read of a long list of appends has as many sources. */
+    private static final int MAX_SHOWN = 12;
+
+    private static final int TIMELINE_COLUMNS = 32;
+
+    /** The core and the latest of the other operations. */
+    List<LoggedOperation> shown() {
+        List<LoggedOperation> sources = new ArrayList<>(operations);
+        sources.removeAll(core);
+        int room = Math.min(sources.size(), Math.max(0, MAX_SHOWN - core.size()));
+        return Stream.concat(core.stream(), sources.subList(sources.size() - room, sources.size()).stream())
+                .sorted(Comparator.comparingLong(LoggedOperation::id))
+                .toList();
+    }
+
+    /** The event with which the conflict is complete. */
+    Happening last() {
+        return operations.stream()
+                .map(LoggedOperation::last)
+                .max(Comparator.comparingLong(Happening::number))
+                .orElseThrow();
+    }
+
+    boolean isUnexplained(LoggedOperation operation) {
+        return operation.id() == contradiction.unexplained().id();
+    }
+
+    /** One sentence, without the reason. */
+    String summary() {
+        return "no order of the operations on key " + contradiction.part() + " explains the result of operation "
+                + contradiction.unexplained().id();
+    }
+
+    /** Such as {@code get k0 → "a"}. */
+    static String label(LoggedOperation logged) {
+        String request = Wording.asked(logged.operation());
+        Outcome outcome = logged.outcome();
+        if (outcome == null) {
+            return request + " (no response)";
+        } else if (logged.operation() instanceof KeyValueOperation.CompareAndSet) {
+            return request + (outcome.applied() ? " → applied" : " → not applied") + ", found "
+                    + Wording.value(outcome.value());
+        }
+        return logged.operation().isReadOnly() || outcome.value() != null
+                ? request + " → " + Wording.value(outcome.value())
+                : request;
+    }
+
+    /** Why no order exists: what real time requires, then what the results contradict. */
+    List<String> reasons() {
+        List<String> reasons = new ArrayList<>();
+        List<LoggedOperation> shown = shown();
+        for (LoggedOperation first : shown) {
+            shown.stream()
+                    .filter(second -> first.precedes(second)
+                            && (core.contains(first) || core.contains(second))
+                            && shown.stream().noneMatch(other -> first.precedes(other) && other.precedes(second)))
+                    .forEach(second -> reasons.add(
+                            "operation " + first.id() + " completed before operation " + second.id() + " was invoked"));
+        }
+        String words = contradiction.words(entry -> "operation " + entry.id());
+        reasons.add("operation " + contradiction.unexplained().id() + " cannot be placed: "
+                + (words.isEmpty() ? "no order that respects real time gives it its result" : words));
+        return reasons;
+    }
+
+    /** A line for each operation, with a bar whose ends are in the order of time, followed by the reasons. */
+    List<String> timeline() {
+        List<LoggedOperation> shown = shown();
+        List<Long> times = shown.stream()
+                .flatMap(operation -> Stream.of(operation.invokedNanos(), operation.completedNanos()))
+                .distinct()
+                .sorted()
+                .toList();
+        int step = Math.max(2, TIMELINE_COLUMNS / times.size());
+        Function<LoggedOperation, String> name = operation -> "client " + operation.client();
+        Function<LoggedOperation, String> id = operation -> "operation " + operation.id();
+        Function<LoggedOperation, String> bar = operation -> bar(operation, times, step);
+        List<String> lines = new ArrayList<>();
+        lines.add("conflicting operations (bars show order, not duration):");
+        for (LoggedOperation operation : shown) {
+            lines.add((isUnexplained(operation) ? "✗ " : "  ")
+                    + cell(operation, name)
+                    + cell(operation, id)
+                    + cell(operation, bar)
+                    + cell(operation, Conflict::label)
+                    + interval(operation));
+        }
+        if (shown.size() < operations.size()) {
+            lines.add(String.format(
+                    Locale.ROOT, "  and %,d earlier writes that these observe", operations.size() - shown.size()));
+        }
+        lines.add("no order exists:");
+        reasons().forEach(reason -> lines.add("  " + reason));
+        return lines;
+    }
+
+    private String cell(LoggedOperation operation, Function<LoggedOperation, String> column) {
+        int width = shown().stream().map(column).mapToInt(String::length).max().orElseThrow();
+        String text = column.apply(operation);
+        return text + " ".repeat(width - text.length() + 2);
+    }
+
+    private static String bar(LoggedOperation operation, List<Long> times, int step) {
+        int from = step * times.indexOf(operation.invokedNanos());
+        int to = step * times.indexOf(operation.completedNanos());
+        String end = operation.response() == null ? ">" : "|";
+        return " ".repeat(from) + (to == from ? "" : "|" + "-".repeat(to - from - 1)) + end;
+    }
+
+    private static String interval(LoggedOperation operation) {
+        String from = DurationText.formatNanos(operation.invokedNanos());
+        return operation.response() == null
+                ? "from " + from
+                : from + " to " + DurationText.formatNanos(operation.completedNanos());
+    }
+}

@@ -1,0 +1,59 @@
+package dev.lockstep.story;
+
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.KeyValueOperation;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The operation history of a recorded run. A history without its beginning proves nothing, so an overfull log is empty. */
+final class OperationLog {
+
+    private final int capacity;
+    private final List<String> keys;
+    private final long untilNanos;
+    private final Map<Long, LoggedOperation> operations = new TreeMap<>();
+    private boolean isOverfull;
+
+    /**
+     * An empty log.
+     *
+     * @param keys the keys to record; empty for all
+     * @param untilNanos later invocations are not recorded
+     */
+    OperationLog(int capacity, List<String> keys, long untilNanos) {
+        this.capacity = capacity;
+        this.keys = keys;
+        this.untilNanos = untilNanos;
+    }
+
+    void add(Happening happening) {
+        if (isOverfull) {
+            return;
+        }
+        if (happening.what() instanceof ClientEvent.Invoked invoked
+                && invoked.operation() instanceof KeyValueOperation operation
+                && happening.timeNanos() <= untilNanos
+                && (keys.isEmpty() || keys.contains(operation.key()))) {
+            operations.put(
+                    invoked.operationId(), new LoggedOperation(invoked.operationId(), operation, happening, null));
+        } else if (happening.what() instanceof ClientEvent.Succeeded succeeded) {
+            operations.computeIfPresent(
+                    succeeded.operationId(),
+                    (id, open) -> new LoggedOperation(id, open.operation(), open.invocation(), happening));
+        } else if (happening.what() instanceof ClientEvent.Failed failed) {
+            operations.remove(failed.operationId());
+        }
+        if (operations.size() > capacity) {
+            isOverfull = true;
+            operations.clear();
+        }
+    }
+
+    /** The operations on a key, in the order of invocation. */
+    List<LoggedOperation> on(String key) {
+        return operations.values().stream()
+                .filter(logged -> logged.operation().key().equals(key))
+                .toList();
+    }
+}

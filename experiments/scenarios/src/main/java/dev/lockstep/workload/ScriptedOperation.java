@@ -1,0 +1,66 @@
+package dev.lockstep.workload;
+
+import dev.lockstep.data.ByteSize;
+import dev.lockstep.data.Default;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.protocol.OperationKind;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One operation of a {@link Script}.
+ *
+ * @param at time of the run at which it is invoked
+ * @param client the client that invokes it, counted from 0 among the clients
+ * @param kind what it does
+ * @param key its key
+ * @param value what a put, append or compare-and-set writes; otherwise null
+ * @param expected what a compare-and-set expects; null for an absent key, and for other kinds
+ * @param size size of {@code value}, from the length of its text to 1 GiB; null for the length of its text
+ */
+public record ScriptedOperation(
+        Duration at,
+        int client,
+        OperationKind kind,
+        @Default("k0") String key,
+        @Nullable String value,
+        @Nullable String expected,
+        @Nullable ByteSize size) {
+
+    private static final long MAX_BYTES = 1L << 30;
+
+    /** Checks that the operation has the fields of its kind, and no others. */
+    public ScriptedOperation {
+        if (at.isNegative()) {
+            throw new IllegalArgumentException("at=" + DurationText.format(at) + " must not be negative");
+        }
+        if (client < 0) {
+            throw new IllegalArgumentException("client=" + client + " must be at least 0");
+        }
+        boolean writes = kind != OperationKind.GET && kind != OperationKind.DELETE;
+        if (writes && (value == null || value.isEmpty())) {
+            throw new IllegalArgumentException("value is missing, must be the string that " + kind + " writes");
+        }
+        if (!writes && (value != null || size != null)) {
+            throw new IllegalArgumentException(
+                    (value != null ? "value=" + value : "size=" + size) + " must not be set with kind=" + kind);
+        }
+        if (expected != null && kind != OperationKind.COMPARE_AND_SET) {
+            throw new IllegalArgumentException("expected=" + expected + " requires kind=COMPARE_AND_SET");
+        }
+        if (size != null && value != null && (size.bytes() < value.length() || size.bytes() > MAX_BYTES)) {
+            throw new IllegalArgumentException(
+                    "size=" + size + " must be between the length of the value, " + value.length() + "B, and 1GiB");
+        }
+    }
+
+    /** A read. */
+    public static ScriptedOperation get(Duration at, int client, String key) {
+        return new ScriptedOperation(at, client, OperationKind.GET, key, null, null, null);
+    }
+
+    /** A write. */
+    public static ScriptedOperation put(Duration at, int client, String key, String value) {
+        return new ScriptedOperation(at, client, OperationKind.PUT, key, value, null, null);
+    }
+}
