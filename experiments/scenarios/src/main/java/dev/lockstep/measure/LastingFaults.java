@@ -90,10 +90,12 @@ final class LastingFaults {
         Ends ends = ends(fault);
         BitSet senders = namedOrAll(ends.from);
         BitSet receivers = namedOrAll(ends.to);
+        // links that drop one type of message still carry the others
+        boolean isSevered = cut != null && isPermanent && !(fault instanceof LinkFault.DropMessages);
         for (int from : senders.stream().toArray()) {
             for (int to : receivers.stream().toArray()) {
                 if (from != to && (cut == null || cut.contains(idInRun.applyAsInt(from), idInRun.applyAsInt(to)))) {
-                    health.impair(from, to, cut != null && isPermanent);
+                    health.impair(from, to, isSevered);
                 }
             }
         }

@@ -48,6 +48,9 @@ class FaultExpansionTest {
                 "isolate: {region: eu-west-1, at: 1s, lasts: 2s} | partition [0, 3, 5] [1, 2, 4, 6] at 1s for 2s",
                 "partition: {at: 1s, groups: [eu-west-1, [{region: us-west-2}, 1]]} | partition [0, 3, 5] [2, 1] at 1s",
                 "oneWay: {at: 1s, from: us-west-2, to: [us-east-1]} | one-way from node 2 to [1, 4, 6] at 1s",
+                "dropMessages: {type: Vote, from: us-west-2, to: clients, at: 1s} | drop Vote from node 2 to [5, 6] at 1s",
+                "trigger: {when: SEND, region: us-west-2, times: 2, inject: [pause: {node: [self, peer]}]}"
+                        + " | trigger at 0s when node 2 sends a message, up to 2 times: pause self; pause peer",
                 "heal: {at: 2s, every: 4s} | heal all at 2s; heal all at 6s",
                 "heal: {at: 2s, every: 4s, until: 1m} | heal all at 2s; heal all at 6s",
                 "heal: {at: 2s, every: 1s, until: 4s} | heal all at 2s; heal all at 3s",

@@ -12,6 +12,7 @@ import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.kernel.Simulation;
+import dev.lockstep.realtime.Threads;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -250,6 +251,14 @@ class TriggerTest {
         assertThat(trigger.text())
                 .isEqualTo("trigger at 10ms for 1s when leader sends Vote, after 2 matches, up to 3 times, 4ms later:"
                         + " isolate peer at +1ms");
+    }
+
+    @Test
+    void realThreadsRejectIt() {
+        Scenario scenario = raft("trigger: {when: SEND, " + CRASH + "}");
+
+        assertThatThrownBy(() -> new RealRun(scenario, 1, Threads.perReplica(), Duration.ZERO))
+                .hasMessageEndingWith("real threads do not support trigger");
     }
 
     @Test

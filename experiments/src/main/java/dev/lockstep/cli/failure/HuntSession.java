@@ -9,10 +9,16 @@ import dev.lockstep.explore.HuntListener;
 import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.Hunter;
 import dev.lockstep.explore.Trail;
+import dev.lockstep.fault.LinkFault;
+import dev.lockstep.fault.Trigger;
+import dev.lockstep.report.FaultNotes;
 import dev.lockstep.report.HuntReport;
 import dev.lockstep.report.HuntReport.Beside;
 import dev.lockstep.report.HuntReport.Prey;
 import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
 import dev.lockstep.shrink.NotReproducedException;
 import dev.lockstep.shrink.ShrinkLimits;
 import dev.lockstep.shrink.Shrinker;
@@ -64,6 +70,7 @@ final class HuntSession implements HuntListener {
 
     HuntReport run() {
         tellWhatWasBefore(keeper.before().hunt());
+        reportUnmatchedFaults();
         Hunt hunt = explorer.run();
         progress.close();
         Trail trail = explorer.trail();
@@ -74,6 +81,25 @@ final class HuntSession implements HuntListener {
             keeper.keep(trail);
         }
         return new HuntReport(hunt, prey);
+    }
+
+    /** Exploration does not report faults without effect, so one ordinary run exposes a misspelled type or an idle trigger. */
+    private void reportUnmatchedFaults() {
+        boolean namesTypes = plan.scenario().faults().faults().stream()
+                .anyMatch(fault -> fault instanceof Trigger
+                        || fault instanceof LinkFault.DropMessages
+                        || fault instanceof LinkFault.DelayMessages);
+        if (!namesTypes) {
+            return;
+        }
+        long seed = plan.seeds().at(0);
+        Run run = Runner.prepare(plan.scenario(), seed);
+        long startNanos = System.nanoTime();
+        Duration budget = plan.budget();
+        RunResult result = run.execute(run.stoppingWhen(
+                () -> isStopped || (budget != null && System.nanoTime() - startNanos > budget.toNanos())));
+        FaultNotes.of(result.faults()).forEach(note -> messages.println("seed " + seed + ": " + note));
+        messages.flush();
     }
 
     private void tellWhatWasBefore(Hunt before) {
