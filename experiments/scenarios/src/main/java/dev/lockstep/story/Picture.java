@@ -47,9 +47,7 @@ final class Picture {
                 .replace("{heading}", recording.violation() == null ? "Main events" : "Causal trace")
                 .replace("{style}", resource("picture.css"))
                 .replace("{script}", script)
-                .replace(
-                        "{conflict}",
-                        recording.conflict().map(Picture::conflict).orElse(""))
+                .replace("{conflict}", details(recording.details()))
                 .replace("{story}", story(story, recording.violation() != null))
                 .replace("{data}", data);
     }
@@ -79,8 +77,10 @@ final class Picture {
                         < recording.result().events();
     }
 
-    private static String conflict(Conflict conflict) {
-        return "<pre id=\"conflict\" tabindex=\"0\">" + escaped(String.join("\n", conflict.timeline())) + "</pre>\n";
+    private static String details(List<String> lines) {
+        return lines.isEmpty()
+                ? ""
+                : "<pre id=\"conflict\" tabindex=\"0\">" + escaped(String.join("\n", lines)) + "</pre>\n";
     }
 
     private static String verdict(Recording recording) {

@@ -104,7 +104,11 @@ record PictureHead(
                         .conflict()
                         .map(found -> intervals(found, recording, dispatches, end))
                         .orElse(List.of()),
-                violation == null ? null : new End(recording.violatedNanos(violation), violation.invariant()));
+                violation == null
+                        ? null
+                        : new End(
+                                recording.violatedNanos(violation),
+                                recording.stall().isPresent() ? "progress stopped" : violation.invariant()));
     }
 
     private static List<Interval> intervals(
@@ -125,7 +129,7 @@ record PictureHead(
                 .toList();
     }
 
-    private static String words(DropReason reason) {
+    static String words(DropReason reason) {
         return switch (reason) {
             case LOSS -> "packet loss";
             case PARTITION -> "partition";

@@ -37,6 +37,7 @@ public final class Recording {
     private final Tape tape;
     private final @Nullable Violation violation;
     private final Supplier<Optional<Conflict>> conflict = Suppliers.memoize(this::findConflict);
+    private final Supplier<Optional<Stall>> stall = Suppliers.memoize(this::findStall);
 
     Recording(Run run, RunResult result, Tape tape, @Nullable Violation violation) {
         this.run = run;
@@ -77,6 +78,12 @@ public final class Recording {
         requireRoom("events", events);
         Recording first = record(leftOut, scenario, seed, Mentions.of(expected), events, progress);
         Mentions found = first.mentions();
+        Stall stall = first.stall().orElse(null);
+        if (stall != null && first.tape.dispatches().get(0).timeNanos() > stall.stoppedNanos()) {
+            // the wait has displaced the events that led to it
+            first.tape.clear();
+            return record(leftOut, scenario, seed, Mentions.of(stall.dated()), events, progress);
+        }
         boolean hasMoved = Mentions.of(expected).latestNanos() != found.latestNanos();
         if (expected == null
                 || !(hasMoved
@@ -155,11 +162,29 @@ public final class Recording {
 
     /**
      * How the run came to its end, in at most so many sentences. For a violation of linearizability, the last one continues with
-     * a timeline of the conflicting operations, on further lines.
+     * a timeline of the conflicting operations, on further lines; for one of liveness, with who waits for what.
      */
     public Story story(int sentences) {
         Story story = Storyteller.of(this).tell(sentences);
-        return conflict().map(found -> story.followedBy(found.timeline())).orElse(story);
+        List<String> details = details();
+        return details.isEmpty() ? story : story.followedBy(details);
+    }
+
+    /** The lines that follow the causal trace: conflicting operations, or who waits for what. Empty for other violations. */
+    List<String> details() {
+        return conflict()
+                .map(Conflict::timeline)
+                .or(() -> stall().map(found -> StallReport.lines(found, run, tape.waits(), wording())))
+                .orElse(List.of());
+    }
+
+    /** The lack of progress, if that is the violation. */
+    Optional<Stall> stall() {
+        return stall.get();
+    }
+
+    private Optional<Stall> findStall() {
+        return Stall.of(violation, scenario(), tape.waits());
     }
 
     /** The operations that cannot be linearized, if that is the violation. */
@@ -182,6 +207,7 @@ public final class Recording {
     long violatedNanos(Violation detected) {
         return conflict()
                 .map(found -> found.last().timeNanos())
+                .or(() -> stall().map(Stall::stoppedNanos))
                 .orElse(Objects.requireNonNullElse(detected.facts().occurredNanos(), detected.timeNanos()));
     }
 

@@ -91,7 +91,7 @@ final class Storyteller {
         if (conflict != null) {
             return CausalPast.of(dispatches, conflict.last().event(), mentions.nodes(), nodes);
         }
-        if (violation == null || violation.node() < 0) {
+        if (violation == null || violation.node() < 0 || recording.stall().isPresent()) {
             return CausalPast.ofEnd(nodes);
         }
         BitSet witnesses = mentions.nodes();

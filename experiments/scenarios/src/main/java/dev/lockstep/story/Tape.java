@@ -31,6 +31,7 @@ final class Tape implements DispatchListener, Observer {
     private final LatestItems<Happening> happenings;
     private final LatestItems<Loss> losses = new LatestItems<>(MOST_LOSSES);
     private final Notables notables;
+    private final WaitLog waits = new WaitLog();
     private final List<RoleHeld> roleChanges = new ArrayList<>();
     private final TreeMap<String, Integer> holders = new TreeMap<>();
 
@@ -90,6 +91,7 @@ final class Tape implements DispatchListener, Observer {
     @Override
     public void dispatched(Dispatch dispatch) {
         event = dispatch.event();
+        waits.add(dispatch);
         isStopped |= dispatch.timeNanos() > focusNanos && ++afterFocus > EVENTS_AFTER_FOCUS && event > capacity;
         if (!isStopped) {
             dispatches.add(dispatch);
@@ -99,6 +101,7 @@ final class Tape implements DispatchListener, Observer {
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent what) {
         Happening happening = new Happening(++told, event, timeNanos, node, what);
+        waits.add(happening);
         if (operations != null) {
             operations.add(happening);
         }
@@ -118,9 +121,21 @@ final class Tape implements DispatchListener, Observer {
 
     @Override
     public void lost(long sentNanos, int from, int to, Message message, DropReason reason, long cause) {
+        Loss loss = new Loss(sentNanos, from, to, message.kindName(), reason);
+        waits.add(loss);
         if (!isStopped) {
-            losses.add(new Loss(sentNanos, from, to, message.kindName(), reason));
+            losses.add(loss);
         }
+    }
+
+    @Override
+    public void sent(long sentNanos, long arrivesNanos, int from, int to, Message message, long cause) {
+        waits.sent(sentNanos, from, to, message.kindName());
+    }
+
+    /** What each node did last. */
+    WaitLog waits() {
+        return waits;
     }
 
     /** Frees the memory of the recorded events. */

@@ -34,7 +34,7 @@ function bringIntoView(view, event) {
 function beginWithStory(view) {
   const { run } = view;
   const times = [...document.querySelectorAll("#story button")].map((sentence) => Number(sentence.dataset.time));
-  const from = Math.max(run.start, Math.min(...times, run.time[Math.max(0, run.count - 30)]));
+  const from = Math.max(run.start, Math.min(...times, run.time[Math.max(0, firstAt(run, run.violation.time) - 30)]));
   const width = Math.max(2000, run.violation.time - from);
   if (width < (run.end - run.start) * 0.7) {
     view.from = from - width * 0.06;

@@ -1,0 +1,109 @@
+package dev.lockstep.story;
+
+import dev.lockstep.check.Invariant;
+import dev.lockstep.check.ViolationFacts;
+import dev.lockstep.groups.GroupIds;
+import dev.lockstep.measure.CoreLiveness;
+import dev.lockstep.measure.Recovery;
+import dev.lockstep.measure.Watchdog;
+import dev.lockstep.protocol.Synchrony;
+import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.Violation;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A violation of liveness. It is detected when a deadline expires, long after the moment that matters.
+ *
+ * @param stoppedNanos when progress stopped
+ * @param nodes those of the failed group, beginning with the ones that the violation names
+ */
+record Stall(Violation violation, long stoppedNanos, List<Integer> nodes) {
+
+    /** The stall that a violation reports; empty if it is about safety. */
+    static Optional<Stall> of(@Nullable Violation violation, Scenario scenario, WaitLog log) {
+        if (violation == null || !isAboutLiveness(violation.invariant(), scenario)) {
+            return Optional.empty();
+        }
+        ViolationFacts facts = violation.facts();
+        GroupIds groups = GroupIds.of(scenario.groups(), scenario.cluster());
+        Integer group = facts.group();
+        List<Integer> nodes = Stream.concat(
+                        facts.nodes().stream(),
+                        IntStream.range(0, scenario.cluster().size())
+                                .filter(node -> group == null || groups.groupOf(node) == group)
+                                .boxed())
+                .distinct()
+                .toList();
+        long stoppedNanos = Optional.ofNullable(facts.occurredNanos())
+                .or(() -> invocation(facts, log).map(Happening::timeNanos))
+                .or(() -> lastProgress(facts.nodes().isEmpty() ? nodes : facts.nodes(), log))
+                .orElse(violation.timeNanos());
+        return Optional.of(new Stall(violation, stoppedNanos, nodes));
+    }
+
+    /** The violation with the time at which progress stopped. */
+    Violation dated() {
+        ViolationFacts facts = violation.facts();
+        return new Violation(
+                violation.invariant(),
+                violation.detail(),
+                violation.event(),
+                violation.timeNanos(),
+                violation.node(),
+                new ViolationFacts(
+                        facts.rule(),
+                        facts.site(),
+                        facts.nodes(),
+                        facts.operations(),
+                        facts.indexes(),
+                        facts.terms(),
+                        facts.keys(),
+                        facts.items(),
+                        stoppedNanos,
+                        facts.group()));
+    }
+
+    private static boolean isAboutLiveness(String check, Scenario scenario) {
+        Duration hop = scenario.checks().synchronousHop();
+        return List.of(Watchdog.NAME, Recovery.NAME, CoreLiveness.NAME).contains(check)
+                || (hop != null && convergenceChecks(scenario.deployment(), hop).anyMatch(check::equals));
+    }
+
+    private static <O extends Record> Stream<String> convergenceChecks(Deployment<O> deployment, Duration hop) {
+        return deployment
+                .protocol()
+                .convergence(deployment.options(), deployment.cluster(), new Synchrony(Duration.ZERO, hop))
+                .stream()
+                .map(Invariant::name);
+    }
+
+    /** That of the operation that the violation names, or of the first in the series of failures that it belongs to. */
+    private static Optional<Happening> invocation(ViolationFacts facts, WaitLog log) {
+        return facts.nodes().stream()
+                .map(log::of)
+                .flatMap(client ->
+                        facts.operations().stream().map(id -> client.pending.getOrDefault(id, client.firstFailed)))
+                .filter(Objects::nonNull)
+                .findFirst();
+    }
+
+    /** The last progress of any of these nodes, or the invocation of their oldest pending operation if that came later. */
+    private static Optional<Long> lastProgress(List<Integer> nodes, WaitLog log) {
+        Optional<Long> oldestPending = nodes.stream()
+                .flatMap(node -> log.of(node).pending.values().stream().limit(1))
+                .map(Happening::timeNanos)
+                .min(Comparator.naturalOrder());
+        Stream<Long> progress = nodes.stream()
+                .flatMap(node -> Stream.ofNullable(log.of(node).progress))
+                .map(Happening::timeNanos);
+        return Stream.concat(progress, oldestPending.stream()).max(Comparator.naturalOrder());
+    }
+}

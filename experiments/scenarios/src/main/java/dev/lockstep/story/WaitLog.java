@@ -1,0 +1,128 @@
+package dev.lockstep.story;
+
+import dev.lockstep.fault.FaultEvent;
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.Message;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.trace.Dispatch;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** What each node has done last and is still waiting for. Unlike the {@link Tape}, it always follows a run to its end. */
+final class WaitLog {
+
+    private static final int MAX_LOSSES = 50_000;
+
+    private final Map<Integer, NodeLog> nodes = new HashMap<>();
+    private final Map<Integer, Happening> faults = new TreeMap<>();
+    private final LatestItems<Tape.Loss> losses = new LatestItems<>(MAX_LOSSES);
+    private long lossCount;
+
+    /** A message to or from a peer. */
+    record Contact(long timeNanos, int peer, String kind) {}
+
+    /** The latest activity of one node. */
+    static final class NodeLog {
+
+        /** The invocations of pending operations, oldest first. */
+        final Map<Long, Happening> pending = new LinkedHashMap<>();
+
+        /** The latest protocol event of each class. */
+        final Map<Class<?>, Happening> latest = new HashMap<>();
+
+        @Nullable
+        Happening progress;
+
+        /** The invocation of the first operation that has failed since the last success. */
+        @Nullable
+        Happening firstFailed;
+
+        @Nullable
+        Happening lastFailure;
+
+        @Nullable
+        Contact sent;
+
+        @Nullable
+        Contact received;
+
+        boolean isPaused;
+
+        private void follow(Happening happening) {
+            ProtocolEvent event = happening.what();
+            progress = event.isProgress() ? happening : progress;
+            if (event instanceof ClientEvent.Invoked invoked) {
+                pending.put(invoked.operationId(), happening);
+            } else if (event instanceof ClientEvent completion) {
+                Happening invocation = pending.remove(completion.operationId());
+                boolean hasFailed = !(event instanceof ClientEvent.Succeeded);
+                firstFailed = !hasFailed ? null : firstFailed == null ? invocation : firstFailed;
+                lastFailure = hasFailed ? happening : lastFailure;
+            } else if (event instanceof NodeLifecycle.Crashed) {
+                pending.clear();
+                latest.clear();
+                isPaused = false;
+            } else if (event instanceof NodeLifecycle.Paused || event instanceof NodeLifecycle.Resumed) {
+                isPaused = event instanceof NodeLifecycle.Paused;
+            } else if (!(event instanceof NodeLifecycle)) {
+                latest.put(event.getClass(), happening);
+            }
+        }
+    }
+
+    void add(Happening happening) {
+        if (happening.what() instanceof FaultEvent.Began began) {
+            faults.put(began.index(), happening);
+        } else if (happening.what() instanceof FaultEvent.Ended ended) {
+            faults.remove(ended.index());
+        } else if (happening.node() >= 0) {
+            of(happening.node()).follow(happening);
+        }
+    }
+
+    void add(Dispatch dispatch) {
+        if (dispatch.content() instanceof Message message
+                && dispatch.from() >= 0
+                && dispatch.from() != dispatch.node()) {
+            of(dispatch.node()).received = new Contact(dispatch.timeNanos(), dispatch.from(), message.kindName());
+        }
+    }
+
+    void add(Tape.Loss loss) {
+        losses.add(loss);
+        lossCount++;
+        sent(loss.sentNanos(), loss.from(), loss.to(), loss.name());
+    }
+
+    /** A message to a node that is down is reported again when it is lost, possibly after later ones were sent. */
+    void sent(long timeNanos, int from, int to, String kind) {
+        NodeLog sender = of(from);
+        if (from != to && (sender.sent == null || sender.sent.timeNanos <= timeNanos)) {
+            sender.sent = new Contact(timeNanos, to, kind);
+        }
+    }
+
+    NodeLog of(int node) {
+        return nodes.computeIfAbsent(node, unseen -> new NodeLog());
+    }
+
+    /** The beginnings of the faults that are in effect. */
+    Collection<Happening> faults() {
+        return faults.values();
+    }
+
+    /** The latest lost messages, oldest first. */
+    List<Tape.Loss> losses() {
+        return losses.inOrder();
+    }
+
+    boolean hasAllLosses() {
+        return lossCount <= MAX_LOSSES;
+    }
+}
