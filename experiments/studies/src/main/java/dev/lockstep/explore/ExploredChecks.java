@@ -154,7 +154,7 @@ final class ExploredChecks {
     }
 
     /**
-     * The checks of a run whose load never stops: those of {@link #plan} and progress for each client. Checks that assume a complete
+     * The checks of a run whose load continues after the faults: those of {@link #plan} and progress for each client. Checks that assume a complete
      * healing are left out if only a core heals.
      *
      * @param healed when the core has healed

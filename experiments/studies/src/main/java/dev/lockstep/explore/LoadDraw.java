@@ -18,6 +18,7 @@ import dev.lockstep.workload.WriteMix;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Draws what clients ask for. Most loads are open: clients that wait for answers fall silent behind a partition, just when
@@ -80,15 +81,15 @@ final class LoadDraw {
         return draw.rarely("late clients") ? load.joiningOver(times.healAt().dividedBy(2)) : load;
     }
 
-    /** A light load to the end of the run, under which every client sends about one request per timeout or more. */
-    Workload sustained(Duration start) {
+    /** A light load of about one request per client and timeout, to the end of the run if {@code stop} is null. */
+    Workload sustained(Duration start, @Nullable Duration stop) {
         Duration think = times.scale().draw(draw, "sustained think time", 0.25, 1);
         Duration affordable = Duration.ofNanos((long) (1e9 * cluster.clients() / maxRate(start)));
         return new ClosedLoop(
                 draw.oneOf("sustained outstanding", List.of(1, 1, 2)),
                 Comparators.max(think, Duration.ofMillis(2 * affordable.toMillis())),
                 start,
-                null,
+                stop,
                 operations());
     }
 

@@ -185,7 +185,9 @@ final class SwarmStrategy implements Strategy {
         Duration from = Comparators.max(settled, permanentAt);
         ExploredChecks.Plan plan =
                 checks.planUnderLoad(ending, faulty.deployment(), healing.model(), from, healing.hop());
-        Duration end = from.plus(plan.horizon()).plus(tail(times));
+        // convergence checks count from the last request, so after a complete healing the load stops in time for them
+        Duration loadStop = ending == Ending.LOADED ? from.plus(plan.horizon().dividedBy(2)) : null;
+        Duration end = (loadStop == null ? from : loadStop).plus(plan.horizon()).plus(tail(times));
         if (ending == Ending.CORE_ONLY) {
             List<Fault> faults = new ArrayList<>(faulty.faults().faults());
             faults.add(new Fault.Heal(times.healAt()));
@@ -195,7 +197,8 @@ final class SwarmStrategy implements Strategy {
         }
         LoadDraw loads = healing.loads();
         Workload load = new Phases(List.of(
-                loads.between(times.scale().shortest(), from, true, checks.hasDeadline()), loads.sustained(from)));
+                loads.between(times.scale().shortest(), from, true, checks.hasDeadline()),
+                loads.sustained(from, loadStop)));
         return builder.workload(OperationKinds.restrict(load, operations(healing.run().scenario())))
                 .checks(plan.checks())
                 .duration(end);
