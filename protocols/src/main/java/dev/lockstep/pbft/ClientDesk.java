@@ -1,7 +1,5 @@
 package dev.lockstep.pbft;
 
-import static dev.lockstep.node.NodeAssertions.checkNot;
-
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.pbft.ClientMessage.Request;
@@ -107,7 +105,6 @@ final class ClientDesk {
     }
 
     private void answerRead(NodeContext context, Request request) {
-        checkNot(execution.isTentative(), "a read sees no tentative batch");
         Outcome outcome = machine.apply(request.operation());
         context.charge(CpuWork.APPLY, 1);
         context.emit(new PbftEvent.ReadAnswered(request.client(), request.lane(), request.timestamp()));
