@@ -1,5 +1,7 @@
 package dev.lockstep.instrument;
 
+import java.util.Arrays;
+import java.lang.reflect.Modifier;
 import dev.lockstep.coverage.Instrumenter.NotInstrumentedException;
 import dev.lockstep.instrument.MethodCode.Step;
 import dev.lockstep.protocol.Protocol;
@@ -70,9 +72,20 @@ final class NodeCode {
             throw new NotInstrumentedException(
                     method.owner.replace('/', '.') + " has native methods, so it cannot be loaded twice");
         }
-        if ((isNodeCode ? ofNodes : ofSetup).add(method)) {
-            work.add(() -> scan(method, isNodeCode));
+        boolean counts = isNodeCode && !isSharedBetweenRuns(method);
+        if ((counts ? ofNodes : ofSetup).add(method)) {
+            work.add(() -> scan(method, counts));
         }
+    }
+
+    /** Whether a method locks a class or a singleton, as a cache for all runs must. */
+    private boolean isSharedBetweenRuns(MethodCode method) {
+        Class<?> owner = classes.type(method.owner);
+        return owner != null
+                && Modifier.isSynchronized(method.access)
+                && (Modifier.isStatic(method.access)
+                        || Arrays.stream(owner.getDeclaredFields())
+                                .anyMatch(field -> Modifier.isStatic(field.getModifiers()) && field.getType() == owner));
     }
 
     private void scan(MethodCode method, boolean isNodeCode) {
