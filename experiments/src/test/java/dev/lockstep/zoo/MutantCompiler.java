@@ -56,7 +56,7 @@ final class MutantCompiler implements AutoCloseable {
     }
 
     /** The text of a class. */
-    private static final class Source extends SimpleJavaFileObject {
+    static final class Source extends SimpleJavaFileObject {
 
         private final String text;
 

@@ -33,21 +33,33 @@ final class MutatedSource {
     }
 
     private static String changed(Mutant mutant, Mutant.Edit edit, String source) {
-        Pattern text = Pattern.compile(Arrays.stream(edit.replace().strip().split("\\s+"))
-                .map(Pattern::quote)
-                .collect(Collectors.joining("\\s+")));
-        long places = text.matcher(source).results().count();
+        long places = occurrences(edit.replace(), source);
         if (places != 1) {
             throw new IllegalStateException("mutant " + mutant.name() + " is out of date: in " + edit.in()
                     + " this must stand once, and stands " + places + " times: " + edit.replace());
         }
-        return text.matcher(source).replaceFirst(Matcher.quoteReplacement(edit.by()));
+        return pattern(edit.replace()).matcher(source).replaceFirst(Matcher.quoteReplacement(edit.by()));
     }
 
-    private static String read(String name) {
-        Path root = Files.exists(PLACE) ? Path.of("") : Path.of("..");
+    /** How often a text occurs in a source, ignoring line breaks and indentation. */
+    static long occurrences(String text, String source) {
+        return pattern(text).matcher(source).results().count();
+    }
+
+    private static Pattern pattern(String text) {
+        return Pattern.compile(
+                Arrays.stream(text.strip().split("\\s+")).map(Pattern::quote).collect(Collectors.joining("\\s+")));
+    }
+
+    /** The directory of the protocols' packages. */
+    static Path root() {
+        return Files.exists(PLACE) ? PLACE : Path.of("..").resolve(PLACE);
+    }
+
+    /** The source of a class such as {@code raft/Election}. */
+    static String read(String name) {
         try {
-            return Files.readString(root.resolve(PLACE).resolve(name + ".java"));
+            return Files.readString(root().resolve(name + ".java"));
         } catch (IOException e) {
             throw new UncheckedIOException("the zoo needs the sources of the protocols", e);
         }

@@ -1,0 +1,114 @@
+package dev.lockstep.zoo;
+
+import picocli.CommandLine;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+import java.util.regex.Pattern;
+import java.util.Random;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import java.util.ArrayList;
+import java.util.concurrent.Callable;
+import java.util.Collections;
+import java.util.Comparator;
+import java.nio.file.Files;
+import java.io.IOException;
+import com.google.common.collect.ImmutableMap;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Objects;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/** Samples mutants of the protocols' node classes uniformly, and writes them in two halves: one to work with, one held out. */
+@Command(name = "mutant-sample", mixinStandardHelpOptions = true, showDefaultValues = true)
+public final class MutantSample implements Callable<Integer> {
+
+    /** The protocol that runs the classes of a package. Subpackages hold checks, metrics and Byzantine behaviours. */
+    private static final ImmutableMap<String, String> PROTOCOLS = ImmutableMap.of(
+            "raft", "raft",
+            "statemachine", "raft",
+            "pbft", "pbft",
+            "gossip/swim", "swim",
+            "gossip/antientropy", "anti-entropy",
+            "gossip/rumor", "rumor",
+            "gossip/broadcast", "broadcast");
+
+    private static final Pattern NOT_NODE_NAME = Pattern.compile(
+            ".*(Options|Extensions|Protocol|Metrics|Measure|Narrator|Bound|Event|Tracker|Spreads|Actions?|package-info)");
+    private static final Pattern NOT_NODE_SOURCE = Pattern.compile("(implements|extends) [\\w, ]*(Invariant|Observer|Measure)");
+
+    @Parameters(description = "directory for working.json and held-out.json")
+    private Path directory = Path.of(".");
+
+    @Option(names = "--count", description = "number of mutants in both halves together")
+    private int count = 120;
+
+    @Option(names = "--seed", description = "seed of the sample")
+    private long seed = 1;
+
+    /** Runs the command. */
+    public static void main(String[] args) {
+        System.exit(new CommandLine(new MutantSample()).execute(args));
+    }
+
+    /** The protocol that runs a sampled mutant. */
+    static String protocol(Mutant mutant) {
+        String className = mutant.edits().get(0).in();
+        return Objects.requireNonNull(PROTOCOLS.get(className.substring(0, className.lastIndexOf('/'))));
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        List<Mutant> all = new ArrayList<>();
+        for (String className : nodeClasses()) {
+            all.addAll(MutationSites.of(className));
+        }
+        Collections.shuffle(all, new Random(seed));
+        List<Mutant> sample;
+        try (MutantCompiler compiler = new MutantCompiler()) {
+            sample = all.stream()
+                    .filter(mutant -> compiles(compiler, mutant))
+                    .limit(count)
+                    .sorted(Comparator.comparing(MutantSample::protocol))
+                    .toList();
+        }
+        Files.createDirectories(directory);
+        write("working.json", sample, 0);
+        write("held-out.json", sample, 1);
+        System.out.println(sample.size() + " of " + all.size() + " possible mutants written to " + directory);
+        return 0;
+    }
+
+    private void write(String file, List<Mutant> sample, int parity) throws IOException {
+        List<Mutant> half = IntStream.range(0, sample.size())
+                .filter(i -> i % 2 == parity)
+                .mapToObj(sample::get)
+                .toList();
+        new ObjectMapper().writerWithDefaultPrettyPrinter().writeValue(directory.resolve(file).toFile(), half);
+    }
+
+    private static boolean compiles(MutantCompiler compiler, Mutant mutant) {
+        try {
+            return !compiler.compile(mutant).isEmpty();
+        } catch (IllegalStateException doesNotCompile) {
+            return false;
+        }
+    }
+
+    private static List<String> nodeClasses() throws IOException {
+        List<String> classes = new ArrayList<>();
+        for (String pack : PROTOCOLS.keySet()) {
+            try (Stream<Path> files = Files.list(MutatedSource.root().resolve(pack))) {
+                files.map(file -> pack + "/" + file.getFileName())
+                        .filter(name -> name.endsWith(".java"))
+                        .map(name -> name.substring(0, name.length() - ".java".length()))
+                        .filter(name -> !NOT_NODE_NAME.matcher(name).matches())
+                        .filter(name -> !NOT_NODE_SOURCE.matcher(MutatedSource.read(name)).find())
+                        .sorted()
+                        .forEach(classes::add);
+            }
+        }
+        return classes;
+    }
+}
