@@ -1,17 +1,17 @@
 package dev.lockstep.zoo;
 
-import dev.lockstep.explore.Coverage;
-import dev.lockstep.explore.Pins;
-import dev.lockstep.explore.StartingPoint;
-import dev.lockstep.explore.StrategyName;
-import dev.lockstep.explore.Tried;
-import dev.lockstep.protocol.Cluster;
-import dev.lockstep.scenario.Run;
-import dev.lockstep.scenario.Runner;
-import dev.lockstep.scenario.Scenario;
+import dev.lockstep.explore.Finding;
+import dev.lockstep.explore.HuntListener;
+import dev.lockstep.explore.HuntPlan;
+import dev.lockstep.explore.Hunter;
 import java.util.List;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
+import dev.lockstep.explore.Pins;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.explore.StartingPoint;
+import dev.lockstep.scenario.StopWatch;
+import dev.lockstep.explore.StrategyName;
+import dev.lockstep.explore.Trail;
 
 /** What {@code lockstep explore} does with the name of a protocol. */
 record Exploring(StrategyName strategy) implements Strategy {
@@ -22,39 +22,54 @@ record Exploring(StrategyName strategy) implements Strategy {
     }
 
     @Override
-    public Search begin(List<Scenario> scenarios) {
-        Scenario base = StartingPoint.of(scenarios.get(0).protocol());
-        return new Learning(strategy.on(base, Pins.NONE));
+    public Search search(List<Scenario> scenarios, Hunt.Budget budget, boolean stopsAtFailure) {
+        HuntPlan plan = new HuntPlan(
+                StartingPoint.of(scenarios.get(0).protocol()),
+                Pins.NONE,
+                strategy,
+                dev.lockstep.sweep.Seeds.range(1, budget.seeds()),
+                null,
+                HuntPlan.USUAL_DEPTH,
+                0,
+                1,
+                strategy == StrategyName.GUIDED || strategy == StrategyName.MIXED ? List.of() : null);
+        return new Session(plan, budget, stopsAtFailure).run();
     }
 
-    /** Tells the strategy of each run before it asks for the next one. */
-    private static final class Learning implements Search {
+    /** Counts the CPU time of the runs and that of planning them. */
+    private static final class Session implements HuntListener {
 
-        private final dev.lockstep.explore.Strategy strategy;
-        private @Nullable Run last;
-        private Coverage coverage = new Coverage(new Cluster(1, 0));
+        private final Hunter hunter;
+        private final Hunt.Budget budget;
+        private final boolean stopsAtFailure;
+        private final StopWatch planning = StopWatch.start();
 
-        Learning(dev.lockstep.explore.Strategy strategy) {
-            this.strategy = strategy;
+        Session(HuntPlan plan, Hunt.Budget budget, boolean stopsAtFailure) {
+            this.hunter = Hunter.of(plan, Trail.NONE, this);
+            this.budget = budget;
+            this.stopsAtFailure = stopsAtFailure;
+        }
+
+        Search run() {
+            dev.lockstep.explore.Hunt result = hunter.run();
+            return new Search(
+                    (int) result.runs(),
+                    result.cpuSeconds() + planning.cpuSeconds(),
+                    result.findings().stream().map(Finding::capsule).toList());
         }
 
         @Override
-        public Run next(int number) {
-            if (last != null) {
-                strategy.learn(new Tried(
-                        last.scenario(),
-                        last.resolvedFaults(),
-                        last.administration(),
-                        last.seed(),
-                        0,
-                        0,
-                        coverage.states(),
-                        null));
+        public void ran(dev.lockstep.explore.Hunt soFar) {
+            if (soFar.cpuSeconds() + planning.cpuSeconds() >= budget.cpuSeconds()) {
+                hunter.stop();
             }
-            Scenario scenario = strategy.scenario(number);
-            coverage = new Coverage(scenario.cluster());
-            last = Runner.prepare(scenario, number, List.of(coverage));
-            return last;
+        }
+
+        @Override
+        public void found(Finding finding) {
+            if (stopsAtFailure) {
+                hunter.stop();
+            }
         }
     }
 }

@@ -68,47 +68,32 @@ final class Hunt {
 
     /** Runs the protocol as it is, and returns what checks say against it: false alarms, or bugs of ours. */
     List<String> alarms() {
-        Strategy.Search search = begin();
-        List<String> alarms = new ArrayList<>();
-        for (int number = 1; number <= budget.seeds; number++) {
-            Run run = search.next(number);
-            run.findViolation(ProgressListener.NONE)
-                    .ifPresent(violation ->
-                            alarms.add(run.scenario().name() + ", seed " + run.seed() + ": " + violation.text()));
-        }
-        return alarms;
+        Budget unlimited = new Budget(budget.seeds, Double.POSITIVE_INFINITY, 0);
+        return strategy.search(scenarios(), unlimited, false).failures().stream()
+                .map(capsule -> capsule.resolvedScenario().name() + ", seed " + capsule.seed() + ": "
+                        + capsule.violation().text())
+                .toList();
     }
 
-    private Strategy.Search begin() {
-        List<Scenario> scenarios =
-                habitats.stream().map(tree -> ScenarioTree.of(tree).bind()).toList();
-        return strategy.begin(scenarios);
+    private List<Scenario> scenarios() {
+        return habitats.stream().map(tree -> ScenarioTree.of(tree).bind()).toList();
     }
 
     private Outcome search() throws Exception {
-        Strategy.Search search = begin();
-        double cpuSeconds = 0;
-        int number = 0;
-        while (number < budget.seeds && cpuSeconds < budget.cpuSeconds) {
-            number++;
-            Run run = search.next(number);
-            StopWatch watch = StopWatch.start();
-            Optional<Violation> broken = run.findViolation(ProgressListener.NONE);
-            cpuSeconds += watch.cpuSeconds();
-            if (broken.isPresent()) {
-                return shrunk(number, cpuSeconds, run, broken.get());
-            }
-        }
-        return new Outcome(number, cpuSeconds, null, -1, null);
+        Strategy.Search search = strategy.search(scenarios(), budget, true);
+        return search.failures().isEmpty()
+                ? new Outcome(search.runs(), search.cpuSeconds(), null, -1, null)
+                : shrunk(search.runs(), search.cpuSeconds(), search.failures().get(0));
     }
 
-    private Outcome shrunk(int seeds, double cpuSeconds, Run run, Violation broken) throws Exception {
+    private Outcome shrunk(int seeds, double cpuSeconds, Capsule failure) throws Exception {
+        Violation broken = failure.violation();
         if (budget.shrinkingRuns == 0) {
             return new Outcome(seeds, cpuSeconds, broken, -1, null);
         }
-        Scenario resolved = Capsule.of(run, broken).resolvedScenario();
+        Scenario resolved = failure.resolvedScenario();
         Shrunk shrunk = new Shrinker(new ShrinkLimits(budget.shrinkingRuns, LONGEST_SHRINKING, 1))
-                .shrink(resolved, run.seed(), broken, ShrinkListener.NONE);
+                .shrink(resolved, failure.seed(), broken, ShrinkListener.NONE);
         return new Outcome(
                 seeds,
                 cpuSeconds,

@@ -1,5 +1,9 @@
 package dev.lockstep.zoo;
 
+import org.jspecify.annotations.Nullable;
+
+import java.io.ByteArrayInputStream;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -59,6 +63,13 @@ final class MutantLoader extends ClassLoader {
             Class<?> known = findLoadedClass(name);
             return known != null ? known : define(name);
         }
+    }
+
+    /** Branch coverage instruments the classes that it reads here. */
+    @Override
+    public @Nullable InputStream getResourceAsStream(String name) {
+        byte[] bytes = mutated.get(name.replaceFirst("\\.class$", "").replace('/', '.'));
+        return bytes != null ? new ByteArrayInputStream(bytes) : super.getResourceAsStream(name);
     }
 
     private Class<?> define(String name) throws ClassNotFoundException {

@@ -52,8 +52,12 @@ public final class MutantSample implements Callable<Integer> {
         System.exit(new CommandLine(new MutantSample()).execute(args));
     }
 
-    /** The protocol that runs a sampled mutant. */
-    static String protocol(Mutant mutant) {
+    /** The protocols that run a sampled mutant. */
+    static List<String> protocols(Mutant mutant) {
+        return mutant.name().startsWith("statemachine.") ? List.of("raft", "pbft") : List.of(protocol(mutant));
+    }
+
+    private static String protocol(Mutant mutant) {
         String className = mutant.edits().get(0).in();
         return Objects.requireNonNull(PROTOCOLS.get(className.substring(0, className.lastIndexOf('/'))));
     }

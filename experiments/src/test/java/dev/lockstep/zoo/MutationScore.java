@@ -63,7 +63,7 @@ public final class MutationScore implements Callable<Integer> {
         try (MutantCompiler compiler = new MutantCompiler()) {
             for (Mutant mutant : new ObjectMapper().readValue(file.toFile(), Mutant[].class)) {
                 if (only.matcher(mutant.name()).find()) {
-                    Result result = explore(MutantSample.protocol(mutant), compiler.compile(mutant));
+                    Result result = explore(MutantSample.protocols(mutant), compiler.compile(mutant));
                     counts.merge(result.verdict, 1, Integer::sum);
                     System.out.printf(
                             Locale.ROOT, "%-46s %-11s %5.1f s  %s%n", mutant.name(), result.verdict, result.cpuSeconds, result.detail);
@@ -75,6 +75,13 @@ public final class MutationScore implements Callable<Integer> {
     }
 
     private record Result(String verdict, double cpuSeconds, String detail) {}
+
+    private Result explore(List<String> protocols, Map<String, byte[]> classes) throws IOException, InterruptedException {
+        Result result = explore(protocols.get(0), classes);
+        return result.verdict.equals("survived") && protocols.size() > 1
+                ? explore(protocols.subList(1, protocols.size()), classes)
+                : result;
+    }
 
     private Result explore(String protocol, Map<String, byte[]> classes) throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory("mutant");

@@ -1,8 +1,13 @@
 package dev.lockstep.zoo;
 
+import java.util.ArrayList;
+import dev.lockstep.store.Capsule;
+import java.util.List;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
-import java.util.List;
+import dev.lockstep.scenario.StopWatch;
 
 /** One seed after the other, in each scenario in turn: what {@code --trials} does. */
 final class Seeds implements Strategy {
@@ -13,7 +18,14 @@ final class Seeds implements Strategy {
     }
 
     @Override
-    public Search begin(List<Scenario> scenarios) {
-        return number -> Runner.prepare(scenarios.get((number - 1) % scenarios.size()), number);
+    public Search search(List<Scenario> scenarios, Hunt.Budget budget, boolean stopsAtFailure) {
+        List<Capsule> failures = new ArrayList<>();
+        StopWatch watch = StopWatch.start();
+        int runs = 0;
+        while (runs < budget.seeds() && watch.cpuSeconds() < budget.cpuSeconds() && (failures.isEmpty() || !stopsAtFailure)) {
+            Run run = Runner.prepare(scenarios.get(runs % scenarios.size()), ++runs);
+            run.findViolation(ProgressListener.NONE).ifPresent(violation -> failures.add(Capsule.of(run, violation)));
+        }
+        return new Search(runs, watch.cpuSeconds(), failures);
     }
 }

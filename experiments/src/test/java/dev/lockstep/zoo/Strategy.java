@@ -1,22 +1,22 @@
 package dev.lockstep.zoo;
 
-import dev.lockstep.scenario.Run;
-import dev.lockstep.scenario.Scenario;
+import dev.lockstep.store.Capsule;
 import java.util.List;
+import dev.lockstep.scenario.Scenario;
 
 /** A way of searching for bugs. */
 interface Strategy {
 
-    /** Under which results name it. */
+    /** Its name in the results. */
     String name();
 
-    /** Begins a search in these scenarios, of a protocol about which it knows nothing. */
-    Search begin(List<Scenario> scenarios);
+    /**
+     * Searches in these scenarios until the budget is spent.
+     *
+     * @param stopsAtFailure whether the first failure ends the search
+     */
+    Search search(List<Scenario> scenarios, Hunt.Budget budget, boolean stopsAtFailure);
 
-    /** A search that goes on until something is found. */
-    interface Search {
-
-        /** The run that is to be tried next, the first being number 1. */
-        Run next(int number);
-    }
+    /** The cost of a search, and the failures that it found. */
+    record Search(int runs, double cpuSeconds, List<Capsule> failures) {}
 }

@@ -41,9 +41,9 @@ public enum FaultType {
     ISOLATE(new LinkHandlers.Isolate(), LINKS, UP, End.WINDOW, Wrapper.NONE, MUTATED),
     ONE_WAY(new LinkHandlers.OneWay(), LINKS, UP, End.WINDOW, Wrapper.NONE, MUTATED),
     DEGRADE(new LinkHandlers.Degrade(), LINKS, UP, End.WINDOW, Wrapper.NONE, MUTATED),
-    DROP_MESSAGES(new LinkHandlers.DropMessages(), LINKS, UP, End.WINDOW, Wrapper.NONE, NEVER),
-    DELAY_MESSAGES(new LinkHandlers.DelayMessages(), LINKS, UP, End.WINDOW, Wrapper.NONE, NEVER),
-    TRIGGER(new TriggerHandler(), PLAN, UP, End.WINDOW, Wrapper.NONE, NEVER),
+    DROP_MESSAGES(new LinkHandlers.DropMessages(), LINKS, UP, End.WINDOW, Wrapper.NONE, MUTATED),
+    DELAY_MESSAGES(new LinkHandlers.DelayMessages(), LINKS, UP, End.WINDOW, Wrapper.NONE, MUTATED),
+    TRIGGER(new TriggerHandler(), PLAN, UP, End.WINDOW, Wrapper.NONE, MUTATED),
     HEAL(new HealHandler(), PLAN, UP, End.INSTANT, Wrapper.NONE, GENERATED);
 
     /** What a fault acts on. */

@@ -1,5 +1,13 @@
 package dev.lockstep.scenario;
 
+import com.google.common.collect.Lists;
+
+import com.google.common.cache.CacheBuilder;
+
+import java.util.Objects;
+
+import java.util.Map;
+
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.gossip.antientropy.GossipProtocol;
@@ -14,6 +22,15 @@ import java.util.stream.Collectors;
 /** The protocols on the class path, found through {@link ServiceLoader}. */
 public final class Protocols {
 
+    /** Scanning the class path takes longer than building a scenario. The providers refer to their loader, hence soft values. */
+    @SuppressWarnings("rawtypes")
+    private static final Map<ClassLoader, List<ServiceLoader.Provider<Protocol>>> PROVIDERS = CacheBuilder.newBuilder()
+            .weakKeys()
+            .softValues()
+            .maximumSize(8)
+            .<ClassLoader, List<ServiceLoader.Provider<Protocol>>>build()
+            .asMap();
+
     private Protocols() {}
 
     /**
@@ -23,7 +40,14 @@ public final class Protocols {
      */
     public static List<Protocol<?>> all() {
         try {
-            return byName(ServiceLoader.load(Protocol.class));
+            ClassLoader loader = Objects.requireNonNullElse(
+                    Thread.currentThread().getContextClassLoader(), ClassLoader.getSystemClassLoader());
+            var providers = PROVIDERS.get(loader);
+            if (providers == null) {
+                providers = ServiceLoader.load(Protocol.class, loader).stream().toList();
+                PROVIDERS.put(loader, providers);
+            }
+            return byName(Lists.transform(providers, ServiceLoader.Provider::get));
         } catch (ServiceConfigurationError e) {
             throw new InvalidInputException(
                     "META-INF/services/" + Protocol.class.getName() + " must name public classes that implement it and"

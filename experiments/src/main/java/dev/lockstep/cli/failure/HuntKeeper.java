@@ -1,5 +1,7 @@
 package dev.lockstep.cli.failure;
 
+import dev.lockstep.explore.CorpusStore;
+
 import dev.lockstep.explore.CoverageFile;
 import dev.lockstep.explore.Finding;
 import dev.lockstep.explore.HuntFile;
@@ -58,6 +60,12 @@ final class HuntKeeper {
         return CoverageFile.addTo(kept.trail(folder), Objects.requireNonNull(file));
     }
 
+    /** The corpus in the output directory, if there is a directory and the strategy has a corpus. */
+    CorpusStore openCorpus() {
+        boolean hasCorpus = plan.strategy() == StrategyName.GUIDED || plan.strategy() == StrategyName.MIXED;
+        return file != null && hasCorpus ? CorpusStore.open(folder, plan) : CorpusStore.NONE;
+    }
+
     /** How far the hunt had come before. */
     Trail before() {
         return before;
@@ -70,8 +78,11 @@ final class HuntKeeper {
             capsule.writeTo(before);
             return before;
         }
-        // there are many orders of one seed
-        String which = plan.strategy() == StrategyName.EXHAUSTIVE ? "order-" + finding.runs() : "";
+        // several runs have the same seed if they are orders of one scenario or branches of one run
+        Path bySeed = Capsule.file(folder, plan.scenario().name(), "", capsule.seed());
+        String which = plan.strategy() == StrategyName.EXHAUSTIVE
+                ? "order-" + finding.runs()
+                : capsules.containsValue(bySeed) ? "run-" + finding.runs() : "";
         Path written = capsule.write(folder, which);
         capsules.put(finding.runs(), written);
         return written;

@@ -1,5 +1,7 @@
 package dev.lockstep.cli.failure;
 
+import dev.lockstep.explore.CorpusStore;
+
 import com.google.common.io.MoreFiles;
 import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.data.InvalidInputException;
@@ -48,6 +50,7 @@ final class HuntSession implements HuntListener {
     private final HuntKeeper keeper;
     private final PrintStream messages;
     private final ProgressDisplay progress;
+    private final CorpusStore corpus;
     private final Hunter explorer;
     private final Shrinker shrinker;
     private volatile boolean isStopped;
@@ -57,7 +60,8 @@ final class HuntSession implements HuntListener {
         this.keeper = keeper;
         this.messages = messages;
         this.progress = progress;
-        this.explorer = Hunter.of(plan, keeper.before(), this);
+        this.corpus = keeper.openCorpus();
+        this.explorer = Hunter.of(plan, keeper.before(), corpus, this);
         this.shrinker = new Shrinker(new ShrinkLimits(MOST_SHRINKING_RUNS, LONGEST_SHRINKING, plan.workers()));
     }
 
@@ -71,6 +75,7 @@ final class HuntSession implements HuntListener {
     HuntReport run() {
         tellWhatWasBefore(keeper.before().hunt());
         reportUnmatchedFaults();
+        reportCorpus();
         Hunt hunt = explorer.run();
         progress.close();
         Trail trail = explorer.trail();
@@ -111,6 +116,15 @@ final class HuntSession implements HuntListener {
                             : "resuming after %,d runs, %d found",
                     before.runs(),
                     before.findings().size()));
+            messages.flush();
+        }
+    }
+
+    private void reportCorpus() {
+        List<String> skipped = corpus.skipped();
+        if (!corpus.stored().isEmpty() || !skipped.isEmpty()) {
+            messages.println("corpus: " + corpus.stored().size() + " stored runs apply"
+                    + (skipped.isEmpty() ? "" : ", " + skipped.size() + " skipped, such as " + skipped.get(0)));
             messages.flush();
         }
     }

@@ -121,6 +121,10 @@ final class CoveredRunner {
         Run run =
                 Runner.prepare(protocol == null ? scenario : copy(scenario, protocol.loader()), seed, List.of(states));
         RunCoverage coverage = new RunCoverage(run);
+        StepRecorder steps = new StepRecorder(scenario);
+        if (steps.hasPhase()) {
+            run.listen(steps);
+        }
         StopWatch watch = StopWatch.start();
         int[] hits = new int[protocol == null ? 0 : protocol.counters()];
         if (protocol != null) {
@@ -134,12 +138,11 @@ final class CoveredRunner {
         features.addAll(states.states());
         Tried tried = new Tried(
                 scenario,
-                run.resolvedFaults(),
-                protocol == null ? run.administration() : Records.copy(run.administration(), ordinary),
                 seed,
                 run.simulation().events(),
                 watch.cpuSeconds(),
                 features,
+                steps.steps(),
                 checked.violation().map(violation -> Capsule.of(run, violation)).orElse(null));
         return new Finished(tried, states.states(), checked.checks(), coverage.summary(notes), run.fingerprint());
     }

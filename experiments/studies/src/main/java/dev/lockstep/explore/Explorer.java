@@ -6,8 +6,12 @@ import dev.lockstep.scenario.Scenario;
 /** Hunts with a strategy that gives a scenario for each seed. */
 final class Explorer implements Hunter {
 
-    /** So many seeds behind the last known run is the next one: enough to keep workers busy, whatever runs take. */
-    private static final int LAG = 64;
+    /** Runs in flight at first: few, as the strategy learns most from its first runs. */
+    private static final int MIN_WINDOW = 8;
+    /** Runs in flight later: enough to keep the workers busy while one run takes long. */
+    private static final int MAX_WINDOW = 64;
+
+    private static final int RUNS_PER_WINDOW_SLOT = 8;
 
     private final HuntPlan plan;
     private final Strategy strategy;
@@ -16,9 +20,9 @@ final class Explorer implements Hunter {
     private volatile boolean isStopped;
 
     /** A hunt that goes on from where it was. */
-    Explorer(HuntPlan plan, Trail before, HuntListener listener) {
+    Explorer(HuntPlan plan, Trail before, CorpusStore corpus, HuntListener listener) {
         this.plan = plan;
-        this.strategy = plan.strategy().on(plan.scenario(), plan.pins());
+        this.strategy = plan.strategy().on(plan.scenario(), plan.pins(), corpus);
         this.listener = listener;
         this.tally = new Tally(before, listener);
     }
@@ -34,10 +38,9 @@ final class Explorer implements Hunter {
         CoveredRunner runner = new CoveredRunner(plan, this::isOver);
         try (OrderedExecutor<CoveredRunner.Attempt> pool = new OrderedExecutor<>("explore-worker", plan.workers())) {
             while (!isOver() && (next < plan.seeds().count() || pool.pending() > 0)) {
-                if (next < plan.seeds().count() && pool.pending() < LAG) {
-                    long seed = plan.seeds().at(next++);
-                    Scenario scenario = strategy.scenario(seed);
-                    pool.submit(() -> runner.attempt(scenario, seed));
+                if (next < plan.seeds().count() && pool.pending() < window(next)) {
+                    PlannedRun run = strategy.plan(plan.seeds().at(next++));
+                    pool.submit(() -> runner.attempt(run.scenario(), run.seed()));
                 } else {
                     CoveredRunner.Finished finished = runner.confirm(pool.take());
                     if (!isOver()) {
@@ -49,6 +52,11 @@ final class Explorer implements Hunter {
             }
         }
         return soFar();
+    }
+
+    /** It must not depend on the number of workers, as it decides what the strategy knows when it plans a run. */
+    private static int window(int runs) {
+        return Math.min(MAX_WINDOW, MIN_WINDOW + runs / RUNS_PER_WINDOW_SLOT);
     }
 
     @Override

@@ -1,102 +1,108 @@
 package dev.lockstep.explore;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import dev.lockstep.data.DurationText;
-import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.fault.Fault;
-import dev.lockstep.fault.FaultPlan;
-import dev.lockstep.fault.FaultType;
-import dev.lockstep.protocol.KeyedDraw;
-import dev.lockstep.scenario.FaultModel;
-import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
+import java.util.Iterator;
+import dev.lockstep.protocol.KeyedDraw;
+import java.util.Optional;
+import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 
 /**
- * Goes on from runs that came into states of the protocol which none before had been in: runs them again with another seed
- * and a fault more, less or at another time. What is new comes from another strategy.
+ * Coverage-guided search. Runs that reach something new form a {@link Corpus}. Each further run is either generated from scratch,
+ * usually with triggers on the steps that the protocol has been seen to take, or is a mutant of a corpus run.
  */
 final class GuidedStrategy implements Strategy {
 
-    private static final double NEW = 0.4;
-    /** Older ones have been gone on from often enough. */
-    private static final int MOST_KEPT = 256;
+    private static final double FRESH = 0.5;
+    private static final double WITH_TRIGGERS = 0.7;
+    private static final double BRANCH = 0.6;
+    private static final double SPLICE = 0.3;
 
     private final Strategy source;
-    private final List<Scenario> kept = new ArrayList<>();
-    private final Set<Long> seen = new HashSet<>();
+    private final Pins pins;
+    private final Corpus corpus;
+    private final Iterator<PlannedRun> stored;
+    private long planned;
 
-    GuidedStrategy(Strategy source) {
+    /** The count of each type of step in the latest run that had it. */
+    private final SortedMap<StepType, Integer> stepCounts = new TreeMap<>(StepType.ORDER);
+
+    GuidedStrategy(Strategy source, Pins pins, CorpusStore store) {
         this.source = source;
+        this.pins = pins;
+        this.corpus = new Corpus(store);
+        this.stored = store.stored().iterator();
     }
 
     @Override
     public Scenario scenario(long seed) {
-        KeyedDraw draw = new KeyedDraw(seed, "explore", "guided", 0);
-        if (kept.isEmpty() || draw.happens("new", NEW)) {
-            return source.scenario(seed);
+        return plan(seed).scenario();
+    }
+
+    @Override
+    public PlannedRun plan(long seed) {
+        // stored runs alternate with new ones, so that a short exploration does not only repeat them
+        if ((planned++ % 2 == 0) && stored.hasNext()) {
+            return stored.next();
         }
-        Scenario parent = draw.oneOf("from", kept);
-        Scenario changed = new ChangedFault(draw).of(parent);
-        return new FaultModel(parent).admits(changed) ? changed : parent;
+        KeyedDraw draw = new KeyedDraw(seed, "explore", "guided", 0);
+        if (pins.has("faults") || pins.has("randomFaults")) {
+            return source.plan(seed);
+        }
+        return (corpus.isEmpty() || draw.happens("fresh", FRESH) ? Optional.<PlannedRun>empty() : mutant(draw, seed))
+                .orElseGet(() -> fresh(draw, seed));
+    }
+
+    private PlannedRun fresh(KeyedDraw draw, long seed) {
+        PlannedRun generated = new PlannedRun(listed(source.scenario(seed), seed), seed);
+        if (!draw.happens("triggers", WITH_TRIGGERS)) {
+            return generated;
+        }
+        return mutate(generated, seed, draw, plan -> plan.thin(Duration.ZERO).addTriggers(stepCounts, Duration.ZERO))
+                .orElse(generated);
+    }
+
+    private Optional<PlannedRun> mutant(KeyedDraw draw, long seed) {
+        Corpus.Entry entry = corpus.choose(draw, "parent");
+        PlannedRun parent = entry.run();
+        if (draw.happens("branch", BRANCH)) {
+            return corpus.chooseMoment(entry, draw)
+                    .flatMap(moment -> mutate(parent, parent.seed(), draw, plan -> plan.branch(moment, entry.stepCounts())));
+        }
+        if (draw.happens("splice", SPLICE)) {
+            Scenario donor = corpus.choose(draw, "donor").run().scenario();
+            return FaultPhase.of(donor).flatMap(phase -> mutate(parent, parent.seed(), draw, plan -> plan.splice(donor, phase)));
+        }
+        return mutate(parent, seed, draw, plan -> plan.thin(Duration.ZERO).addTriggers(entry.stepCounts(), Duration.ZERO));
+    }
+
+    /** A changed run; empty if the parent has no fault-injection phase, or the change demands more of the protocol. */
+    private Optional<PlannedRun> mutate(PlannedRun parent, long seed, KeyedDraw draw, UnaryOperator<PlanMutator> change) {
+        Scenario before = parent.scenario();
+        return FaultPhase.of(before)
+                .flatMap(phase -> change.apply(new PlanMutator(before, phase, draw)).build())
+                .filter(after -> pins.applyTo(after, before).equals(after))
+                .map(after -> new PlannedRun(after, seed));
+    }
+
+    /** The same run with its random faults and actions listed one by one. */
+    private static Scenario listed(Scenario scenario, long seed) {
+        Run run = Runner.prepare(scenario.toBuilder().pauses(null).build(), seed);
+        return scenario.toBuilder()
+                .faults(run.resolvedFaults())
+                .randomFaults(null)
+                .administration(run.administration())
+                .randomAdministration(null)
+                .build();
     }
 
     @Override
     public void learn(Tried tried) {
-        if (seen.addAll(tried.states())) {
-            if (kept.size() == MOST_KEPT) {
-                kept.remove(0);
-            }
-            kept.add(tried.resolved());
-        }
-    }
-
-    /** Changes one fault of a scenario; its seed is another one anyway. */
-    private static final class ChangedFault {
-
-        private final KeyedDraw draw;
-
-        ChangedFault(KeyedDraw draw) {
-            this.draw = draw;
-        }
-
-        /** The scenario, maybe with a fault that is left out, comes at another time, or comes once more. */
-        Scenario of(Scenario scenario) {
-            List<Fault> faults = new ArrayList<>(scenario.faults().faults());
-            List<Fault> free = faults.stream().filter(ChangedFault::isFree).toList();
-            Duration end = faults.stream()
-                    .filter(fault -> fault instanceof Fault.Heal)
-                    .map(Fault::at)
-                    .min(Duration::compareTo)
-                    .orElse(Duration.ZERO);
-            if (free.isEmpty() || end.toMillis() < 1) {
-                return scenario;
-            }
-            Fault fault = draw.oneOf("fault", free);
-            switch ((int) draw.below("change", 4)) {
-                case 0 -> faults.remove(fault);
-                case 1 -> faults.set(faults.indexOf(fault), moved(fault, end));
-                case 2 -> faults.add(0, moved(fault, end));
-                default -> {
-                    return scenario;
-                }
-            }
-            return scenario.toBuilder().faults(new FaultPlan(faults)).build();
-        }
-
-        private static boolean isFree(Fault fault) {
-            return FaultType.of(fault).exploration() == FaultType.Exploration.MUTATED;
-        }
-
-        private Fault moved(Fault fault, Duration end) {
-            JsonNode tree = LockstepMapper.json().toTree(fault);
-            Duration at = Duration.ofMillis(draw.below("at", end.toMillis()));
-            ((ObjectNode) tree.elements().next()).put("at", DurationText.format(at));
-            return LockstepMapper.json().bind(tree, Fault.class);
-        }
+        stepCounts.putAll(tried.steps().counts());
+        corpus.offer(tried);
     }
 }

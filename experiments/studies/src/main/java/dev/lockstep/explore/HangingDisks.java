@@ -1,5 +1,9 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.fault.FaultPlan;
+
+import dev.lockstep.fault.Fault;
+
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import java.time.Duration;
@@ -24,12 +28,25 @@ final class HangingDisks {
         this.syncNanos = Math.max(MIN_SYNC_NANOS, times.syncNanos());
     }
 
+    /** Stalls that overlap none of the slowdowns of a plan. */
+    HangingDisks(TroubleTimes times, FaultPlan plan) {
+        this(times);
+        for (Fault fault : plan.faults()) {
+            if (fault instanceof NodeFault.Slow slow) {
+                known.add(slow);
+            } else if (new FaultPlan(List.of(fault)).flattened()
+                    .anyMatch(part -> part instanceof NodeFault.Slow || part instanceof Fault.Overload)) {
+                known.add(new NodeFault.Slow(NodeTarget.role("any"), fault.at(), fault.window(), 1, 1));
+            }
+        }
+    }
+
     /**
      * The disk of a replica hangs, unless it does already.
      *
      * @param write how long a write takes then
      */
-    Optional<NodeFault> hang(NodeTarget node, Duration at, Duration lasts, Duration write) {
+    Optional<NodeFault.Slow> hang(NodeTarget node, Duration at, Duration lasts, Duration write) {
         Duration end = at.plus(lasts);
         boolean hangsAlready = known.stream()
                 // a role may be that of any node

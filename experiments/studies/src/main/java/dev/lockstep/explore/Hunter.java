@@ -10,9 +10,14 @@ public interface Hunter {
      * @param listener is told on the thread that calls {@link #run}
      */
     static Hunter of(HuntPlan plan, Trail before, HuntListener listener) {
+        return of(plan, before, CorpusStore.NONE, listener);
+    }
+
+    /** The same, with a place for the corpus. */
+    static Hunter of(HuntPlan plan, Trail before, CorpusStore corpus, HuntListener listener) {
         return plan.strategy() == StrategyName.EXHAUSTIVE
                 ? new OrderSearch(plan, listener)
-                : new Explorer(plan, before, listener);
+                : new Explorer(plan, before, corpus, listener);
     }
 
     /** Runs until nothing is left to run, or no time. */

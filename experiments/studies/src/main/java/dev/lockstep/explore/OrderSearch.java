@@ -182,12 +182,11 @@ final class OrderSearch implements Hunter {
         Run.Checked checked = run.check(run.stoppingWhen(this::isOver));
         Tried tried = new Tried(
                 scenario,
-                scenario.faults(),
-                scenario.administration(),
                 order.seed(),
                 run.simulation().events(),
                 watch.cpuSeconds(),
                 Set.of(),
+                Steps.NONE,
                 checked.violation().map(violation -> Capsule.of(run, violation)).orElse(null));
         return () -> {
             tally.add(tried, checked.checks());

@@ -11,7 +11,7 @@ public enum StrategyName {
     SWARM,
     /** The same cluster and load, with priorities of links in place of faults. */
     PRIORITIES,
-    /** Goes on from runs that came into new states. */
+    /** Swarm runs with triggers, and mutants of the runs that increased coverage. */
     GUIDED,
     /** The scenario as it is, with every order in which its first messages and timers can be handled. */
     EXHAUSTIVE,
@@ -20,15 +20,20 @@ public enum StrategyName {
 
     /** The strategy for a scenario of which some is said. */
     public Strategy on(Scenario base, Pins pins) {
+        return on(base, pins, CorpusStore.NONE);
+    }
+
+    /** The same, with a place for the corpus. */
+    Strategy on(Scenario base, Pins pins, CorpusStore store) {
         Strategy swarm = new SwarmStrategy(base, pins, false);
         return switch (this) {
             case RANDOM, EXHAUSTIVE -> seed -> base;
             case SWARM -> swarm;
             case PRIORITIES -> new SwarmStrategy(base, pins, true);
-            case GUIDED -> new GuidedStrategy(swarm);
+            case GUIDED -> new GuidedStrategy(swarm, pins, store);
             case MIXED ->
                 new MixedStrategy(
-                        List.of(swarm, new GuidedStrategy(swarm), swarm, new SwarmStrategy(base, pins, true)));
+                        List.of(swarm, new GuidedStrategy(swarm, pins, store), swarm, new SwarmStrategy(base, pins, true)));
         };
     }
 
@@ -37,9 +42,12 @@ public enum StrategyName {
 
         @Override
         public Scenario scenario(long seed) {
-            return strategies
-                    .get((int) Math.floorMod(seed, (long) strategies.size()))
-                    .scenario(seed);
+            return plan(seed).scenario();
+        }
+
+        @Override
+        public PlannedRun plan(long seed) {
+            return strategies.get(Math.floorMod(seed, strategies.size())).plan(seed);
         }
 
         @Override

@@ -94,9 +94,7 @@ final class SwarmStrategy implements Strategy {
                 : checks.ending(draw, cluster, environment.synchronousHop().isPresent());
         // liveness bounds grow with the fault-injection phase, and load until they expire is expensive
         Duration healAt = from.plus(scale.draw(draw, "trouble", 20, ending == Ending.QUIET ? 80 : 20));
-        TimeoutScale delay = new TimeoutScale(environment.delay(), environment.delay());
-        TroubleTimes times =
-                new TroubleTimes(scale, delay, healAt, environment.syncNanos(), environment.messageNanos());
+        TroubleTimes times = TroubleTimes.of(cluster, environment, healAt);
 
         Scenario faulty = trouble(seed, draw, cluster, from, times)
                 .addTo(cluster.toBuilder())

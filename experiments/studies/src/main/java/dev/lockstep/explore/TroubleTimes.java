@@ -1,5 +1,9 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.scenario.Environment;
+
+import dev.lockstep.scenario.Scenario;
+
 import dev.lockstep.protocol.KeyedDraw;
 import java.time.Duration;
 
@@ -15,6 +19,16 @@ import java.time.Duration;
 record TroubleTimes(TimeoutScale scale, TimeoutScale way, Duration healAt, double syncNanos, double messageNanos) {
 
     private static final double HALF = 0.5;
+
+    /** The times of a cluster whose faults heal at the given time. */
+    static TroubleTimes of(Scenario cluster, Environment environment, Duration healAt) {
+        return new TroubleTimes(
+                TimeoutScale.of(cluster.deployment()),
+                new TimeoutScale(environment.delay(), environment.delay()),
+                healAt,
+                environment.syncNanos(),
+                environment.messageNanos());
+    }
 
     /** As long as some messages take, or a part of a timeout. */
     Duration moment(KeyedDraw draw, String purpose) {

@@ -1,0 +1,10 @@
+package dev.lockstep.explore;
+
+import dev.lockstep.scenario.Scenario;
+
+/**
+ * A run that a strategy has chosen.
+ *
+ * @param seed the seed of the run. A branch has its parent's, so that both are the same up to the first fault that differs
+ */
+public record PlannedRun(Scenario scenario, long seed) {}
