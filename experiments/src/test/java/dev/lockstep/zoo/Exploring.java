@@ -4,14 +4,14 @@ import dev.lockstep.explore.Finding;
 import dev.lockstep.explore.HuntListener;
 import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.Hunter;
-import java.util.List;
-import java.util.Locale;
 import dev.lockstep.explore.Pins;
-import dev.lockstep.scenario.Scenario;
 import dev.lockstep.explore.StartingPoint;
-import dev.lockstep.scenario.StopWatch;
 import dev.lockstep.explore.StrategyName;
 import dev.lockstep.explore.Trail;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.StopWatch;
+import java.util.List;
+import java.util.Locale;
 
 /** What {@code lockstep explore} does with the name of a protocol. */
 record Exploring(StrategyName strategy) implements Strategy {

@@ -1,15 +1,13 @@
 package dev.lockstep.zoo;
 
-import org.jspecify.annotations.Nullable;
-
 import java.io.ByteArrayInputStream;
-
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Has the classes of all protocols anew, a mutant's among them, so that they see each other as in one package; everything

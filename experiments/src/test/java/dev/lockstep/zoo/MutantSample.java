@@ -1,24 +1,24 @@
 package dev.lockstep.zoo;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.collect.ImmutableMap;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.concurrent.Callable;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import java.util.regex.Pattern;
-import java.util.Random;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.ArrayList;
-import java.util.concurrent.Callable;
-import java.util.Collections;
-import java.util.Comparator;
-import java.nio.file.Files;
-import java.io.IOException;
-import com.google.common.collect.ImmutableMap;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Objects;
-import java.nio.file.Path;
-import java.util.stream.Stream;
 
 /** Samples mutants of the protocols' node classes uniformly, and writes them in two halves: one to work with, one held out. */
 @Command(name = "mutant-sample", mixinStandardHelpOptions = true, showDefaultValues = true)
@@ -36,7 +36,8 @@ public final class MutantSample implements Callable<Integer> {
 
     private static final Pattern NOT_NODE_NAME = Pattern.compile(
             ".*(Options|Extensions|Protocol|Metrics|Measure|Narrator|Bound|Event|Tracker|Spreads|Actions?|package-info)");
-    private static final Pattern NOT_NODE_SOURCE = Pattern.compile("(implements|extends) [\\w, ]*(Invariant|Observer|Measure)");
+    private static final Pattern NOT_NODE_SOURCE =
+            Pattern.compile("(implements|extends) [\\w, ]*(Invariant|Observer|Measure)");
 
     @Parameters(description = "directory for working.json and held-out.json")
     private Path directory = Path.of(".");
@@ -89,7 +90,9 @@ public final class MutantSample implements Callable<Integer> {
                 .filter(i -> i % 2 == parity)
                 .mapToObj(sample::get)
                 .toList();
-        new ObjectMapper().writerWithDefaultPrettyPrinter().writeValue(directory.resolve(file).toFile(), half);
+        new ObjectMapper()
+                .writerWithDefaultPrettyPrinter()
+                .writeValue(directory.resolve(file).toFile(), half);
     }
 
     private static boolean compiles(MutantCompiler compiler, Mutant mutant) {
@@ -108,7 +111,9 @@ public final class MutantSample implements Callable<Integer> {
                         .filter(name -> name.endsWith(".java"))
                         .map(name -> name.substring(0, name.length() - ".java".length()))
                         .filter(name -> !NOT_NODE_NAME.matcher(name).matches())
-                        .filter(name -> !NOT_NODE_SOURCE.matcher(MutatedSource.read(name)).find())
+                        .filter(name -> !NOT_NODE_SOURCE
+                                .matcher(MutatedSource.read(name))
+                                .find())
                         .sorted()
                         .forEach(classes::add);
             }

@@ -1,31 +1,31 @@
 package dev.lockstep.zoo;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.common.io.MoreFiles;
+import com.google.common.io.RecursiveDeleteOption;
+import dev.lockstep.cli.Lockstep;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.store.Capsule;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import java.util.regex.Pattern;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import java.util.concurrent.TimeUnit;
-import java.io.File;
-import com.google.common.io.MoreFiles;
-import com.google.common.io.RecursiveDeleteOption;
-import java.util.ArrayList;
-import java.util.concurrent.Callable;
-import dev.lockstep.store.Capsule;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.util.Locale;
-import dev.lockstep.cli.Lockstep;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.nio.file.Path;
-import dev.lockstep.scenario.ProgressListener;
-import dev.lockstep.scenario.Runner;
-import java.util.stream.Stream;
-import java.util.TreeMap;
 
 /**
  * Runs {@code lockstep explore PROTOCOL --jobs 1} on each sampled mutant, in a new JVM and with a limit on the CPU time of the whole
@@ -35,9 +35,18 @@ import java.util.TreeMap;
 public final class MutationScore implements Callable<Integer> {
 
     private static final List<String> JVM_OPTIONS = List.of(
-            "-XX:+UseSerialGC", "-Xms512m", "-Xmx2g", "-XX:Tier4InvocationThreshold=20000", "-XX:Tier4CompileThreshold=60000",
-            "-XX:Tier4MinInvocationThreshold=2400", "-XX:Tier4BackEdgeThreshold=160000", "-XX:FreqInlineSize=100",
-            "-XX:MaxInlineLevel=6", "-XX:InlineSmallCode=1200", "-XX:LoopUnrollLimit=0", "-XX:LoopOptsCount=5");
+            "-XX:+UseSerialGC",
+            "-Xms512m",
+            "-Xmx2g",
+            "-XX:Tier4InvocationThreshold=20000",
+            "-XX:Tier4CompileThreshold=60000",
+            "-XX:Tier4MinInvocationThreshold=2400",
+            "-XX:Tier4BackEdgeThreshold=160000",
+            "-XX:FreqInlineSize=100",
+            "-XX:MaxInlineLevel=6",
+            "-XX:InlineSmallCode=1200",
+            "-XX:LoopUnrollLimit=0",
+            "-XX:LoopOptsCount=5");
     private static final long POLL_MILLIS = 100;
 
     @Parameters(description = "a file that MutantSample wrote")
@@ -66,7 +75,12 @@ public final class MutationScore implements Callable<Integer> {
                     Result result = explore(MutantSample.protocols(mutant), compiler.compile(mutant));
                     counts.merge(result.verdict, 1, Integer::sum);
                     System.out.printf(
-                            Locale.ROOT, "%-46s %-11s %5.1f s  %s%n", mutant.name(), result.verdict, result.cpuSeconds, result.detail);
+                            Locale.ROOT,
+                            "%-46s %-11s %5.1f s  %s%n",
+                            mutant.name(),
+                            result.verdict,
+                            result.cpuSeconds,
+                            result.detail);
                 }
             }
         }
@@ -76,7 +90,8 @@ public final class MutationScore implements Callable<Integer> {
 
     private record Result(String verdict, double cpuSeconds, String detail) {}
 
-    private Result explore(List<String> protocols, Map<String, byte[]> classes) throws IOException, InterruptedException {
+    private Result explore(List<String> protocols, Map<String, byte[]> classes)
+            throws IOException, InterruptedException {
         Result result = explore(protocols.get(0), classes);
         return result.verdict.equals("survived") && protocols.size() > 1
                 ? explore(protocols.subList(1, protocols.size()), classes)
@@ -90,7 +105,10 @@ public final class MutationScore implements Callable<Integer> {
             double cpuSeconds = 0;
             while (cpuSeconds < budget) {
                 boolean hasEnded = process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
-                cpuSeconds = process.info().totalCpuDuration().map(cpu -> cpu.toMillis() / 1e3).orElse(cpuSeconds);
+                cpuSeconds = process.info()
+                        .totalCpuDuration()
+                        .map(cpu -> cpu.toMillis() / 1e3)
+                        .orElse(cpuSeconds);
                 Optional<Path> capsule = capsule(directory);
                 if (capsule.isPresent()) {
                     process.destroyForcibly().waitFor();
@@ -114,7 +132,8 @@ public final class MutationScore implements Callable<Integer> {
             MoreFiles.createParentDirectories(classFile);
             Files.write(classFile, mutated.getValue());
         }
-        List<String> command = new ArrayList<>(List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
+        List<String> command = new ArrayList<>(
+                List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         command.addAll(JVM_OPTIONS);
         command.addAll(List.of("-cp", classPath + File.pathSeparator + System.getProperty("java.class.path")));
         command.addAll(List.of(Lockstep.class.getName(), "explore", protocol, "--jobs", "1", "--budget", "1h"));
@@ -130,7 +149,8 @@ public final class MutationScore implements Callable<Integer> {
 
     private static Optional<Path> capsule(Path directory) throws IOException {
         try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(path -> path.getFileName().toString().matches("capsule-.*\\.json")).findFirst();
+            return files.filter(path -> path.getFileName().toString().matches("capsule-.*\\.json"))
+                    .findFirst();
         }
     }
 
@@ -138,6 +158,7 @@ public final class MutationScore implements Callable<Integer> {
         return Runner.prepare(capsule.resolvedScenario(), capsule.seed())
                 .findViolation(ProgressListener.NONE)
                 .map(alarm -> new Result("false-alarm", cpuSeconds, alarm.text()))
-                .orElseGet(() -> new Result("killed", cpuSeconds, capsule.violation().invariant()));
+                .orElseGet(() ->
+                        new Result("killed", cpuSeconds, capsule.violation().invariant()));
     }
 }

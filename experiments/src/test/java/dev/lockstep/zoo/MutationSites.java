@@ -1,26 +1,26 @@
 package dev.lockstep.zoo;
 
-import com.sun.source.tree.Tree;
-import com.sun.source.tree.CompilationUnitTree;
-import com.sun.source.tree.MethodTree;
 import com.sun.source.tree.AssertTree;
-import com.sun.source.tree.ExpressionStatementTree;
-import com.sun.source.tree.MethodInvocationTree;
-import com.sun.source.tree.IfTree;
-import com.sun.source.tree.BlockTree;
-import com.sun.source.tree.ThrowTree;
 import com.sun.source.tree.BinaryTree;
-import com.sun.source.util.TreeScanner;
-import com.sun.source.util.SourcePositions;
+import com.sun.source.tree.BlockTree;
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.ExpressionStatementTree;
+import com.sun.source.tree.IfTree;
+import com.sun.source.tree.MethodInvocationTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.ThrowTree;
+import com.sun.source.tree.Tree;
 import com.sun.source.util.JavacTask;
+import com.sun.source.util.SourcePositions;
+import com.sun.source.util.TreeScanner;
 import com.sun.source.util.Trees;
-import javax.tools.ToolProvider;
-import java.util.regex.Pattern;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.EnumMap;
-import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.regex.Pattern;
+import javax.tools.ToolProvider;
 
 /** Lists every mutation that the usual operators of mutation testing can make in one source file. */
 final class MutationSites extends TreeScanner<Void, Void> {
@@ -29,7 +29,8 @@ final class MutationSites extends TreeScanner<Void, Void> {
     private static final Pattern DESCRIPTIVE =
             Pattern.compile("toString|describe.*|text|hashCode|contentHash|.*[sS]izeBytes|sizeInBytes|bytes");
     /** Calls that report to observers or assert. */
-    private static final Pattern REPORTING = Pattern.compile("(.*\\.)?(emit|sometimes|check(State|Argument)|require.*)");
+    private static final Pattern REPORTING =
+            Pattern.compile("(.*\\.)?(emit|sometimes|check(State|Argument)|require.*)");
 
     private static final Map<Tree.Kind, String> OPERATORS = new EnumMap<>(Map.of(
             Tree.Kind.LESS_THAN, "<=",
@@ -116,7 +117,8 @@ final class MutationSites extends TreeScanner<Void, Void> {
     }
 
     private String text(Tree tree) {
-        return source.substring((int) positions.getStartPosition(unit, tree), (int) positions.getEndPosition(unit, tree));
+        return source.substring(
+                (int) positions.getStartPosition(unit, tree), (int) positions.getEndPosition(unit, tree));
     }
 
     /** Adds an edit with as much preceding text as makes it unique. */
@@ -127,8 +129,8 @@ final class MutationSites extends TreeScanner<Void, Void> {
         while (MutatedSource.occurrences(source.substring(from, end), source) > 1) {
             from = Math.max(0, from - 4);
         }
-        Mutant.Edit edit =
-                new Mutant.Edit(className, source.substring(from, end).strip(), (source.substring(from, start) + replacement).strip());
+        Mutant.Edit edit = new Mutant.Edit(
+                className, source.substring(from, end).strip(), (source.substring(from, start) + replacement).strip());
         String name = className.replace('/', '.') + "-" + unit.getLineMap().getLineNumber(start) + "-" + mutants.size();
         mutants.add(new Mutant(name, operator, "generated", null, List.of(edit)));
     }

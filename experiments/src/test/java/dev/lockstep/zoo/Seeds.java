@@ -1,13 +1,13 @@
 package dev.lockstep.zoo;
 
-import java.util.ArrayList;
-import dev.lockstep.store.Capsule;
-import java.util.List;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.StopWatch;
+import dev.lockstep.store.Capsule;
+import java.util.ArrayList;
+import java.util.List;
 
 /** One seed after the other, in each scenario in turn: what {@code --trials} does. */
 final class Seeds implements Strategy {
@@ -22,7 +22,9 @@ final class Seeds implements Strategy {
         List<Capsule> failures = new ArrayList<>();
         StopWatch watch = StopWatch.start();
         int runs = 0;
-        while (runs < budget.seeds() && watch.cpuSeconds() < budget.cpuSeconds() && (failures.isEmpty() || !stopsAtFailure)) {
+        while (runs < budget.seeds()
+                && watch.cpuSeconds() < budget.cpuSeconds()
+                && (failures.isEmpty() || !stopsAtFailure)) {
             Run run = Runner.prepare(scenarios.get(runs % scenarios.size()), ++runs);
             run.findViolation(ProgressListener.NONE).ifPresent(violation -> failures.add(Capsule.of(run, violation)));
         }

@@ -1,8 +1,8 @@
 package dev.lockstep.zoo;
 
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.Capsule;
 import java.util.List;
-import dev.lockstep.scenario.Scenario;
 
 /** A way of searching for bugs. */
 interface Strategy {

@@ -1,18 +1,14 @@
 package dev.lockstep.scenario;
 
-import com.google.common.collect.Lists;
-
 import com.google.common.cache.CacheBuilder;
-
-import java.util.Objects;
-
-import java.util.Map;
-
+import com.google.common.collect.Lists;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.gossip.antientropy.GossipProtocol;
 import dev.lockstep.protocol.Protocol;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.SortedMap;

@@ -11,6 +11,7 @@ import dev.lockstep.cli.Terminal;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
+import dev.lockstep.explore.HuntFile;
 import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.StartingPoint;
@@ -74,8 +75,9 @@ public final class ExploreCommand extends Subcommand {
     @Option(
             names = "--strategy",
             paramLabel = "NAME",
-            description = "Search strategy: ${COMPLETION-CANDIDATES}. Default: ${DEFAULT-VALUE}.")
-    private StrategyName strategy = StrategyName.MIXED;
+            description =
+                    "Search strategy: ${COMPLETION-CANDIDATES}. Default: guided, or that of the exploration in --out.")
+    private @Nullable StrategyName strategy;
 
     @Option(
             names = "--depth",
@@ -128,7 +130,7 @@ public final class ExploreCommand extends Subcommand {
         HuntKeeper keeper = new HuntKeeper(plan, out);
         PrintStream messages = session.messages();
         messages.println("explore   scenario " + plan.scenario().name() + "   strategy "
-                + strategy.name().toLowerCase(Locale.ROOT));
+                + plan.strategy().name().toLowerCase(Locale.ROOT));
         session.notes(List.of(plan.scenario()));
         try (ProgressDisplay progress =
                 plan.budget() == null ? ProgressDisplay.ofSweep(session) : ProgressDisplay.ofRealRun(session)) {
@@ -149,7 +151,7 @@ public final class ExploreCommand extends Subcommand {
     }
 
     private HuntPlan plan() {
-        Source source = Source.find(scenario, assignments, strategy);
+        Source source = Source.find(scenario, assignments, strategy == StrategyName.EXHAUSTIVE);
         Duration time = budget == null ? null : OptionValues.duration("--budget", budget);
         if (jobs < 1 || jobs > MOST_JOBS) {
             throw new InvalidInputException("--jobs " + jobs + " must be between 1 and " + MOST_JOBS);
@@ -170,7 +172,9 @@ public final class ExploreCommand extends Subcommand {
         return new HuntPlan(
                 source.scenario(),
                 source.pins(),
-                strategy,
+                strategy != null
+                        ? strategy
+                        : HuntFile.storedStrategy(out, source.scenario().name()).orElse(StrategyName.GUIDED),
                 seeds == null ? Seeds.range(1, isExhaustive ? 1 : MOST_SEEDS) : Seeds.parse(seeds),
                 time == null && (seeds == null || isExhaustive) ? USUAL_BUDGET : time,
                 depth == null ? HuntPlan.USUAL_DEPTH : depth,
@@ -183,14 +187,13 @@ public final class ExploreCommand extends Subcommand {
     private record Source(Scenario scenario, Pins pins) {
 
         /** The scenario of a protocol's name, of an experiment or in a file, with some fields changed. */
-        static Source find(String name, List<String> assignments, StrategyName strategy) {
+        static Source find(String name, List<String> assignments, boolean isExhaustive) {
             Optional<Protocol<?>> protocol = Protocols.all().stream()
                     .filter(known -> Suggestions.isSameName(known.name(), name))
                     .findFirst();
             if (protocol.isPresent() && Catalog.named(name).isEmpty()) {
                 String known = protocol.get().name();
-                Scenario usual =
-                        strategy == StrategyName.EXHAUSTIVE ? StartingPoint.small(known) : StartingPoint.of(known);
+                Scenario usual = isExhaustive ? StartingPoint.small(known) : StartingPoint.of(known);
                 return new Source(ScenarioTree.of(usual).with(assignments).bind(), new Pins(assignments));
             }
             if (Catalog.named(name).isEmpty() && !name.contains(".") && !Files.exists(Path.of(name))) {

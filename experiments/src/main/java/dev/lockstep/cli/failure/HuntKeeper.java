@@ -1,7 +1,6 @@
 package dev.lockstep.cli.failure;
 
 import dev.lockstep.explore.CorpusStore;
-
 import dev.lockstep.explore.CoverageFile;
 import dev.lockstep.explore.Finding;
 import dev.lockstep.explore.HuntFile;

@@ -1,10 +1,9 @@
 package dev.lockstep.cli.failure;
 
-import dev.lockstep.explore.CorpusStore;
-
 import com.google.common.io.MoreFiles;
 import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.explore.CorpusStore;
 import dev.lockstep.explore.Finding;
 import dev.lockstep.explore.Hunt;
 import dev.lockstep.explore.HuntListener;

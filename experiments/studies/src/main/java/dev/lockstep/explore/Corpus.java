@@ -1,18 +1,18 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.protocol.KeyedDraw;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
-import dev.lockstep.protocol.KeyedDraw;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.stream.Stream;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /**
  * The runs that reached something first: a branch, an assertion, a pair of steps or of events. A run is chosen for mutation in

@@ -1,29 +1,32 @@
 package dev.lockstep.explore;
 
+import static com.google.common.base.Preconditions.checkArgument;
+
+import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Sets;
 import com.google.common.hash.Hashing;
-import static com.google.common.base.Preconditions.checkArgument;
-import java.util.ArrayList;
-import dev.lockstep.store.AtomicFiles;
-import java.util.Collections;
-import dev.lockstep.scenario.FaultModel;
-import dev.lockstep.store.FileFormat;
-import dev.lockstep.store.FileNames;
-import java.nio.file.Files;
-import java.util.HashSet;
-import java.io.IOException;
 import dev.lockstep.data.InvalidInputException;
-import java.util.LinkedHashMap;
-import java.util.List;
 import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.store.LockstepVersion;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
+import dev.lockstep.scenario.FaultModel;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.store.AtomicFiles;
+import dev.lockstep.store.FileFormat;
+import dev.lockstep.store.FileNames;
+import dev.lockstep.store.LockstepVersion;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The files of a corpus: one for each run, named after its content, so that directories merge by copying. */
 public final class CorpusStore {
@@ -36,7 +39,9 @@ public final class CorpusStore {
 
     /** Correct code may fail a run that violates one of these. The others only decide which checks apply. */
     private static final Set<FaultModel.Assumption> SAFETY_ASSUMPTIONS = Sets.immutableEnumSet(
-            FaultModel.Assumption.CLOCK_DRIFT, FaultModel.Assumption.BYZANTINE_REPLICAS, FaultModel.Assumption.DURABLE_DISKS);
+            FaultModel.Assumption.CLOCK_DRIFT,
+            FaultModel.Assumption.BYZANTINE_REPLICAS,
+            FaultModel.Assumption.DURABLE_DISKS);
 
     private final @Nullable Path directory;
     private final Map<PlannedRun, Path> files = new LinkedHashMap<>();
@@ -44,7 +49,7 @@ public final class CorpusStore {
     private final List<String> skipped = new ArrayList<>();
 
     /** The content of one file. */
-    public record RunFile(String format, int formatVersion, String lockstepVersion, long seed, Scenario scenario) {}
+    public record RunFile(String format, int formatVersion, String lockstepVersion, long seed, JsonNode scenario) {}
 
     private CorpusStore(@Nullable Path directory) {
         this.directory = directory;
@@ -62,10 +67,12 @@ public final class CorpusStore {
         for (Path file : list(directory)) {
             try {
                 RunFile stored = FORMAT.read(file, RunFile.class);
-                requireApplies(stored, plan);
-                store.files.put(new PlannedRun(stored.scenario, stored.seed), file);
+                PlannedRun run = new PlannedRun(ScenarioTree.of(stored.scenario).bind(), stored.seed);
+                requireApplies(run, plan);
+                store.files.put(run, file);
             } catch (IllegalArgumentException e) {
-                store.skipped.add(file.getFileName() + ": " + e.getMessage());
+                String reason = String.valueOf(e.getMessage());
+                store.skipped.add(reason.contains(file.toString()) ? reason : file + ": " + reason);
             }
         }
         return store;
@@ -77,20 +84,24 @@ public final class CorpusStore {
             return List.of();
         }
         try (Stream<Path> files = Files.list(directory)) {
-            return files.filter(file -> file.toString().endsWith(SUFFIX)).sorted().toList();
+            return files.filter(file -> file.toString().endsWith(SUFFIX))
+                    .sorted()
+                    .toList();
         } catch (IOException e) {
             throw new InvalidInputException("cannot read the corpus " + directory + ": " + e.getMessage(), e);
         }
     }
 
-    private static void requireApplies(RunFile stored, HuntPlan plan) {
-        Scenario scenario = stored.scenario;
+    private static void requireApplies(PlannedRun run, HuntPlan plan) {
+        Scenario scenario = run.scenario();
         Scenario base = plan.scenario();
         checkArgument(scenario.protocol().equals(base.protocol()), "it is a run of %s", scenario.protocol());
         checkArgument(plan.pins().applyTo(scenario, base).equals(scenario), "it differs in a pinned field");
-        Set<FaultModel.Assumption> violated = Sets.difference(new FaultModel(scenario).violated(), new FaultModel(base).violated());
-        checkArgument(Collections.disjoint(violated, SAFETY_ASSUMPTIONS), "its faults exceed the protocol's fault model");
-        Runner.prepare(scenario, stored.seed);
+        Set<FaultModel.Assumption> violated =
+                Sets.difference(new FaultModel(scenario).violated(), new FaultModel(base).violated());
+        checkArgument(
+                Collections.disjoint(violated, SAFETY_ASSUMPTIONS), "its faults exceed the protocol's fault model");
+        Runner.prepare(scenario, run.seed());
     }
 
     /** The runs that have a file. */
@@ -107,7 +118,12 @@ public final class CorpusStore {
     void add(PlannedRun run) {
         if (directory != null && active.add(run) && !files.containsKey(run)) {
             String text = LockstepMapper.json()
-                    .write(new RunFile(FORMAT.name(), FORMAT.version(), LockstepVersion.current(), run.seed(), run.scenario()));
+                    .write(new RunFile(
+                            FORMAT.name(),
+                            FORMAT.version(),
+                            LockstepVersion.current(),
+                            run.seed(),
+                            ScenarioTree.of(run.scenario()).toJson()));
             Path file = directory.resolve(Hashing.farmHashFingerprint64().hashUnencodedChars(text) + SUFFIX);
             AtomicFiles.write(file, text + "\n");
             files.put(run, file);

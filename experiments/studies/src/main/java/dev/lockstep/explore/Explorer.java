@@ -1,7 +1,6 @@
 package dev.lockstep.explore;
 
 import dev.lockstep.execution.OrderedExecutor;
-import dev.lockstep.scenario.Scenario;
 
 /** Hunts with a strategy that gives a scenario for each seed. */
 final class Explorer implements Hunter {

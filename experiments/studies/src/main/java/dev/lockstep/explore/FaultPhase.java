@@ -1,19 +1,19 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.protocol.Cluster;
-import java.util.Comparator;
-import java.time.Duration;
-import dev.lockstep.scenario.Environment;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
-import dev.lockstep.protocol.KeyedDraw;
-import dev.lockstep.network.LinkOrdering;
-import java.util.List;
 import dev.lockstep.fault.NodeTarget;
-import java.util.Optional;
-import dev.lockstep.scenario.Scenario;
 import dev.lockstep.fault.Succession;
+import dev.lockstep.network.LinkOrdering;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.scenario.Environment;
+import dev.lockstep.scenario.Scenario;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 
 /**
  * The part of a generated scenario in which faults may be added, moved and removed: all before its first heal.
@@ -25,11 +25,12 @@ record FaultPhase(Cluster cluster, List<String> roles, TroubleTimes times, boole
 
     /** The phase of a scenario whose faults are listed; empty if it has none. */
     static Optional<FaultPhase> of(Scenario scenario) {
-        return end(scenario.faults()).map(end -> new FaultPhase(
-                scenario.cluster(),
-                scenario.deployment().roles().names(),
-                TroubleTimes.of(scenario, new Environment(scenario), end),
-                scenario.network().ordering() == LinkOrdering.DATAGRAM));
+        return end(scenario.faults())
+                .map(end -> new FaultPhase(
+                        scenario.cluster(),
+                        scenario.deployment().roles().names(),
+                        TroubleTimes.of(scenario, new Environment(scenario), end),
+                        scenario.network().ordering() == LinkOrdering.DATAGRAM));
     }
 
     /** The time of the first heal. */

@@ -1,12 +1,12 @@
 package dev.lockstep.explore;
 
-import java.time.Duration;
-import java.util.Iterator;
 import dev.lockstep.protocol.KeyedDraw;
-import java.util.Optional;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -71,20 +71,25 @@ final class GuidedStrategy implements Strategy {
         PlannedRun parent = entry.run();
         if (draw.happens("branch", BRANCH)) {
             return corpus.chooseMoment(entry, draw)
-                    .flatMap(moment -> mutate(parent, parent.seed(), draw, plan -> plan.branch(moment, entry.stepCounts())));
+                    .flatMap(moment ->
+                            mutate(parent, parent.seed(), draw, plan -> plan.branch(moment, entry.stepCounts())));
         }
         if (draw.happens("splice", SPLICE)) {
             Scenario donor = corpus.choose(draw, "donor").run().scenario();
-            return FaultPhase.of(donor).flatMap(phase -> mutate(parent, parent.seed(), draw, plan -> plan.splice(donor, phase)));
+            return FaultPhase.of(donor)
+                    .flatMap(phase -> mutate(parent, parent.seed(), draw, plan -> plan.splice(donor, phase)));
         }
-        return mutate(parent, seed, draw, plan -> plan.thin(Duration.ZERO).addTriggers(entry.stepCounts(), Duration.ZERO));
+        return mutate(
+                parent, seed, draw, plan -> plan.thin(Duration.ZERO).addTriggers(entry.stepCounts(), Duration.ZERO));
     }
 
     /** A changed run; empty if the parent has no fault-injection phase, or the change demands more of the protocol. */
-    private Optional<PlannedRun> mutate(PlannedRun parent, long seed, KeyedDraw draw, UnaryOperator<PlanMutator> change) {
+    private Optional<PlannedRun> mutate(
+            PlannedRun parent, long seed, KeyedDraw draw, UnaryOperator<PlanMutator> change) {
         Scenario before = parent.scenario();
         return FaultPhase.of(before)
-                .flatMap(phase -> change.apply(new PlanMutator(before, phase, draw)).build())
+                .flatMap(phase ->
+                        change.apply(new PlanMutator(before, phase, draw)).build())
                 .filter(after -> pins.applyTo(after, before).equals(after))
                 .map(after -> new PlannedRun(after, seed));
     }

@@ -1,9 +1,7 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.fault.FaultPlan;
-
 import dev.lockstep.fault.Fault;
-
+import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import java.time.Duration;
@@ -34,7 +32,8 @@ final class HangingDisks {
         for (Fault fault : plan.faults()) {
             if (fault instanceof NodeFault.Slow slow) {
                 known.add(slow);
-            } else if (new FaultPlan(List.of(fault)).flattened()
+            } else if (new FaultPlan(List.of(fault))
+                    .flattened()
                     .anyMatch(part -> part instanceof NodeFault.Slow || part instanceof Fault.Overload)) {
                 known.add(new NodeFault.Slow(NodeTarget.role("any"), fault.at(), fault.window(), 1, 1));
             }

@@ -1,6 +1,7 @@
 package dev.lockstep.explore;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.common.base.Enums;
 import dev.lockstep.comparison.FieldDifference;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
@@ -144,6 +145,23 @@ public record HuntFile(
         Path file = FileNames.in(folder, "hunt-", name, ".json");
         Path legacy = folder.resolve(FileNames.of("hunt-", FileNames.legacy(name), ".json"));
         return !Files.exists(file) && Files.exists(legacy) && belongsTo(legacy, plan) ? legacy : file;
+    }
+
+    /** The strategy of the exploration that a directory holds for a scenario, so that it resumes whatever the default has become. */
+    public static Optional<StrategyName> storedStrategy(@Nullable Path folder, String scenario) {
+        if (folder == null) {
+            return Optional.empty();
+        }
+        return Stream.of(
+                        FileNames.in(folder, "hunt-", scenario, ".json"),
+                        folder.resolve(FileNames.of("hunt-", FileNames.legacy(scenario), ".json")))
+                .filter(Files::exists)
+                .findFirst()
+                .map(file -> FORMAT.read(file, HuntFile.class))
+                // format 1 does not name its strategy, and this was the default then
+                .map(stored -> stored.subject == null ? "mixed" : stored.subject.strategy)
+                .flatMap(name -> Enums.getIfPresent(StrategyName.class, name.toUpperCase(Locale.ROOT))
+                        .toJavaUtil());
     }
 
     private static boolean belongsTo(Path file, HuntPlan plan) {

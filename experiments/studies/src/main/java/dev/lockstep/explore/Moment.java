@@ -1,6 +1,5 @@
 package dev.lockstep.explore;
 
-
 /**
  * One step of a replica, at which a run can branch.
  *

@@ -1,35 +1,30 @@
 package dev.lockstep.explore;
 
-
-import dev.lockstep.workload.ClosedLoop;
-
-import dev.lockstep.workload.OpenLoop;
-
-import dev.lockstep.workload.Phases;
-
-import dev.lockstep.workload.Workload;
-
-import dev.lockstep.fault.Trigger;
-import dev.lockstep.protocol.AdministrativeAction;
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.time.Duration;
-import dev.lockstep.data.DurationText;
-import dev.lockstep.fault.Fault;
-import dev.lockstep.scenario.FaultModel;
-import dev.lockstep.fault.FaultPlan;
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.protocol.KeyedDraw;
-import java.util.List;
-import dev.lockstep.scenario.Liveness;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.data.DurationText;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import java.util.Optional;
+import dev.lockstep.fault.Trigger;
+import dev.lockstep.protocol.AdministrativeAction;
+import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.scenario.FaultModel;
+import dev.lockstep.scenario.Liveness;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
+import dev.lockstep.workload.ClosedLoop;
+import dev.lockstep.workload.OpenLoop;
+import dev.lockstep.workload.Phases;
+import dev.lockstep.workload.Workload;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 
 /** Changes the faults and administrative actions in the fault-injection phase of one scenario, whose faults are listed. */
@@ -83,12 +78,20 @@ final class PlanMutator {
             }
         }
         NodeTarget peer = moment.peer() < 0 ? null : NodeTarget.node(moment.peer());
-        Duration begin = draw.happens("at once", HALF) ? at : at.plus(phase.times().way().draw(draw, "after", 0.1, 4));
-        new ReactionDraw(phase, TriggerDraw.messageTypes(stepCounts.keySet()), NodeTarget.node(moment.node()), peer, disks()::hang)
+        Duration begin =
+                draw.happens("at once", HALF) ? at : at.plus(phase.times().way().draw(draw, "after", 0.1, 4));
+        new ReactionDraw(
+                        phase,
+                        TriggerDraw.messageTypes(stepCounts.keySet()),
+                        NodeTarget.node(moment.node()),
+                        peer,
+                        disks()::hang)
                 .from(new KeyedDraw(draw.bits("reaction"), "explore", "branch", 0), begin).stream()
-                .filter(fault -> fault.at().compareTo(phase.end()) < 0)
-                .forEach(faults::add);
-        return draw.happens("triggers", HALF) && begin.compareTo(phase.end()) < 0 ? addTriggers(stepCounts, begin) : this;
+                        .filter(fault -> fault.at().compareTo(phase.end()) < 0)
+                        .forEach(faults::add);
+        return draw.happens("triggers", HALF) && begin.compareTo(phase.end()) < 0
+                ? addTriggers(stepCounts, begin)
+                : this;
     }
 
     /** Replaces the faults after a random time by those of another scenario, as far as their targets exist here. */
@@ -99,7 +102,10 @@ final class PlanMutator {
         for (Fault fault : donor.faults().faults()) {
             boolean isTrigger = fault instanceof Trigger;
             Duration at = isTrigger ? cut : fault.at().minus(donorCut).plus(cut);
-            if (donorPhase.isMutable(fault) && at.compareTo(cut) >= 0 && at.compareTo(phase.end()) < 0 && fits(fault, donorPhase)) {
+            if (donorPhase.isMutable(fault)
+                    && at.compareTo(cut) >= 0
+                    && at.compareTo(phase.end()) < 0
+                    && fits(fault, donorPhase)) {
                 faults.add(moved(fault, at));
             }
         }
@@ -111,7 +117,8 @@ final class PlanMutator {
                 ? phase.cluster().size()
                 : Math.min(donorPhase.cluster().replicas(), phase.cluster().replicas());
         return (phase.hasDatagrams() || !donorPhase.hasDatagrams())
-                && new FaultPlan(List.of(fault)).flattened()
+                && new FaultPlan(List.of(fault))
+                        .flattened()
                         .allMatch(part -> !(part instanceof NodeFault.Slow)
                                 && part.targets().stream().allMatch(target -> target.isRole() || target.id() < common));
     }
@@ -129,7 +136,10 @@ final class PlanMutator {
     /** The changed scenario; empty if it demands more of the protocol than its parent does. */
     Optional<Scenario> build() {
         actions.sort(Comparator.comparing(ScheduledAction::at));
-        Scenario child = parent.toBuilder().faults(new FaultPlan(faults)).administration(actions).build();
+        Scenario child = parent.toBuilder()
+                .faults(new FaultPlan(faults))
+                .administration(actions)
+                .build();
         if (!new FaultModel(parent).admits(child)) {
             return Optional.empty();
         }
@@ -137,16 +147,20 @@ final class PlanMutator {
         if (later.isNegative() || later.isZero()) {
             return Optional.of(child);
         }
-        boolean hasFixedDeadline = child.checks().watchdog() != null || child.checks().undecided() != null;
+        boolean hasFixedDeadline =
+                child.checks().watchdog() != null || child.checks().undecided() != null;
         return hasFixedDeadline ? Optional.empty() : Optional.of(withLaterRecovery(child, later));
     }
 
     /** When the faults of the phase no longer affect any message. Delays and retransmissions can outlast the heal. */
     private Duration settled(Scenario scenario) {
         List<Fault> inPhase = scenario.faults().faults().stream()
-                .filter(fault -> fault instanceof Fault.Heal ? fault.at().equals(phase.end()) : fault.at().compareTo(phase.end()) < 0)
+                .filter(fault -> fault instanceof Fault.Heal
+                        ? fault.at().equals(phase.end())
+                        : fault.at().compareTo(phase.end()) < 0)
                 .toList();
-        Scenario healing = scenario.toBuilder().faults(new FaultPlan(inPhase)).pauses(null).unvalidated();
+        Scenario healing =
+                scenario.toBuilder().faults(new FaultPlan(inPhase)).pauses(null).unvalidated();
         return Runner.prepare(healing, 0).healedAt().orElse(phase.end());
     }
 
@@ -155,9 +169,12 @@ final class PlanMutator {
         Liveness liveness = child.checks().liveness();
         return child.toBuilder()
                 .faults(new FaultPlan(faults))
-                .checks(liveness == null
-                        ? child.checks()
-                        : child.checks().withLiveness(new Liveness(liveness.from().plus(later), liveness.within(), liveness.optional())))
+                .checks(
+                        liveness == null
+                                ? child.checks()
+                                : child.checks()
+                                        .withLiveness(new Liveness(
+                                                liveness.from().plus(later), liveness.within(), liveness.optional())))
                 .workload(withLaterEnd(child.workload(), later))
                 .duration(child.duration().plus(later))
                 .build();
@@ -166,11 +183,24 @@ final class PlanMutator {
     /** Moves the times of a generated load that are after the phase. */
     private Workload withLaterEnd(Workload load, Duration later) {
         if (load instanceof Phases phases) {
-            return new Phases(phases.phases().stream().map(part -> withLaterEnd(part, later)).toList());
+            return new Phases(phases.phases().stream()
+                    .map(part -> withLaterEnd(part, later))
+                    .toList());
         } else if (load instanceof OpenLoop open) {
-            return new OpenLoop(open.arrivals(), open.rate(), postponed(open.start(), later), open.stop() == null ? null : postponed(open.stop(), later), open.operations());
+            return new OpenLoop(
+                    open.arrivals(),
+                    open.rate(),
+                    postponed(open.start(), later),
+                    open.stop() == null ? null : postponed(open.stop(), later),
+                    open.operations());
         } else if (load instanceof ClosedLoop closed) {
-            return new ClosedLoop(closed.outstanding(), closed.thinkTime(), postponed(closed.start(), later), closed.stop() == null ? null : postponed(closed.stop(), later), closed.operations(), closed.joinOver());
+            return new ClosedLoop(
+                    closed.outstanding(),
+                    closed.thinkTime(),
+                    postponed(closed.start(), later),
+                    closed.stop() == null ? null : postponed(closed.stop(), later),
+                    closed.operations(),
+                    closed.joinOver());
         }
         return load;
     }

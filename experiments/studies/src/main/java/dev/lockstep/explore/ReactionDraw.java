@@ -1,18 +1,18 @@
 package dev.lockstep.explore;
 
-import java.util.ArrayList;
-import java.time.Duration;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.fault.Fault;
-import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.fault.LinkFault;
-import java.util.LinkedHashSet;
-import java.util.List;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
-import org.jspecify.annotations.Nullable;
+import dev.lockstep.protocol.KeyedDraw;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Generates a short sequence of faults in reaction to one step of a replica. The first begins at once; each of the others begins
@@ -26,10 +26,37 @@ final class ReactionDraw {
 
     /** Repeated in proportion to their weights. */
     private static final List<Kind> KINDS = List.of(
-            Kind.CRASH, Kind.CRASH, Kind.CRASH, Kind.CRASH, Kind.OUTAGE, Kind.PAUSE, Kind.CUT, Kind.CUT, Kind.CUT, Kind.SPLIT,
-            Kind.SPLIT, Kind.LINK, Kind.DELAY, Kind.DELAY, Kind.MESSAGES, Kind.MESSAGES, Kind.MESSAGES, Kind.DISK, Kind.DISK);
+            Kind.CRASH,
+            Kind.CRASH,
+            Kind.CRASH,
+            Kind.CRASH,
+            Kind.OUTAGE,
+            Kind.PAUSE,
+            Kind.CUT,
+            Kind.CUT,
+            Kind.CUT,
+            Kind.SPLIT,
+            Kind.SPLIT,
+            Kind.LINK,
+            Kind.DELAY,
+            Kind.DELAY,
+            Kind.MESSAGES,
+            Kind.MESSAGES,
+            Kind.MESSAGES,
+            Kind.DISK,
+            Kind.DISK);
 
-    private enum Kind { CRASH, OUTAGE, PAUSE, CUT, SPLIT, LINK, DELAY, MESSAGES, DISK }
+    private enum Kind {
+        CRASH,
+        OUTAGE,
+        PAUSE,
+        CUT,
+        SPLIT,
+        LINK,
+        DELAY,
+        MESSAGES,
+        DISK
+    }
 
     private final FaultPhase phase;
     private final TroubleTimes times;
@@ -49,7 +76,12 @@ final class ReactionDraw {
      *
      * @param peer the other end of the step's message, which may be a client; null if there is none
      */
-    ReactionDraw(FaultPhase phase, List<String> messageTypes, NodeTarget self, @Nullable NodeTarget peer, DiskStalls stalls) {
+    ReactionDraw(
+            FaultPhase phase,
+            List<String> messageTypes,
+            NodeTarget self,
+            @Nullable NodeTarget peer,
+            DiskStalls stalls) {
         this.phase = phase;
         this.times = phase.times();
         this.messageTypes = messageTypes;
@@ -67,7 +99,11 @@ final class ReactionDraw {
             Duration lasts = draw.happens("brief", 0.3) ? times.moment(draw, "lasts") : timeouts(draw, "lasts");
             List<Fault> next = faults(draw, target, at, lasts);
             faults.addAll(next);
-            Duration window = next.stream().map(Fault::window).filter(Objects::nonNull).findFirst().orElse(Duration.ZERO);
+            Duration window = next.stream()
+                    .map(Fault::window)
+                    .filter(Objects::nonNull)
+                    .findFirst()
+                    .orElse(Duration.ZERO);
             at = switch ((int) draw.below("when", 3)) {
                 case 0 -> at.plus(times.moment(draw, "next"));
                 case 1 -> at.plus(timeouts(draw, "next"));
@@ -79,24 +115,33 @@ final class ReactionDraw {
 
     private List<Fault> faults(KeyedDraw draw, NodeTarget target, Duration at, Duration lasts) {
         boolean isOutgoing = draw.happens("outgoing", HALF);
-        List<NodeTarget> other = List.of(peer != null && draw.happens("peer", 0.7) ? peer : draw.oneOf("other", phase.replicas()));
+        List<NodeTarget> other =
+                List.of(peer != null && draw.happens("peer", 0.7) ? peer : draw.oneOf("other", phase.replicas()));
         List<NodeTarget> others = draw.happens("one link", 0.3) ? other : List.of();
         List<NodeTarget> from = isOutgoing ? List.of(target) : others;
         List<NodeTarget> to = isOutgoing ? others : List.of(target);
         Duration down = draw.happens("restarts soon", 0.6) ? times.moment(draw, "down") : lasts;
         return switch (draw.oneOf("kind", KINDS)) {
             case CRASH -> List.of(crash(draw, target, at, down));
-            case OUTAGE -> phase.replicas().stream().map(replica -> crash(draw, replica, at, down)).toList();
+            case OUTAGE ->
+                phase.replicas().stream()
+                        .map(replica -> crash(draw, replica, at, down))
+                        .toList();
             case PAUSE -> List.of(new NodeFault.Pause(target, at, lasts));
-            case CUT -> new CutDraw(phase.cluster(), times.scale()).cut(draw, 0, at, lasts, target).stream()
-                    .filter(fault -> fault.at().equals(at))
-                    .toList();
+            case CUT ->
+                new CutDraw(phase.cluster(), times.scale())
+                        .cut(draw, 0, at, lasts, target).stream()
+                                .filter(fault -> fault.at().equals(at))
+                                .toList();
             case SPLIT -> split(draw, target, other.get(0), at, lasts);
-            case LINK -> List.of(new LinkFault.OneWay(at, lasts, isOutgoing ? List.of(target) : other, isOutgoing ? other : List.of(target)));
+            case LINK ->
+                List.of(new LinkFault.OneWay(
+                        at, lasts, isOutgoing ? List.of(target) : other, isOutgoing ? other : List.of(target)));
             case DELAY -> List.of(delay(draw, from, to, at));
-            case MESSAGES -> messageTypes.isEmpty()
-                    ? List.of()
-                    : List.of(ofOneType(draw, phase, draw.oneOf("type", messageTypes), from, to, at, lasts));
+            case MESSAGES ->
+                messageTypes.isEmpty()
+                        ? List.of()
+                        : List.of(ofOneType(draw, phase, draw.oneOf("type", messageTypes), from, to, at, lasts));
             case DISK -> stall(draw, target, at, lasts);
         };
     }
@@ -111,7 +156,10 @@ final class ReactionDraw {
         List<NodeTarget> rest = new ArrayList<>(phase.replicas());
         phase.clients().forEach(client -> (draw.happens("client " + client, HALF) ? side : rest).add(client));
         rest.removeAll(side);
-        return rest.isEmpty() ? List.of() : List.of(new LinkFault.Partition(at, lasts, List.of(side.stream().distinct().toList(), rest)));
+        return rest.isEmpty()
+                ? List.of()
+                : List.of(new LinkFault.Partition(
+                        at, lasts, List.of(side.stream().distinct().toList(), rest)));
     }
 
     /** Messages of a short period arrive, or arrive again, when the cluster has moved on. */
@@ -142,7 +190,13 @@ final class ReactionDraw {
 
     /** Drops or delays the messages of one type. */
     static Fault ofOneType(
-            KeyedDraw draw, FaultPhase phase, String type, List<NodeTarget> from, List<NodeTarget> to, Duration at, Duration lasts) {
+            KeyedDraw draw,
+            FaultPhase phase,
+            String type,
+            List<NodeTarget> from,
+            List<NodeTarget> to,
+            Duration at,
+            Duration lasts) {
         double share = draw.oneOf("share", List.of(HALF, 1.0, 1.0));
         if (phase.hasDatagrams() && draw.happens("drop", HALF)) {
             return new LinkFault.DropMessages(type, at, lasts, from, to, share);
@@ -154,7 +208,9 @@ final class ReactionDraw {
                 lasts,
                 from,
                 to,
-                draw.happens("reorders", HALF) ? DurationDistribution.uniform(Duration.ZERO, delay) : DurationDistribution.constant(delay),
+                draw.happens("reorders", HALF)
+                        ? DurationDistribution.uniform(Duration.ZERO, delay)
+                        : DurationDistribution.constant(delay),
                 share);
     }
 

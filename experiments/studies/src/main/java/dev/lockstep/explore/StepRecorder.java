@@ -1,20 +1,19 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.scenario.Scenario;
-
-import dev.lockstep.host.TriggerPoint;
-import dev.lockstep.host.TriggerListener;
 import com.google.common.collect.ImmutableSortedMap;
-import java.util.ArrayList;
-import java.util.Arrays;
+import dev.lockstep.host.TriggerListener;
+import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.random.Draws;
+import dev.lockstep.random.Mix;
+import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.lockstep.random.Mix;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +57,8 @@ final class StepRecorder implements TriggerListener {
     }
 
     StepRecorder(Scenario scenario) {
-        this.untilNanos = FaultPhase.end(scenario.faults()).orElse(Duration.ZERO).toNanos();
+        this.untilNanos =
+                FaultPhase.end(scenario.faults()).orElse(Duration.ZERO).toNanos();
         this.previous = new Counter[scenario.nodes()];
         Arrays.fill(previous, new Counter(new StepType(TriggerPoint.EMIT, ""), -1));
     }

@@ -6,5 +6,6 @@ import java.util.Comparator;
 /** What a trigger can wait for, such as the emission of one type of event or the expiry of one timer. */
 public record StepType(TriggerPoint point, String name) {
 
-    static final Comparator<StepType> ORDER = Comparator.comparing(StepType::point).thenComparing(StepType::name);
+    static final Comparator<StepType> ORDER =
+            Comparator.comparing(StepType::point).thenComparing(StepType::name);
 }

@@ -32,8 +32,8 @@ public enum StrategyName {
             case PRIORITIES -> new SwarmStrategy(base, pins, true);
             case GUIDED -> new GuidedStrategy(swarm, pins, store);
             case MIXED ->
-                new MixedStrategy(
-                        List.of(swarm, new GuidedStrategy(swarm, pins, store), swarm, new SwarmStrategy(base, pins, true)));
+                new MixedStrategy(List.of(
+                        swarm, new GuidedStrategy(swarm, pins, store), swarm, new SwarmStrategy(base, pins, true)));
         };
     }
 

@@ -102,7 +102,8 @@ final class SwarmStrategy implements Strategy {
                 .build();
 
         // the generated watchdog is the user's, plus the time in which generated faults excuse a stall
-        return pins.without("checks.watchdog").applyTo(withLoadAndChecks(seed, draw, faulty, model, times, ending), base);
+        return pins.without("checks.watchdog")
+                .applyTo(withLoadAndChecks(seed, draw, faulty, model, times, ending), base);
     }
 
     private Scenario withLoadAndChecks(

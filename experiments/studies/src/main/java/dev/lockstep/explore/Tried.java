@@ -1,10 +1,7 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.store.Capsule;
-import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

@@ -1,15 +1,15 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.host.TriggerPoint;
-import dev.lockstep.fault.Trigger;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.time.Duration;
 import dev.lockstep.fault.Fault;
-import dev.lockstep.protocol.KeyedDraw;
-import java.util.List;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.fault.Trigger;
+import dev.lockstep.host.TriggerPoint;
+import dev.lockstep.protocol.KeyedDraw;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 
@@ -43,7 +43,11 @@ final class TriggerDraw {
     }
 
     static List<String> messageTypes(Collection<StepType> types) {
-        return types.stream().filter(TriggerDraw::isMessage).map(StepType::name).distinct().toList();
+        return types.stream()
+                .filter(TriggerDraw::isMessage)
+                .map(StepType::name)
+                .distinct()
+                .toList();
     }
 
     private static boolean isMessage(StepType type) {
@@ -55,7 +59,8 @@ final class TriggerDraw {
         List<Fault> faults = new ArrayList<>();
         long triggers = 1 + all.below("triggers", MAX_TRIGGERS);
         for (int i = 0; i < triggers; i++) {
-            trigger(new KeyedDraw(all.bits("each"), "explore", "trigger", i), begin).ifPresent(faults::add);
+            trigger(new KeyedDraw(all.bits("each"), "explore", "trigger", i), begin)
+                    .ifPresent(faults::add);
         }
         long messageFaults = messageTypes.isEmpty() || all.happens("no message faults", HALF)
                 ? 0
@@ -73,14 +78,18 @@ final class TriggerDraw {
         int nth = draw.happens("every", 0.3) ? 1 : 1 + (int) draw.below("nth", spacing);
         Duration at = nth == 1 && spacing > 1 ? later(draw, begin) : begin;
         Duration armed = phase.end().minus(at);
-        // stalls multiply where they overlap, so a trigger with one fires once, and only if no disk is slow while it is armed
+        // stalls multiply where they overlap, so a trigger with one fires once, and only if no disk is slow while it is
+        // armed
         ReactionDraw.DiskStalls stalls = (node, after, lasts, write) -> firings > 1
                 ? Optional.empty()
                 : disks.hang(ANY_REPLICA, at, armed, write)
                         .map(slow -> new NodeFault.Slow(node, after, lasts, 1, slow.diskFactor()));
-        List<Fault> reaction = new ReactionDraw(phase, messageTypes, Trigger.SELF, isMessage(type) ? Trigger.PEER : null, stalls)
+        List<Fault> reaction = new ReactionDraw(
+                        phase, messageTypes, Trigger.SELF, isMessage(type) ? Trigger.PEER : null, stalls)
                 .from(draw, Duration.ZERO);
-        Duration delay = draw.happens("at once", 0.6) ? Duration.ZERO : phase.times().way().draw(draw, "delay", 0.1, 4);
+        Duration delay = draw.happens("at once", 0.6)
+                ? Duration.ZERO
+                : phase.times().way().draw(draw, "delay", 0.1, 4);
         List<NodeTarget> nodes = List.of(ANY_REPLICA);
         return reaction.isEmpty()
                 ? Optional.empty()
@@ -93,7 +102,9 @@ final class TriggerDraw {
         List<NodeTarget> from = draw.happens("from all", 0.6) ? List.of() : List.of(phase.anyReplica(draw, "from"));
         List<NodeTarget> to = draw.happens("to all", HALF)
                 ? List.of()
-                : phase.replicas().stream().filter(replica -> draw.happens("to " + replica, HALF)).toList();
+                : phase.replicas().stream()
+                        .filter(replica -> draw.happens("to " + replica, HALF))
+                        .toList();
         return ReactionDraw.ofOneType(draw, phase, draw.oneOf("type", messageTypes), from, to, at, lasts);
     }
 

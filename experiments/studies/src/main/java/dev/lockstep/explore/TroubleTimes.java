@@ -1,10 +1,8 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.scenario.Environment;
-
-import dev.lockstep.scenario.Scenario;
-
 import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.scenario.Environment;
+import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
 
 /**

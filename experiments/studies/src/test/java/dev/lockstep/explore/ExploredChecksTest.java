@@ -64,7 +64,7 @@ class ExploredChecksTest {
 
     @Test
     void aProtocolThatDeclaresNoOperationsGetsOnlyThoseOfItsWorkload() {
-        assertThat(Explorations.failedChecks(Explorations.plan("protocol: register", StrategyName.MIXED, 12)))
+        assertThat(Explorations.failedChecks(Explorations.plan("protocol: register", StrategyName.GUIDED, 12)))
                 .isEmpty();
     }
 

@@ -64,7 +64,7 @@ class UserScenariosTest {
     private static HuntPlan plan(String name, int seeds) throws IOException {
         try (InputStream file = UserScenariosTest.class.getResourceAsStream(name + ".yaml")) {
             return Explorations.plan(
-                    new String(file.readAllBytes(), StandardCharsets.UTF_8), StrategyName.MIXED, seeds);
+                    new String(file.readAllBytes(), StandardCharsets.UTF_8), StrategyName.GUIDED, seeds);
         }
     }
 }
