@@ -1,5 +1,7 @@
 package dev.lockstep.shrink;
 
+import com.google.common.collect.Comparators;
+import dev.lockstep.data.RecordCopy;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.NodeTarget;
@@ -12,11 +14,16 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.store.Anchor;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.workload.Script;
+import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +34,9 @@ final class Anchors {
     private final Scenario longer;
     private final List<Fault> faults;
     private final List<ScheduledAction> actions;
+    /** By the former time of each step that has been placed: how far it has moved. */
+    private final NavigableMap<Duration, Duration> moves = new TreeMap<>();
+
     private @Nullable RoleTimeline timeline;
     /** Up to then the timeline holds: nothing has been placed before that it does not know. */
     private long knownNanos;
@@ -90,6 +100,7 @@ final class Anchors {
             } else {
                 actions.add(new ScheduledAction(at, action(anchor).action()));
             }
+            moves.put(before(anchor), at.minus(before(anchor)));
             knownNanos = Math.min(knownNanos, at.toNanos());
         }
         return soFar();
@@ -123,7 +134,27 @@ final class Anchors {
     }
 
     private Optional<Scenario> soFar() {
-        return Steps.built(longer.toBuilder().faults(new FaultPlan(faults)).administration(actions));
+        return Steps.built(longer.toBuilder()
+                .workload(workload())
+                .faults(new FaultPlan(faults))
+                .administration(actions));
+    }
+
+    /** A scripted operation moves with the last step before it, or else with the first step. */
+    private Workload workload() {
+        if (moves.isEmpty() || !(longer.workload() instanceof Script script)) {
+            return longer.workload();
+        }
+        return new Script(script.operations().stream()
+                .map(operation -> {
+                    Duration move = Objects.requireNonNullElse(moves.floorEntry(operation.at()), moves.firstEntry())
+                            .getValue();
+                    return RecordCopy.with(
+                            operation,
+                            "at",
+                            Comparators.max(Duration.ZERO, operation.at().plus(move)));
+                })
+                .toList());
     }
 
     private RoleTimeline run(Scenario scenario) {

@@ -1,7 +1,5 @@
 package dev.lockstep.shrink;
 
-import dev.lockstep.scenario.Checks;
-import dev.lockstep.store.Capsule;
 import dev.lockstep.data.ByteSize;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.host.Observer;
@@ -13,10 +11,12 @@ import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Value;
 import dev.lockstep.random.Distribution;
 import dev.lockstep.random.Mix;
+import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.store.Capsule;
 import dev.lockstep.workload.Preload;
 import dev.lockstep.workload.Script;
 import dev.lockstep.workload.ScriptedOperation;
@@ -79,7 +79,8 @@ final class ScriptRecorder implements Observer {
                 .sorted()
                 .toArray();
         double slowest = samples[FSYNC_SAMPLES - 1];
-        Stream<ScenarioBuilder> constant = Stream.of(slowest, samples[FSYNC_SAMPLES * 9 / 10], samples[FSYNC_SAMPLES / 2])
+        Stream<ScenarioBuilder> constant = Stream.of(
+                        slowest, samples[FSYNC_SAMPLES * 9 / 10], samples[FSYNC_SAMPLES / 2])
                 .filter(nanos -> slowest > samples[0] && nanos >= 0)
                 .flatMap(Rounding::oneDigit)
                 .map(nanos -> DurationDistribution.constant(Duration.ofNanos(Math.round(nanos))))

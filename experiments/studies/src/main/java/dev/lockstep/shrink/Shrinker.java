@@ -1,6 +1,5 @@
 package dev.lockstep.shrink;
 
-import dev.lockstep.scenario.FaultModel;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.FaultModel;
 import dev.lockstep.scenario.ProgressListener;
@@ -132,7 +131,8 @@ public final class Shrinker {
          * names its operations, this tries the other order: operations first, then faults.
          */
         void retryFrom(Descent start, CandidateRunner runner) {
-            if (operations() <= FEW_OPERATIONS || start.capsule.violation().facts().operations().isEmpty()) {
+            if (operations() <= FEW_OPERATIONS
+                    || start.capsule.violation().facts().operations().isEmpty()) {
                 return;
             }
             start.followScript(runner, false);
@@ -159,8 +159,8 @@ public final class Shrinker {
             if (scenario.workload() instanceof Script || scenario.clients() == 0 || runner.isOver()) {
                 return;
             }
-            Scenario recorded = ScriptRecorder.scripted(scenario, capsule, runner::isOver)
-                    .orElse(null);
+            Scenario recorded =
+                    ScriptRecorder.scripted(scenario, capsule, runner::isOver).orElse(null);
             Winner scripted = recorded == null ? null : runner.first(scriptedCandidates(recorded, triesAll));
             if (recorded == null || scripted == null) {
                 return;
