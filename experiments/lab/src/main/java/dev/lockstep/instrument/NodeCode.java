@@ -1,13 +1,13 @@
 package dev.lockstep.instrument;
 
-import java.util.Arrays;
-import java.lang.reflect.Modifier;
 import dev.lockstep.coverage.Instrumenter.NotInstrumentedException;
 import dev.lockstep.instrument.MethodCode.Step;
 import dev.lockstep.protocol.Protocol;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -85,7 +85,8 @@ final class NodeCode {
                 && Modifier.isSynchronized(method.access)
                 && (Modifier.isStatic(method.access)
                         || Arrays.stream(owner.getDeclaredFields())
-                                .anyMatch(field -> Modifier.isStatic(field.getModifiers()) && field.getType() == owner));
+                                .anyMatch(
+                                        field -> Modifier.isStatic(field.getModifiers()) && field.getType() == owner));
     }
 
     private void scan(MethodCode method, boolean isNodeCode) {

@@ -8,8 +8,10 @@ import dev.lockstep.cli.Lockstep;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.CheckSummary;
 import java.io.ByteArrayOutputStream;
+import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -83,6 +85,23 @@ class ExploreCommandTest {
         assertThat(summary.checks()).extracting(check -> check.runs().total()).containsOnly(2L);
     }
 
+    @Test
+    void coverageAddsUpWhenAnExplorationIsResumedAndMayBeMissing() throws IOException {
+        run("explore", "rumor", "--seeds", "1..1", "--out", folder.toString());
+        Files.delete(folder.resolve("coverage-rumor.json"));
+        run("explore", "rumor", "--seeds", "1..2", "--out", folder.toString());
+        assertThat(text(out))
+                .containsPattern("coverage +branches +\\d+.\\d% .*never: \\w+.java:\\d+")
+                .contains("in the 1 of 2 runs with coverage");
+        out.reset();
+
+        run("explore", "rumor", "--seeds", "1..3", "--out", folder.toString(), "--cover", "none", "--json");
+        JsonNode coverage = LockstepMapper.json().readTree(text(out)).path("coverage");
+        assertThat(coverage.path("runs").asInt()).isEqualTo(2);
+        assertThat(coverage.at("/branches/runs").asInt()).isEqualTo(1);
+        assertThat(coverage.at("/notes/0").asText()).isEqualTo("it is switched off");
+    }
+
     /** Hunts in a small cluster whose followers answer reads. */
     private int stale(String seeds, String... more) {
         List<String> words = new ArrayList<>(List.of("explore", "raft", "--seeds", seeds, "--out", folder.toString()));
@@ -100,6 +119,7 @@ class ExploreCommandTest {
                 .as(text(out))
                 .isZero();
         assertThat(text(out)).contains("4 runs").contains("no check failed");
+        assertThat(text(out)).containsPattern("coverage +branches").doesNotContain("no branch coverage");
     }
 
     @ParameterizedTest
@@ -108,6 +128,7 @@ class ExploreCommandTest {
         "raft,--budget,soon,--budget soon",
         "raft,--depth,5,--depth 5 must not be set without --strategy exhaustive",
         "raft,--crashes,1,--crashes 1 must not be set without --strategy exhaustive",
+        "rumor,--cover,org.absent,--cover org.absent must be none",
         "raft,--jobs,0,--jobs 0 must be between 1 and 1024",
         "raft,--seeds,5..1,--seeds 5..1 must be in ascending order",
         "paxos,--seeds,1,scenario=paxos must be a YAML file",
