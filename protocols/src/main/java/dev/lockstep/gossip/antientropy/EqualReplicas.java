@@ -34,6 +34,11 @@ final class EqualReplicas implements Agreement {
             forget(node);
             return true;
         }
+        return startsSpreading(event);
+    }
+
+    /** Whether an event gives replicas something new to reconcile. */
+    static boolean startsSpreading(ProtocolEvent event) {
         return event instanceof AntiEntropyEvent.Stored stored
                 ? stored.isWrite()
                 : event instanceof NodeLifecycle.Started || isOfCertificates(event);

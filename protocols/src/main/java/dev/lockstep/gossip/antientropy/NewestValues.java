@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  * {@link EqualReplicas}, this does not trust the replicas' digests.
  */
 final class NewestValues implements Agreement {
-    private final EqualReplicas disturbances;
     private final ReplicaVersions values;
     private final BitSet up = new BitSet();
 
@@ -30,7 +29,6 @@ final class NewestValues implements Agreement {
 
     NewestValues(Cluster cluster) {
         replicas = cluster.replicas();
-        disturbances = new EqualReplicas(cluster);
         values = new ReplicaVersions(cluster);
     }
 
@@ -47,8 +45,9 @@ final class NewestValues implements Agreement {
             up.set(node, event instanceof NodeLifecycle.Started);
             values.clear(node);
             unsettled.addAll(keys);
+            return true;
         }
-        return disturbances.observe(node, event);
+        return EqualReplicas.startsSpreading(event);
     }
 
     @Override
