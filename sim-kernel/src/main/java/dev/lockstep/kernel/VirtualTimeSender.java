@@ -9,6 +9,7 @@ import dev.lockstep.machine.PostponedMessage;
 import dev.lockstep.machine.Sender;
 import dev.lockstep.node.Message;
 import dev.lockstep.trace.DispatchListener;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Turns what the network decides about a message into events. */
@@ -76,6 +77,9 @@ final class VirtualTimeSender extends Sender {
 
     @Override
     public Postponed postpone() {
+        if (listener != null) {
+            listener.held(sentNanos(), from(), to(), Objects.requireNonNull(message));
+        }
         return new Waiting(cause);
     }
 

@@ -27,6 +27,12 @@ public interface DispatchListener {
     default void sent(long sentNanos, long arrivesNanos, int from, int to, Message message, long cause) {}
 
     /**
+     * Takes note that an in-order link holds a message back for retransmission. It is reported as {@link #sent} or {@link #lost} later,
+     * unless the run ends first.
+     */
+    default void held(long sentNanos, int from, int to, Message message) {}
+
+    /**
      * Takes note that a message, or one copy of it, will not arrive.
      *
      * @param sentNanos when it left its sender

@@ -34,6 +34,11 @@ final class FollowedTape implements DispatchListener {
     }
 
     @Override
+    public void held(long sentNanos, int from, int to, Message message) {
+        tape.held(sentNanos, from, to, message);
+    }
+
+    @Override
     public void sent(long sentNanos, long arrivesNanos, int from, int to, Message message, long cause) {
         tape.sent(sentNanos, arrivesNanos, from, to, message, cause);
     }

@@ -1,17 +1,17 @@
 package dev.lockstep.story;
 
-import dev.lockstep.host.DropReason;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.protocol.Telling.Weight;
 import dev.lockstep.scenario.Run;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -29,7 +29,7 @@ final class StallReport {
     private final Wording wording;
     private final List<String> lines = new ArrayList<>();
 
-    private record Link(String kind, int from, int to, DropReason reason) {}
+    private record Link(String kind, int from, int to, String cause) {}
 
     private StallReport(Stall stall, Run run, WaitLog log, Wording wording) {
         this.stall = stall;
@@ -135,13 +135,17 @@ final class StallReport {
         List<Tape.Loss> known = log.losses();
         long sinceNanos = Math.max(
                 stall.stoppedNanos(), log.hasAllLosses() ? 0 : known.get(0).sentNanos());
-        List<Integer> sorted = stall.nodes().stream().sorted().toList();
+        Stream<Link> lost = known.stream()
+                .filter(loss -> loss.sentNanos() >= sinceNanos)
+                .map(loss -> new Link(loss.name(), loss.from(), loss.to(), PictureHead.words(loss.reason())));
+        Stream<Link> held = log.stillHeld().stream()
+                .map(message ->
+                        new Link(message.kind(), message.from(), message.to(), "still awaiting retransmission"));
+        Set<Integer> group = new HashSet<>(stall.nodes());
         Map<Link, Integer> counts = new LinkedHashMap<>();
-        for (Tape.Loss loss : known) {
-            if (loss.sentNanos() >= sinceNanos && Collections.binarySearch(sorted, loss.from()) >= 0) {
-                counts.merge(new Link(loss.name(), loss.from(), loss.to(), loss.reason()), 1, Integer::sum);
-            }
-        }
+        Stream.concat(lost, held)
+                .filter(link -> group.contains(link.from))
+                .forEach(link -> counts.merge(link, 1, Integer::sum));
         List<Integer> named = stall.violation().facts().nodes();
         List<Map.Entry<Link, Integer>> rows = counts.entrySet().stream()
                 .sorted(Comparator.<Map.Entry<Link, Integer>, Boolean>comparing(
@@ -152,7 +156,7 @@ final class StallReport {
         section("messages lost since " + time(sinceNanos), rows, MAX_ROWS, row -> {
             Link link = row.getKey();
             return Stream.of(row.getValue() + " " + link.kind + " from " + wording.name(link.from) + " to "
-                    + wording.name(link.to) + ": " + PictureHead.words(link.reason));
+                    + wording.name(link.to) + ": " + link.cause);
         });
     }
 

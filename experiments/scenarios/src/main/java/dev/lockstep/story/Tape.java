@@ -129,6 +129,11 @@ final class Tape implements DispatchListener, Observer {
     }
 
     @Override
+    public void held(long sentNanos, int from, int to, Message message) {
+        waits.held(sentNanos, from, to, message.kindName());
+    }
+
+    @Override
     public void sent(long sentNanos, long arrivesNanos, int from, int to, Message message, long cause) {
         waits.sent(sentNanos, from, to, message.kindName());
     }

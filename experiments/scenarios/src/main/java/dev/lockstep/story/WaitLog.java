@@ -1,5 +1,7 @@
 package dev.lockstep.story;
 
+import com.google.common.collect.LinkedHashMultiset;
+import com.google.common.collect.Multiset;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.Message;
@@ -23,6 +25,10 @@ final class WaitLog {
     private final Map<Integer, Happening> faults = new TreeMap<>();
     private final LatestItems<Tape.Loss> losses = new LatestItems<>(MAX_LOSSES);
     private long lossCount;
+    private final Multiset<Held> held = LinkedHashMultiset.create();
+
+    /** A message that an in-order link has neither delivered nor given up. */
+    record Held(long sentNanos, int from, int to, String kind) {}
 
     /** A message to or from a peer. */
     record Contact(long timeNanos, int peer, String kind) {}
@@ -100,8 +106,24 @@ final class WaitLog {
         sent(loss.sentNanos(), loss.from(), loss.to(), loss.name());
     }
 
-    /** A message to a node that is down is reported again when it is lost, possibly after later ones were sent. */
     void sent(long timeNanos, int from, int to, String kind) {
+        if (!held.isEmpty()) {
+            held.remove(new Held(timeNanos, from, to, kind));
+        }
+        noteContact(timeNanos, from, to, kind);
+    }
+
+    void held(long timeNanos, int from, int to, String kind) {
+        held.add(new Held(timeNanos, from, to, kind));
+        noteContact(timeNanos, from, to, kind);
+    }
+
+    Collection<Held> stillHeld() {
+        return held;
+    }
+
+    /** A message may be reported again when its outcome is known, after later ones were sent. */
+    private void noteContact(long timeNanos, int from, int to, String kind) {
         NodeLog sender = of(from);
         if (from != to && (sender.sent == null || sender.sent.timeNanos <= timeNanos)) {
             sender.sent = new Contact(timeNanos, to, kind);

@@ -36,6 +36,14 @@ class StallTest {
     }
 
     @Test
+    void messagesThatAnInOrderLinkStillHoldsCountAsLost() {
+        assertThat(stalled("{isolate: {node: 0, at: 2s}}", "watchdog: 5s")
+                        .story(5)
+                        .text())
+                .containsPattern("\\d+ AppendEntries from node 0 to node 1: still awaiting retransmission");
+    }
+
+    @Test
     void theDiagramMarksWhereProgressStopped() {
         Recording recording = stalled("{isolate: {node: 0, at: 2s}}", "watchdog: 5s");
 
