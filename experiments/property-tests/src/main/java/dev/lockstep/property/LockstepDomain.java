@@ -34,7 +34,7 @@ public final class LockstepDomain implements DomainContext {
                 new Provider<>(Scenario.class, ScenarioSpace::scenarios),
                 new Provider<>(FaultPlan.class, ScenarioSpace::faultPlans),
                 new Provider<>(Cluster.class, ScenarioSpace::clusters),
-                new Provider<>(NetworkConfig.class, space -> Networks.arbitrary(space.orderings())),
+                new Provider<>(NetworkConfig.class, ScenarioSpace::networks),
                 new Provider<>(Workload.class, ScenarioSpace::workloads));
     }
 

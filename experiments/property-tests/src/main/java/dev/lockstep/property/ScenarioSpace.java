@@ -1,10 +1,17 @@
 package dev.lockstep.property;
 
 import dev.lockstep.data.DurationText;
+import dev.lockstep.explore.Pins;
+import dev.lockstep.explore.ScenarioGenerator;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.network.LinkOrdering;
+import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.FaultModel;
@@ -13,8 +20,10 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.shrink.ClusterSimplifier;
 import dev.lockstep.shrink.Frame;
+import dev.lockstep.shrink.NetworkSimplifier;
 import dev.lockstep.shrink.PlanSimplifier;
 import dev.lockstep.shrink.ScenarioSimplifier;
+import dev.lockstep.shrink.WorkloadSimplifier;
 import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.Workload;
 import java.time.Duration;
@@ -22,6 +31,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.function.Predicate;
 import net.jqwik.api.Arbitrary;
 import org.jspecify.annotations.Nullable;
 
@@ -55,6 +66,9 @@ record ScenarioSpace(
 
     /** Time for an election, and a fault, and something behind it. */
     private static final Duration LEAST_BEFORE_TAIL = Duration.ofSeconds(3);
+
+    /** Sets the scale of parts that are generated without a protocol: it has no roles, tolerates no special faults, and times out in a second. */
+    private static final String NEUTRAL_PROTOCOL = "gossip";
 
     ScenarioSpace {
         if (sizes.isEmpty() || sizes.get(0) < 1) {
@@ -108,7 +122,41 @@ record ScenarioSpace(
     }
 
     Arbitrary<Workload> workloads() {
-        return Workloads.arbitrary().map(this::supported);
+        Scenario cluster = forParts(clients);
+        return new DrawnArbitrary<>(
+                        random -> workload(new ScenarioGenerator(random.nextLong()), cluster),
+                        WorkloadSimplifier.PLAIN,
+                        new WorkloadSimplifier())
+                .map(this::supported);
+    }
+
+    Arbitrary<NetworkConfig> networks() {
+        Scenario cluster = forParts(clients);
+        return new DrawnArbitrary<>(
+                random -> new ScenarioGenerator(random.nextLong()).network(cluster, Pins.NONE, orderings),
+                plainNetwork(),
+                new NetworkSimplifier(plainNetwork()));
+    }
+
+    private NetworkConfig plainNetwork() {
+        return NetworkConfig.defaults().withOrdering(orderings.get(0));
+    }
+
+    /** The backlog of an open loop would make the linearizability check take exponential time. */
+    private Workload workload(ScenarioGenerator generator, Scenario cluster) {
+        return generator.workload(cluster, WorkloadSimplifier.START, !linearizability, recovery != null);
+    }
+
+    /** The smallest cluster, for parts that are generated on their own. */
+    private Scenario forParts(int clientNodes) {
+        return Scenario.builder(
+                        protocol == null || sizes.get(0) < protocol.fewestReplicas()
+                                ? NEUTRAL_PROTOCOL
+                                : protocol.name())
+                .nodes(sizes.get(0))
+                .clients(clientNodes)
+                .duration(duration)
+                .build();
     }
 
     /** The workload without unsupported operations; a protocol that declares none gets reads and puts. */
@@ -119,19 +167,25 @@ record ScenarioSpace(
         Record options = ScenarioTree.options(
                 protocol.defaultOptions(),
                 set.stream().filter(text -> text.matches("(?s)options[.=].*")).toList());
-        return OperationKinds.restrict(workload, OperationKinds.supported(protocol, options, Workloads.plain()));
+        return OperationKinds.restrict(workload, OperationKinds.supported(protocol, options, WorkloadSimplifier.PLAIN));
     }
 
     /** Plans that fit every cluster of this space. */
     Arbitrary<FaultPlan> faultPlans() {
-        Cluster cluster = new Cluster(sizes.get(0), 1);
-        FaultPlans plans = plans(cluster);
+        Scenario cluster = forParts(0);
+        // the options that the plan will meet are unknown
+        double maxDrift = FaultIntensity.defaults().maxDriftPartsPerMillion();
+        Predicate<Fault> isMild = fault -> fault instanceof NodeFault.Clock clock
+                ? Math.abs(clock.driftPartsPerMillion()) <= maxDrift
+                : !(fault instanceof NodeFault onNode && FaultModel.mayLoseSyncedData(onNode));
         return new DrawnArbitrary<>(
-                plans::draw, FaultPlan.NONE, new PlanSimplifier(cluster.replicas(), healBy(duration)));
+                random -> plans().draw(cluster, isMild, random),
+                FaultPlan.NONE,
+                new PlanSimplifier(cluster.nodes(), healBy(duration)));
     }
 
     /**
-     * Scenarios with the default options of the protocol.
+     * Scenarios with generated options.
      *
      * @throws IllegalArgumentException if there is no protocol, or it does not work with one of the clusters
      */
@@ -149,7 +203,7 @@ record ScenarioSpace(
     private List<Scenario> edges(Scenario simplest) {
         List<Scenario> edges = new ArrayList<>(List.of(simplest));
         if (faults >= simplest.nodes()) {
-            List<String> roles = plans(simplest.cluster()).roles();
+            List<String> roles = simplest.deployment().roles().names();
             NodeTarget first = roles.isEmpty() ? NodeTarget.node(0) : NodeTarget.role(roles.get(0));
             EdgePlans.of(kinds, simplest.nodes(), first)
                     .forEach(plan -> edges.add(simplest.toBuilder().faults(plan).build()));
@@ -167,16 +221,21 @@ record ScenarioSpace(
     }
 
     private Scenario scenario(Random random) {
-        Cluster cluster = cluster(random);
-        Scenario drawn = quiet(cluster).toBuilder()
-                .network(Networks.draw(random, orderings))
-                // what piles up in an outage would have to be put in order, which takes exponential time
-                .workload(supported(linearizability ? Workloads.closed(random) : Workloads.draw(random)))
-                .faults(plans(cluster)
-                        .draw(
-                                random,
-                                FaultModel.maxDriftPartsPerMillion(
-                                        FixedFields.in(quiet(cluster), set).deployment(), 1)))
+        Scenario base = FixedFields.in(quiet(cluster(random)), set);
+        Pins pins = new Pins(set);
+        ScenarioGenerator generator = new ScenarioGenerator(random.nextLong());
+        Scenario generated = generator.cluster(base, pins);
+        Scenario cluster = FixedFields.in(
+                generated.toBuilder()
+                        .network(generator.network(generated, pins, orderings))
+                        .build(),
+                set);
+        Set<OperationKind> operations =
+                OperationKinds.supported(Protocols.named(base.protocol()), cluster.options(), WorkloadSimplifier.PLAIN);
+        Scenario drawn = cluster.toBuilder()
+                .workload(OperationKinds.restrict(workload(generator, cluster), operations))
+                .faults(plans().draw(cluster, fault -> true, random))
+                .checks(base.checks())
                 .shuffleTies(random.nextBoolean())
                 .build();
         return Actions.drawnFor(drawn, actions, healBy(duration), random);
@@ -192,8 +251,8 @@ record ScenarioSpace(
                 .name(protocol.name())
                 .nodes(cluster.replicas())
                 .clients(cluster.clients())
-                .network(Networks.plain(orderings))
-                .workload(supported(Workloads.plain()))
+                .network(plainNetwork())
+                .workload(supported(WorkloadSimplifier.PLAIN))
                 .checks(checks())
                 .duration(duration)
                 .build();
@@ -206,17 +265,12 @@ record ScenarioSpace(
         return new Checks(true, canBark ? null : watchdog, recovery, linearizability);
     }
 
-    private FaultPlans plans(Cluster cluster) {
-        List<String> roles = protocol == null ? List.of() : roles(protocol, cluster);
+    private FaultPlans plans() {
         // the last quarter is quiet, so that runs also show how things go on
         Duration quarter = duration.dividedBy(4);
         Duration healBy = healBy(duration);
         Duration early = duration.minus(quarter);
-        return new FaultPlans(cluster, roles, faults, kinds, early.compareTo(healBy) < 0 ? early : healBy);
-    }
-
-    private static <O extends Record> List<String> roles(Protocol<O> protocol, Cluster cluster) {
-        return protocol.roles(protocol.defaultOptions(), cluster).names();
+        return new FaultPlans(faults, kinds, early.compareTo(healBy) < 0 ? early : healBy);
     }
 
     /** What must be left of a run when all faults are over. */

@@ -16,7 +16,7 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 public @interface Simulated {
 
-    /** Name of the protocol, which runs with its default options. Faults are aimed at its roles, too. */
+    /** Name of the protocol, whose options are generated too. Faults are aimed at its roles, too. */
     String protocol() default "";
 
     /** The numbers of replicas to draw from; a failure shrinks to the smallest of them that still fails. */
@@ -36,7 +36,13 @@ public @interface Simulated {
 
     /** Kinds of faults to draw from. */
     FaultKind[] kinds() default {
-        FaultKind.CRASH, FaultKind.PAUSE, FaultKind.SLOW, FaultKind.CLOCK, FaultKind.PARTITION, FaultKind.DEGRADE
+        FaultKind.CRASH,
+        FaultKind.PAUSE,
+        FaultKind.SLOW,
+        FaultKind.CLOCK,
+        FaultKind.PARTITION,
+        FaultKind.DEGRADE,
+        FaultKind.OTHER
     };
 
     /** What links may promise about order: a protocol that relies on TCP asks for {@code IN_ORDER} only. */

@@ -6,6 +6,7 @@ import com.google.common.collect.Iterables;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Protocols;
+import dev.lockstep.shrink.WorkloadSimplifier;
 import dev.lockstep.store.Capsule;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -32,7 +33,7 @@ class FailureHookTest {
         assertThat(capsule.seed()).isZero();
         assertThat(capsule.resolvedScenario().nodes()).isEqualTo(3);
         assertThat(capsule.resolvedScenario().clients()).isEqualTo(1);
-        assertThat(capsule.resolvedScenario().workload()).isEqualTo(Workloads.plain());
+        assertThat(capsule.resolvedScenario().workload()).isEqualTo(WorkloadSimplifier.PLAIN);
         assertThat(capsule.resolvedScenario().network()).isEqualTo(NetworkConfig.defaults());
     }
 

@@ -23,7 +23,7 @@ class PlantedBugTest {
         Capsule capsule = capsuleOf(run);
         assertThat(capsule.violation().invariant()).isEqualTo("term-monotonic");
         assertThat(run.lines()).anyMatch(line -> line.matches("faults   1 of \\d left after shrinking"));
-        assertThat(capsule.faults().toString()).matches("crash node \\d at 2s, restart after \\d+ms");
+        assertThat(capsule.faults().toString()).matches("crash node \\d at 2s, restart after \\d+[mu]s");
         assertThat(capsule.resolvedScenario().nodes()).isEqualTo(3);
     }
 

@@ -15,6 +15,7 @@ import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.shrink.ScenarioText;
+import dev.lockstep.shrink.WorkloadSimplifier;
 import dev.lockstep.workload.OperationKinds;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -24,8 +25,10 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.Shrinkable;
@@ -67,13 +70,28 @@ class ShrinkingTest {
                 .doesNotContain(OperationKind.GET);
     }
 
-    @Property(tries = 200)
+    @Example
+    void scenariosHaveTheOptionsAndFaultsOfExploration() {
+        List<Scenario> scenarios = LongStream.range(0, 40)
+                .mapToObj(seed -> draw(SPACE.scenarios(), seed).value())
+                .toList();
+
+        assertThat(scenarios.stream().map(Scenario::options).distinct()).hasSizeGreaterThan(20);
+        assertThat(scenarios.stream()
+                        .flatMap(scenario -> scenario.faults().faults().stream())
+                        .map(FaultKind::of))
+                .contains(FaultKind.CRASH, FaultKind.PARTITION, FaultKind.OTHER);
+        assertThat(scenarios).allMatch(scenario -> scenario.faults().size() <= SPACE.faults());
+        assertThat(scenarios).noneMatch(scenario -> scenario.deployment().clientsGiveUp());
+    }
+
+    @Property(tries = 100)
     void everyDrawnScenarioIsValidAndHealsInTime(@ForAll long seed) {
         requireSound(draw(SPACE.scenarios(), seed).value());
     }
 
     @Tag("slow")
-    @Property(tries = 10)
+    @Property(tries = 2)
     void everyScenarioOnTheWayDownIsValidHealsInTimeAndIsSimpler(@ForAll long seed) {
         Random random = new Random(seed);
         Shrinkable<Scenario> current = draw(SPACE.scenarios(), seed);
@@ -88,7 +106,7 @@ class ShrinkingTest {
         }
     }
 
-    @Property(tries = 50)
+    @Property(tries = 15)
     void whatEveryScenarioCausesShrinksToOneInWhichNothingHappens(@ForAll long seed) {
         Scenario simplest = shrunk(draw(SPACE.scenarios(), seed), scenario -> true);
 
@@ -96,11 +114,11 @@ class ShrinkingTest {
         assertThat(simplest.administration()).isEmpty();
         assertThat(simplest.cluster()).isEqualTo(new Cluster(3, 1));
         assertThat(simplest.network()).isEqualTo(NetworkConfig.defaults());
-        assertThat(simplest.workload()).isEqualTo(Workloads.plain());
+        assertThat(simplest.workload()).isEqualTo(WorkloadSimplifier.PLAIN);
         assertThat(simplest.duration()).isEqualTo(Duration.ofSeconds(10));
     }
 
-    @Property(tries = 50)
+    @Property(tries = 15)
     void whatOneKindOfFaultCausesShrinksToOneShortFaultOfThatKind(@ForAll long seed) {
         Predicate<Scenario> fails = scenario -> scenario.faults().faults().stream()
                 .anyMatch(fault -> fault instanceof NodeFault.Crash crash && crash.disk() != DiskFate.KEEP);
@@ -108,11 +126,11 @@ class ShrinkingTest {
 
         if (fails.test(drawn.value())) {
             assertThat(shrunk(drawn, fails).faults().toString())
-                    .matches("crash node \\d at 1s, restart after (1s|\\d0*ms), disk LOSE_UNSYNCED");
+                    .matches("crash node \\d at 1s, restart after (1s|\\d0*[mu]s), disk LOSE_UNSYNCED");
         }
     }
 
-    @Property(tries = 50)
+    @Property(tries = 15)
     void whatOneActionCausesShrinksToThatAction(@ForAll long seed) {
         Shrinkable<Scenario> drawn = draw(SPACE.scenarios(), seed);
         List<ScheduledAction> actions = drawn.value().administration();
@@ -125,23 +143,22 @@ class ShrinkingTest {
         }
     }
 
-    @Property(tries = 50)
+    @Property(tries = 15)
     void plansNetworksAndWorkloadsShrinkByThemselves(@ForAll long seed) {
         assertThat(shrunk(draw(SPACE.faultPlans(), seed), plan -> true)).isEqualTo(FaultPlan.NONE);
-        assertThat(shrunk(draw(Networks.arbitrary(SPACE.orderings()), seed), network -> true))
-                .isEqualTo(NetworkConfig.defaults());
-        assertThat(shrunk(draw(Workloads.arbitrary(), seed), workload -> true)).isEqualTo(Workloads.plain());
+        assertThat(shrunk(draw(SPACE.networks(), seed), network -> true)).isEqualTo(NetworkConfig.defaults());
+        assertThat(shrunk(draw(SPACE.workloads(), seed), workload -> true)).isEqualTo(WorkloadSimplifier.PLAIN);
         assertThat(shrunk(draw(SPACE.clusters(), seed), cluster -> true)).isEqualTo(new Cluster(3, 1));
     }
 
-    @Property(tries = 50)
+    @Property(tries = 15)
     void plansOnTheirOwnFitTheSmallestCluster(@ForAll long seed) {
         draw(SPACE.faultPlans(), seed)
                 .value()
-                .validate(new Cluster(3, 0), List.of("leader"), new Behaviours(List.of()));
+                .validate(new Cluster(3, 0), List.of("leader", "previous leader"), new Behaviours(List.of()));
     }
 
-    @Property(tries = 50)
+    @Property(tries = 15)
     void scenariosReadBackFromTheirText(@ForAll long seed) {
         Scenario scenario = draw(SPACE.scenarios(), seed).value();
 

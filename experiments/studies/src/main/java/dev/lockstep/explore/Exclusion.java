@@ -54,7 +54,7 @@ public record Exclusion(List<String> protocols, List<String> items, String reaso
                     "faults.restoreBackup.takenAt",
                     "preload.size",
                     "workload.operations.preloaded"),
-            of(ANY, "requires a file of recorded operations", "workload.trace"),
+            of(ANY, "lists given operations instead of generating them", "workload.trace", "workload.script"),
             of(
                     ANY,
                     "fixed delays do not scale with the timeouts; degrade faults delay single links",

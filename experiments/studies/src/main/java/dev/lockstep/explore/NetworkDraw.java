@@ -44,11 +44,16 @@ final class NetworkDraw {
         return mesh(draw, farthest(draw, scale));
     }
 
-    /** A network that is impaired in a minority of the runs. */
-    static NetworkConfig any(KeyedDraw draw, TimeoutScale scale) {
+    /** A network that is impaired in a minority of the runs, and never if that could clash with the user's fields. */
+    static NetworkConfig of(KeyedDraw draw, TimeoutScale scale, Pins pins) {
+        return pins.has("network") ? healthy(draw, scale) : any(draw, scale);
+    }
+
+    private static NetworkConfig any(KeyedDraw draw, TimeoutScale scale) {
         Duration farthest = farthest(draw, scale);
         Duration half = farthest.dividedBy(2);
-        Duration lossyDelay = Duration.ofNanos((long) (FARTHEST * scale.shortest().toNanos() / DELAYS_PER_LOSSY_HOP));
+        Duration lossyDelay =
+                Duration.ofNanos((long) (FARTHEST * scale.shortest().toNanos() / DELAYS_PER_LOSSY_HOP));
         DurationDistribution extra = DurationDistribution.uniform(Duration.ZERO, half);
         double probability = draw.oneOf("impaired messages", List.of(0.05, 0.3));
         Impairment impairment = draw.happens("impaired", 0.25)
@@ -64,8 +69,7 @@ final class NetworkDraw {
             case LOSS -> retransmitting(draw, lossyDelay).withLoss(LOSS);
             case CORRUPTION -> retransmitting(draw, lossyDelay).withCorruption(LOSS);
             case BURST_LOSS ->
-                retransmitting(draw, lossyDelay)
-                        .withBurstLoss(new BurstLoss(scale.shortest(), lossyDelay, 0, 1));
+                retransmitting(draw, lossyDelay).withBurstLoss(new BurstLoss(scale.shortest(), lossyDelay, 0, 1));
         };
     }
 

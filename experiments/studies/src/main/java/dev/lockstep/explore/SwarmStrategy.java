@@ -84,7 +84,7 @@ final class SwarmStrategy implements Strategy {
     @Override
     public Scenario scenario(long seed) {
         KeyedDraw draw = new KeyedDraw(seed, "explore", "swarm", 0);
-        Scenario cluster = cluster(draw);
+        Scenario cluster = cluster(draw, size(draw));
         FaultModel model = new FaultModel(cluster);
         Environment environment = model.environment();
         TimeoutScale scale = TimeoutScale.of(cluster.deployment());
@@ -168,7 +168,8 @@ final class SwarmStrategy implements Strategy {
             load = new Phases(List.of(load, loads.probe(end)));
             end = end.plus(tail);
         }
-        return builder.workload(OperationKinds.restrict(load, operations(healing.run().scenario())))
+        return builder.workload(
+                        OperationKinds.restrict(load, operations(healing.run().scenario())))
                 .checks(plan.checks())
                 .duration(end.plusSeconds(1));
     }
@@ -198,7 +199,8 @@ final class SwarmStrategy implements Strategy {
         Workload load = new Phases(List.of(
                 loads.between(times.scale().shortest(), from, true, checks.hasDeadline()),
                 loads.sustained(from, loadStop)));
-        return builder.workload(OperationKinds.restrict(load, operations(healing.run().scenario())))
+        return builder.workload(
+                        OperationKinds.restrict(load, operations(healing.run().scenario())))
                 .checks(plan.checks())
                 .duration(end);
     }
@@ -229,9 +231,8 @@ final class SwarmStrategy implements Strategy {
         return environment.synchronousHop().map(hop -> hop.plus(scale.shortest().dividedBy(10)));
     }
 
-    /** Size, options and network of a run. The user's timeouts stay if one is pinned, or if generated ones are too short. */
-    private Scenario cluster(KeyedDraw draw) {
-        Cluster size = size(draw);
+    /** Options, network and replicas of a run. The user's timeouts stay if one is pinned, or if generated ones are too short. */
+    Scenario cluster(KeyedDraw draw, Cluster size) {
         Record options = OptionDraw.of(
                 idle.toBuilder()
                         .nodes(size.replicas())
@@ -254,8 +255,7 @@ final class SwarmStrategy implements Strategy {
                 .options(options)
                 .build();
         TimeoutScale scale = TimeoutScale.of(ownNetwork.deployment());
-        // an impairment may not be tolerable with the user's fields
-        NetworkConfig network = pins.has("network") ? NetworkDraw.healthy(draw, scale) : NetworkDraw.any(draw, scale);
+        NetworkConfig network = NetworkDraw.of(draw, scale, pins);
         return pins.only("network")
                 .applyTo(
                         ReplicaDraw.addTo(ownNetwork, draw, pins)

@@ -72,9 +72,12 @@ class ExploredChecksTest {
     @ValueSource(strings = {"raft", "rumor", "swim"})
     void exactlyTheDeclaredOperationsAreGenerated(String protocol) {
         String options = protocol.equals("swim") ? "\noptions: {extensions: {userEvents: {enabled: false}}}" : "";
-        assertThat(Explorations.generate(Explorations.plan("protocol: " + protocol + options, StrategyName.SWARM, 12)).stream()
-                        .flatMap(scenario -> OperationKinds.usedBy(scenario.workload()).stream())
-                        .distinct())
+        assertThat(
+                        Explorations.generate(
+                                        Explorations.plan("protocol: " + protocol + options, StrategyName.SWARM, 12))
+                                .stream()
+                                .flatMap(scenario -> OperationKinds.usedBy(scenario.workload()).stream())
+                                .distinct())
                 .containsExactlyInAnyOrderElementsOf(Protocols.named(protocol).operations());
     }
 

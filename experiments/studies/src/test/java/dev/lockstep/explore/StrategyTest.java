@@ -2,6 +2,7 @@ package dev.lockstep.explore;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.scenario.Scenario;
@@ -52,13 +53,17 @@ class StrategyTest {
             Duration healAt = Objects.requireNonNull(drawn.randomFaults()).healAt();
             assertThat(drawn.faults().faults()).allSatisfy(fault -> {
                 Duration window = fault.window();
-                if (fault.at().compareTo(healAt) > 0) {
+                if (fault instanceof Fault.Heal) {
+                    // a later one ends the grace period of clients that time out
+                    assertThat(fault.at()).isGreaterThanOrEqualTo(healAt);
+                } else if (fault.at().compareTo(healAt) > 0) {
                     // only some nodes stay faulty: outside a healthy quorum, or where none is needed
-                    assertThat(protocol.equals("swim") || drawn.checks().liveness() != null).isTrue();
+                    assertThat(protocol.equals("swim") || drawn.checks().liveness() != null)
+                            .isTrue();
                 } else if (window != null) {
                     assertThat(fault.at().plus(window)).isLessThanOrEqualTo(healAt);
                 } else {
- assertThat(fault).isInstanceOf(NodeFault.Byzantine.class);
+                    assertThat(fault).isInstanceOf(NodeFault.Byzantine.class);
                 }
             });
         }
