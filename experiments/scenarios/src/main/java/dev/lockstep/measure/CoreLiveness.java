@@ -1,5 +1,6 @@
 package dev.lockstep.measure;
 
+import dev.lockstep.protocol.AdministrationEvent;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
@@ -79,6 +80,7 @@ public final class CoreLiveness implements Invariant {
     private long owedNanos;
 
     private boolean hasBegun;
+    private boolean wasAdministered;
     private long nextSampleNanos;
     private long endNanos;
     private long succeeded;
@@ -120,6 +122,7 @@ public final class CoreLiveness implements Invariant {
         } else if (guarantees.quorumRule != null) {
             guarantees.quorumRule.follow(node, event);
         }
+        wasAdministered |= event instanceof AdministrationEvent.Requested;
         haveFaultsChanged |= faults.follow(timeNanos, node, event);
         if (!group.isClient(node)) {
             return;
@@ -226,6 +229,9 @@ public final class CoreLiveness implements Invariant {
         int quorum = guarantees.quorum == 0 ? group.replicas() : guarantees.quorum;
         if (members.cardinality() < quorum) {
             return describeCore() + " is smaller than a quorum of " + quorum;
+        }
+        if (wasAdministered && members.cardinality() < group.replicas()) {
+            return "an administrative action may have changed the members, and the protocol has no liveness rule";
         }
         QuorumRule rule = guarantees.quorumRule;
         if (rule == null) {
