@@ -2,7 +2,6 @@ package dev.lockstep.fault;
 
 import static dev.lockstep.fault.FaultType.Exploration.GENERATED;
 import static dev.lockstep.fault.FaultType.Exploration.MUTATED;
-import static dev.lockstep.fault.FaultType.Exploration.NEVER;
 import static dev.lockstep.fault.FaultType.NodeState.DOWN;
 import static dev.lockstep.fault.FaultType.NodeState.UNRESPONSIVE;
 import static dev.lockstep.fault.FaultType.NodeState.UP;

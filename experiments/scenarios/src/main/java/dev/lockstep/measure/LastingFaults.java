@@ -77,7 +77,9 @@ final class LastingFaults {
         FaultType type = FaultType.of(fault);
         if (type.scope() == FaultType.Scope.LINKS) {
             applyToLinks(fault, isPermanent, health);
-        } else if (type.scope() != FaultType.Scope.PLAN && type.end() != FaultType.End.INSTANT && type != FaultType.BYZANTINE) {
+        } else if (type.scope() != FaultType.Scope.PLAN
+                && type.end() != FaultType.End.INSTANT
+                && type != FaultType.BYZANTINE) {
             // a node with a failing disk may still respond
             boolean isSilent =
                     type.nodeState() == FaultType.NodeState.DOWN || type == FaultType.PAUSE || type == FaultType.STALL;

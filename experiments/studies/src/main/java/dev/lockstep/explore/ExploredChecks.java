@@ -25,13 +25,7 @@ final class ExploredChecks {
 
     /** A run that leaves faults in place would conflict with these fields, or leave the checks among them undecided. */
     private static final List<String> PINS_OF_QUIET_RUNS = List.of(
-            "faults",
-            "randomFaults",
-            "pauses",
-            "workload",
-            "duration",
-            "checks.recovery",
-            "checks.synchronousHop");
+            "faults", "randomFaults", "pauses", "workload", "duration", "checks.recovery", "checks.synchronousHop");
 
     private final Checks requested;
     private final boolean endsQuietly;

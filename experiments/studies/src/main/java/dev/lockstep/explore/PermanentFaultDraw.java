@@ -1,9 +1,7 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.scenario.FaultModel;
-import dev.lockstep.protocol.ByzantineBehaviour;
-import dev.lockstep.byzantine.Behaviours;
 import com.google.common.collect.Comparators;
+import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
@@ -11,9 +9,11 @@ import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.DiskFate;
+import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.FaultModel;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -73,7 +73,9 @@ final class PermanentFaultDraw {
                 .toList();
         int quorum = deployment.quorum();
         int tolerated = deployment.survivedByzantine() > 0 ? deployment.survivedByzantine() : quorum - 1;
-        int spare = Math.min(tolerated, size - quorum) - (size - correct.size()) - (int) faulty.stream().filter(NodeTarget::isRole).count();
+        int spare = Math.min(tolerated, size - quorum)
+                - (size - correct.size())
+                - (int) faulty.stream().filter(NodeTarget::isRole).count();
         if (spare < 1) {
             return List.of();
         }
