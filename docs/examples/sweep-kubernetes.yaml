@@ -8,6 +8,9 @@
 #
 # A shard that finds a violation succeeds. One that crashes or is killed is retried: the replacement pod has the same
 # index and directory, so it resumes the shard. If the retries run out, the Job fails and merge names the shard.
+#
+# For an exploration, replace "sweep study.yaml" with "explore scenario.yaml --budget 3h", and remove --resume and
+# --history none. Then merge alone gives the verdict.
 apiVersion: batch/v1
 kind: Job
 metadata:
@@ -37,7 +40,7 @@ spec:
               wait $!
               code=$?
               # A JVM that cannot start or crashes may also exit with 1, but leaves the shard incomplete.
-              if [[ $code == 1 && -r $out/sweep.json && $(<"$out/sweep.json") =~ \"complete\":\ *([a-z]+) &&
+              if [[ $code == 1 && $(cat "$out"/sweep.json "$out"/hunt-*.json 2>/dev/null) =~ \"complete\":\ *([a-z]+) &&
                 ${BASH_REMATCH[1]} == true ]]; then
                 echo "$out is complete and has a violation" >&2
                 exit 0

@@ -4,6 +4,10 @@
 #
 #   sbatch sweep.slurm study.yaml
 #
+# To run an exploration instead, put its options in EXPLORE:
+#
+#   EXPLORE='--budget 3h' sbatch sweep.slurm scenario.yaml
+#
 # LOCKSTEP is the command that starts Lockstep on the compute nodes. Results are written under the submission directory.
 # A job that crashes, is preempted or runs out of time resumes when it is requeued or submitted again.
 #SBATCH --job-name=lockstep-sweep
@@ -17,9 +21,14 @@ set -euo pipefail
 sweep=$1
 lockstep=${LOCKSTEP:-java -jar $HOME/lockstep.jar}
 out=$(basename "$sweep" .yaml)
+if [[ -n ${EXPLORE:-} ]]; then
+  command=(explore "$sweep" $EXPLORE)
+else
+  command=(sweep "$sweep" --resume --history none)
+fi
 
 is_complete() {
-  [[ -r $1/sweep.json && $(<"$1/sweep.json") =~ \"complete\":\ *([a-z]+) && ${BASH_REMATCH[1]} == true ]]
+  [[ $(cat "$1"/sweep.json "$1"/hunt-*.json 2>/dev/null) =~ \"complete\":\ *([a-z]+) && ${BASH_REMATCH[1]} == true ]]
 }
 
 # Runs Lockstep with --out DIR, and accepts a violation. A JVM that cannot start or crashes may also exit with 1,
@@ -35,6 +44,7 @@ run_into() {
 }
 
 if [[ ${2:-} == merge ]]; then
+  [[ -z ${EXPLORE:-} ]] || exec $lockstep merge "$out-shards"/*/ --out "$out"
   is_complete "$out" || run_into "$out" merge "$out-shards"/*/ >/dev/null || exit 2
   # repeats no run: reports the merged sweep with the thresholds and measures of the sweep file
   exec $lockstep sweep "$sweep" --out "$out" --resume --history none
@@ -46,5 +56,5 @@ if [[ $SLURM_ARRAY_TASK_ID == 0 && ${SLURM_RESTART_COUNT:-0} == 0 ]]; then
     "$0" "$sweep" merge
 fi
 
-run_into "$out-shards/$SLURM_ARRAY_TASK_ID" sweep "$sweep" --resume --history none \
+run_into "$out-shards/$SLURM_ARRAY_TASK_ID" "${command[@]}" \
   --shard "$((SLURM_ARRAY_TASK_ID + 1))/$((SLURM_ARRAY_TASK_MAX + 1))" --parallel "${SLURM_CPUS_PER_TASK:-1}"

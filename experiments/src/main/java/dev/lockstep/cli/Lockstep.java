@@ -130,7 +130,7 @@ public final class Lockstep {
                 entry(
                         new SweepCommand(terminal),
                         "Run parameter combinations over many seeds, with confidence intervals"),
-                entry(new MergeCommand(terminal), "Combine the shards of a sweep"),
+                entry(new MergeCommand(terminal), "Combine the shards of a sweep or exploration"),
                 entry(new CompareCommand(terminal), "Compare protocols on a scorecard, or scenarios in paired runs"),
                 entry(new SaturateCommand(terminal), "Find the highest offered load that meets your thresholds"),
                 entry(new DiagnoseCommand(terminal), "Find the bottleneck"),

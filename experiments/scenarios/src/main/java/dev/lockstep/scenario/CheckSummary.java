@@ -115,6 +115,15 @@ public record CheckSummary(Counts runs, List<Total> checks) {
         return new CheckSummary(runs.plus(Counts.one(CheckStatus.of(run))), List.copyOf(totals.values()));
     }
 
+    /** The summary of these runs and others. */
+    @Internal
+    public CheckSummary merge(CheckSummary other) {
+        SortedMap<String, Total> totals = new TreeMap<>();
+        checks.forEach(total -> totals.put(total.name, total));
+        other.checks.forEach(total -> totals.merge(total.name, total, Total::plus));
+        return new CheckSummary(runs.plus(other.runs), List.copyOf(totals.values()));
+    }
+
     /** The verdict over all runs. */
     public CheckStatus status() {
         return runs.status();

@@ -1,7 +1,9 @@
 package dev.lockstep.cli.failure;
 
 import dev.lockstep.cli.CommandLines;
+import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.CommandSession.SharedOption;
+import dev.lockstep.cli.DistributionOptions;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.ProgressDisplay;
@@ -24,7 +26,9 @@ import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.sweep.RunPlace;
 import dev.lockstep.sweep.Seeds;
+import dev.lockstep.sweep.SweepPlan;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -35,6 +39,7 @@ import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -49,6 +54,7 @@ import picocli.CommandLine.Parameters;
             "  lockstep explore raft",
             "  lockstep explore pbft --budget 10m --set nodes=7",
             "  lockstep explore my.yaml --seeds 1..5000",
+            "  lockstep explore raft --budget 1h --shard 1/4 --out part-1",
             "",
             "The exit code is 1 if a check failed in a run."
         })
@@ -56,7 +62,6 @@ public final class ExploreCommand extends Subcommand {
 
     private static final Duration USUAL_BUDGET = Duration.ofMinutes(1);
     private static final int MOST_JOBS = 1024;
-    private static final long MOST_SEEDS = 1_000_000;
 
     @Parameters(
             paramLabel = "SCENARIO",
@@ -119,6 +124,9 @@ public final class ExploreCommand extends Subcommand {
                     + " Default: capsules only, in the working directory.")
     private @Nullable Path out;
 
+    @Mixin
+    private final DistributionOptions distribution = new DistributionOptions();
+
     public ExploreCommand(Terminal terminal) {
         super(terminal, SharedOption.JSON);
     }
@@ -130,24 +138,32 @@ public final class ExploreCommand extends Subcommand {
         HuntKeeper keeper = new HuntKeeper(plan, out);
         PrintStream messages = session.messages();
         messages.println("explore   scenario " + plan.scenario().name() + "   strategy "
-                + plan.strategy().name().toLowerCase(Locale.ROOT));
+                + plan.strategy().name().toLowerCase(Locale.ROOT)
+                + (plan.shard() == null ? "" : "   shard " + plan.shard().text()));
         session.notes(List.of(plan.scenario()));
-        try (ProgressDisplay progress =
-                plan.budget() == null ? ProgressDisplay.ofSweep(session) : ProgressDisplay.ofRealRun(session)) {
-            HuntSession exploration = new HuntSession(plan, keeper, messages, progress);
+        try (RunPlace place = distribution.open();
+                ProgressDisplay progress =
+                        plan.budget() == null ? ProgressDisplay.ofSweep(session) : ProgressDisplay.ofRealRun(session)) {
+            HuntSession exploration = new HuntSession(plan, keeper, place, messages, progress);
             session.onInterrupt(exploration::stop);
             HuntReport report = exploration.run();
-            session.print(() -> report.toJson(CommandLines::replay), text -> report.print(text, CommandLines::replay));
-            if (session.isInterrupted()) {
-                session.reportUnfinished();
-                return ExitCode.INTERRUPTED;
-            }
-            if (report.hunt().runs() == 0 && plan.budget() != null) {
+            int exitCode = print(report, session);
+            if (exitCode == ExitCode.HELD && report.hunt().runs() == 0 && plan.runs() > 0 && plan.budget() != null) {
                 throw new InvalidInputException("--budget " + DurationText.format(plan.budget())
                         + " ended before the first run did, so nothing was checked");
             }
-            return report.hunt().checks().status() == CheckStatus.FAILED ? ExitCode.FAILED : ExitCode.HELD;
+            return exitCode;
         }
+    }
+
+    /** Prints the result of an exploration, and returns the exit code. */
+    static int print(HuntReport report, CommandSession session) {
+        session.print(() -> report.toJson(CommandLines::replay), text -> report.print(text, CommandLines::replay));
+        if (session.isInterrupted()) {
+            session.reportUnfinished();
+            return ExitCode.INTERRUPTED;
+        }
+        return report.hunt().checks().status() == CheckStatus.FAILED ? ExitCode.FAILED : ExitCode.HELD;
     }
 
     private HuntPlan plan() {
@@ -169,18 +185,23 @@ public final class ExploreCommand extends Subcommand {
         if (cover.contains("none") && cover.size() > 1) {
             throw new InvalidInputException("--cover none must not be combined with another --cover");
         }
+        distribution.requireOutput(out);
+        if (isExhaustive) {
+            distribution.rejectWith("--strategy exhaustive");
+        }
         return new HuntPlan(
                 source.scenario(),
                 source.pins(),
                 strategy != null
                         ? strategy
                         : HuntFile.storedStrategy(out, source.scenario().name()).orElse(StrategyName.GUIDED),
-                seeds == null ? Seeds.range(1, isExhaustive ? 1 : MOST_SEEDS) : Seeds.parse(seeds),
+                seeds == null ? Seeds.range(1, isExhaustive ? 1 : SweepPlan.MOST_RUNS) : Seeds.parse(seeds),
                 time == null && (seeds == null || isExhaustive) ? USUAL_BUDGET : time,
                 depth == null ? HuntPlan.USUAL_DEPTH : depth,
                 crashes == null ? 0 : crashes,
                 jobs,
-                cover.contains("none") ? null : cover);
+                cover.contains("none") ? null : cover,
+                distribution.shard());
     }
 
     /** What {@code lockstep explore} begins with: a scenario, and what of it the user has said. */

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.failure;
 
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.CorpusStore;
 import dev.lockstep.explore.CoverageFile;
 import dev.lockstep.explore.Finding;
@@ -9,12 +10,14 @@ import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.StrategyName;
 import dev.lockstep.explore.Trail;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.sweep.SweepFolder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps the capsules of a hunt and, in a folder of its own, how far it has come. */
@@ -43,7 +46,21 @@ final class HuntKeeper {
         this.folder = folder == null ? Path.of("") : folder;
         boolean canGoOn = folder != null && plan.strategy() != StrategyName.EXHAUSTIVE;
         this.file = canGoOn ? HuntFile.in(this.folder, plan) : null;
+        if (plan.shard() != null) {
+            requireNoOther(this.folder, file);
+        }
         this.before = file == null || !Files.exists(file) ? Trail.NONE : read(HuntFile.read(file, plan));
+    }
+
+    /** Rejects a directory with a sweep or another exploration: {@code merge} handles one per directory. */
+    static void requireNoOther(Path folder, @Nullable Path own) {
+        Stream.concat(HuntFile.list(folder).stream(), Stream.of(folder.resolve(SweepFolder.SWEEP_JSON)))
+                .filter(other -> Files.exists(other) && !other.equals(own))
+                .findFirst()
+                .ifPresent(other -> {
+                    throw new InvalidInputException("--out " + folder
+                            + " must not contain another exploration or sweep, but has " + other.getFileName());
+                });
     }
 
     private Trail read(HuntFile kept) {
@@ -109,7 +126,7 @@ final class HuntKeeper {
         return file != null && System.nanoTime() - keptNanos > PAUSE_NANOS;
     }
 
-    void keep(Trail trail) {
+    void keep(Trail trail, boolean isComplete) {
         if (file != null) {
             List<Found> findings = trail.hunt().findings().stream()
                     .map(finding -> new Found(
@@ -119,7 +136,7 @@ final class HuntKeeper {
                             finding.times(),
                             steps(finding)))
                     .toList();
-            HuntFile.of(plan, trail, findings).write(file);
+            HuntFile.of(plan, trail, findings, isComplete).write(file);
             CoverageFile.write(trail.hunt().coverage(), file);
             keptNanos = System.nanoTime();
         }

@@ -1,47 +1,29 @@
 package dev.lockstep.cli.failure;
 
-import com.google.common.io.MoreFiles;
 import dev.lockstep.cli.ProgressDisplay;
-import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.CorpusStore;
 import dev.lockstep.explore.Finding;
 import dev.lockstep.explore.Hunt;
 import dev.lockstep.explore.HuntListener;
 import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.Hunter;
-import dev.lockstep.explore.Trail;
 import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.Trigger;
 import dev.lockstep.report.FaultNotes;
 import dev.lockstep.report.HuntReport;
-import dev.lockstep.report.HuntReport.Beside;
-import dev.lockstep.report.HuntReport.Prey;
-import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
-import dev.lockstep.shrink.NotReproducedException;
-import dev.lockstep.shrink.ShrinkLimits;
-import dev.lockstep.shrink.Shrinker;
-import dev.lockstep.shrink.Shrunk;
-import dev.lockstep.shrink.ShrunkFiles;
 import dev.lockstep.store.Capsule;
-import dev.lockstep.story.Recording;
+import dev.lockstep.sweep.RunPlace;
 import java.io.PrintStream;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CancellationException;
+import org.jspecify.annotations.Nullable;
 
 /** Hunts, and shrinks what was found. Capsules are written as soon as there are any, so that nothing is lost. */
 final class HuntSession implements HuntListener {
-
-    private static final int MOST_SHRINKING_RUNS = 500;
-    private static final Duration LONGEST_SHRINKING = Duration.ofSeconds(20);
-    /** Enough to see what it is about; the picture has all. */
-    private static final int SENTENCES = 6;
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
 
@@ -51,24 +33,29 @@ final class HuntSession implements HuntListener {
     private final ProgressDisplay progress;
     private final CorpusStore corpus;
     private final Hunter explorer;
-    private final Shrinker shrinker;
+    private final FailureArtifacts artifacts;
     private volatile boolean isStopped;
 
-    HuntSession(HuntPlan plan, HuntKeeper keeper, PrintStream messages, ProgressDisplay progress) {
+    HuntSession(
+            HuntPlan plan,
+            HuntKeeper keeper,
+            @Nullable RunPlace place,
+            PrintStream messages,
+            ProgressDisplay progress) {
         this.plan = plan;
         this.keeper = keeper;
         this.messages = messages;
         this.progress = progress;
         this.corpus = keeper.openCorpus();
-        this.explorer = Hunter.of(plan, keeper.before(), corpus, this);
-        this.shrinker = new Shrinker(new ShrinkLimits(MOST_SHRINKING_RUNS, LONGEST_SHRINKING, plan.workers()));
+        this.explorer = Hunter.of(plan, keeper.before(), corpus, place, this);
+        this.artifacts = new FailureArtifacts(keeper, messages, plan.workers());
     }
 
     /** Ends it early, from any thread. */
     void stop() {
         isStopped = true;
+        artifacts.stop();
         explorer.stop();
-        shrinker.stop();
     }
 
     HuntReport run() {
@@ -77,14 +64,9 @@ final class HuntSession implements HuntListener {
         reportCorpus();
         Hunt hunt = explorer.run();
         progress.close();
-        Trail trail = explorer.trail();
-        keeper.keep(trail);
-        List<Prey> prey = new ArrayList<>();
-        for (Finding finding : hunt.findings()) {
-            prey.add(shrunk(finding));
-            keeper.keep(trail);
-        }
-        return new HuntReport(hunt, prey);
+        // a budget that ends before the first run has checked nothing
+        boolean isComplete = !hunt.isInterrupted() && (hunt.runs() > 0 || plan.runs() == 0);
+        return artifacts.report(explorer.trail(), isComplete);
     }
 
     /** Exploration does not report faults without effect, so one ordinary run exposes a misspelled type or an idle trigger. */
@@ -110,7 +92,7 @@ final class HuntSession implements HuntListener {
         if (before.runs() > 0) {
             messages.println(String.format(
                     Locale.ROOT,
-                    before.runs() == plan.seeds().count()
+                    before.runs() == plan.runs()
                             ? "all %,d runs already completed, %d found"
                             : "resuming after %,d runs, %d found",
                     before.runs(),
@@ -137,13 +119,13 @@ final class HuntSession implements HuntListener {
                 soFar.states(),
                 soFar.findings().size());
         if (plan.budget() == null) {
-            progress.reached(soFar.runs(), plan.seeds().count(), message);
+            progress.reached(soFar.runs(), plan.runs(), message);
         } else {
             double seconds = soFar.wallSeconds() - keeper.before().hunt().wallSeconds();
             progress.reached((long) (seconds * NANOS_PER_SECOND), plan.budget().toNanos(), message);
         }
         if (keeper.isDue()) {
-            keeper.keep(explorer.trail());
+            keeper.keep(explorer.trail(), false);
         }
     }
 
@@ -151,68 +133,9 @@ final class HuntSession implements HuntListener {
     public void found(Finding finding) {
         Capsule capsule = finding.capsule();
         keeper.write(finding, capsule);
-        keeper.keep(explorer.trail());
+        keeper.keep(explorer.trail(), false);
         progress.close();
         messages.println("seed " + capsule.seed() + ": " + capsule.violation().invariant() + " is violated");
         messages.flush();
-    }
-
-    /** The simplest run that fails like this, in place of the one that was found. */
-    private Prey shrunk(Finding finding) {
-        Capsule capsule = finding.capsule();
-        Integer known = keeper.steps(finding);
-        if (known != null) {
-            return prey(finding, capsule, known);
-        }
-        int steps = capsule.faults().size()
-                + (capsule.administration() == null
-                        ? 0
-                        : capsule.administration().size());
-        try {
-            Shrunk shrunk = shrinker.shrink(
-                    capsule.resolvedScenario(), capsule.seed(), capsule.violation(), (runs, left) -> {});
-            capsule = shrunk.capsule();
-            steps = shrunk.steps();
-            keeper.write(finding, capsule);
-        } catch (CancellationException stopped) {
-            messages.println("seed " + capsule.seed() + " was not shrunk");
-        } catch (NotReproducedException e) {
-            messages.println("seed " + capsule.seed() + " could not be shrunk: " + e.getMessage());
-        }
-        if (!isStopped) {
-            keeper.shrunk(finding, steps);
-        }
-        return prey(finding, capsule, steps);
-    }
-
-    private Prey prey(Finding finding, Capsule capsule, int steps) {
-        Path file = keeper.file(finding);
-        return new Prey(
-                capsule.seed(),
-                finding.runs(),
-                finding.cpuSeconds(),
-                finding.times(),
-                steps,
-                capsule,
-                file,
-                beside(file, capsule));
-    }
-
-    /** Makes a scenario and a test of a run, and draws and tells it. Whoever ends the hunt does not want to wait for that. */
-    private Beside beside(Path file, Capsule capsule) {
-        ShrunkFiles files = ShrunkFiles.beside(file, capsule);
-        if (isStopped) {
-            return new Beside(files.scenario(), files.test(), null, null);
-        }
-        Path picture = file.resolveSibling(MoreFiles.getNameWithoutExtension(file) + ".html");
-        try {
-            Recording recording = Recording.of(capsule, ProgressListener.cancellingWhen(() -> isStopped));
-            recording.write(picture, Recording.USUAL_EVENTS);
-            return new Beside(files.scenario(), files.test(), picture, recording.story(SENTENCES));
-        } catch (InvalidInputException | CancellationException e) {
-            // too little memory, or a full disk, must not cost what was found
-            messages.println("seed " + capsule.seed() + " has no diagram: " + e.getMessage());
-            return new Beside(files.scenario(), files.test(), null, null);
-        }
     }
 }

@@ -4,6 +4,7 @@ import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
 import dev.lockstep.cli.ThresholdOption;
+import dev.lockstep.cli.failure.ExplorationMerge;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.report.GridOutput;
 import dev.lockstep.sweep.ShardThresholds;
@@ -23,8 +24,8 @@ import picocli.CommandLine.Parameters;
 /** {@code lockstep merge}. */
 @Command(
         name = "merge",
-        description = "Combine the shards of a sweep. The report and files are the same as those of an"
-                + " unsharded sweep.%n",
+        description = "Combine the shards of a sweep or an exploration. The report and files of a sweep are the"
+                + " same as without shards.%n",
         footer = {
             "",
             "Example:",
@@ -40,7 +41,7 @@ public final class MergeCommand extends Subcommand {
             names = "--out",
             paramLabel = "DIR",
             required = true,
-            description = "Output directory for the merged sweep. Required.")
+            description = "Output directory for the merged results. Required.")
     private Path out = Path.of("");
 
     @Option(
@@ -59,6 +60,15 @@ public final class MergeCommand extends Subcommand {
     @Override
     protected int execute() {
         session.requireOutputNotInUse(out);
+        if (ExplorationMerge.appliesTo(folders)) {
+            if (!measures.isEmpty()
+                    || !thresholds.texts().isEmpty()
+                    || !session.reportFiles().isEmpty()) {
+                throw new InvalidInputException(
+                        "--measure, --threshold and --report must not be set for the shards of an exploration");
+            }
+            return ExplorationMerge.run(folders, out, session);
+        }
         SweepFolder.requireFree(out);
         try (ShardedSweep shards = ShardedSweep.open(folders)) {
             SweepExecution execution = shards.execution();

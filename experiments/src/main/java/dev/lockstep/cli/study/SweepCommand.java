@@ -2,9 +2,9 @@ package dev.lockstep.cli.study;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.check.FailedCode;
-import dev.lockstep.cli.AddedProtocols;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession.SharedOption;
+import dev.lockstep.cli.DistributionOptions;
 import dev.lockstep.cli.ScenarioSource;
 import dev.lockstep.cli.ShrinkSession;
 import dev.lockstep.cli.Subcommand;
@@ -17,9 +17,7 @@ import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.sweep.InvalidSweepException;
 import dev.lockstep.sweep.Mistakes;
 import dev.lockstep.sweep.RunPlace;
-import dev.lockstep.sweep.RunPlaces;
 import dev.lockstep.sweep.Seeds;
-import dev.lockstep.sweep.Shard;
 import dev.lockstep.sweep.Sweep;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepFailedException;
@@ -91,11 +89,8 @@ public final class SweepCommand extends Subcommand {
     @Mixin
     private Workers workers = new Workers();
 
-    @Option(
-            names = "--on",
-            paramLabel = "MASTER",
-            description = "Run on Apache Spark: spark://HOST:PORT or local[*]. Requires SPARK_HOME.")
-    private @Nullable String master;
+    @Mixin
+    private final DistributionOptions distribution = new DistributionOptions();
 
     @Option(names = "--yes", description = "Allow more than a million runs.")
     private boolean isManyWanted;
@@ -119,12 +114,6 @@ public final class SweepCommand extends Subcommand {
     private @Nullable Path out;
 
     @Option(
-            names = "--shard",
-            paramLabel = "i/N",
-            description = "Run one of N shards, such as 1/4. Combine the shards with 'lockstep merge'.")
-    private @Nullable String shard;
-
-    @Option(
             names = "--resume",
             description = "Resume the sweep in the --out directory without repeating completed runs, or start it"
                     + " if there is none.")
@@ -142,8 +131,7 @@ public final class SweepCommand extends Subcommand {
         session.requireOutputNotInUse(out);
         SweepExecution here = prepare();
         session.claimOutput(out);
-        try (RunPlace elsewhere =
-                master == null ? null : RunPlaces.of(master).open(master, AddedProtocols.filesInUse())) {
+        try (RunPlace elsewhere = distribution.open()) {
             return run(elsewhere == null ? here : here.on(elsewhere));
         }
     }
@@ -181,10 +169,7 @@ public final class SweepCommand extends Subcommand {
                 seeds != null ? seeds : file.map(SweepFile::seedsText).orElse("1..10");
         Optional<Seeds> wanted = problems.attempt(() -> Seeds.parse(seedsText));
         Path folder = out;
-        String part = shard;
-        if (folder == null && part != null) {
-            problems.add("--shard " + part + " requires --out DIR, where its runs are saved for merging");
-        }
+        problems.check(() -> distribution.requireOutput(folder));
         if (folder == null && isResumed) {
             problems.add("--resume requires --out DIR, the directory of the interrupted sweep");
         } else if (folder != null && !isResumed) {
@@ -205,9 +190,7 @@ public final class SweepCommand extends Subcommand {
         problems.attempt(() -> design.addTo(sweep, file));
         wanted.ifPresent(sweep::seeds);
         analysis.addTo(sweep);
-        if (part != null) {
-            problems.attempt(() -> sweep.shard(Shard.parse(part)));
-        }
+        problems.check(() -> Optional.ofNullable(distribution.shard()).ifPresent(sweep::shard));
         problems.attempt(() -> sweep.parallel(workers.count()));
         try {
             SweepExecution execution = sweep.prepare();

@@ -57,6 +57,21 @@ class SchedulerExamplesTest {
         assertThat(bash(SLURM, "study.yaml", "merge")).isEqualTo(expected);
     }
 
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 1"})
+    void slurmRunsAnExplorationToo(boolean isComplete, int expected) throws Exception {
+        standIn("java", "echo \"$@\" >arguments\nexit 1");
+        standIn("sbatch", "");
+        Path shard = Files.createDirectories(directory.resolve("raft-shards/0"));
+        Files.writeString(shard.resolve("hunt-raft.json"), "{\"complete\":" + isComplete + "}\n");
+        String script = "EXPLORE='--budget 3h' bash \"$0\" \"$@\"";
+
+        assertThat(bash("-c", script, SLURM, "raft")).isEqualTo(expected);
+        assertThat(directory.resolve("arguments")).content(UTF_8).startsWith("explore raft --budget 3h --shard 1/2 ");
+        assertThat(bash("-c", script, SLURM, "raft", "merge")).isEqualTo(1);
+        assertThat(directory.resolve("arguments")).hasContent("merge raft-shards/0/ --out raft");
+    }
+
     private void sweepIn(String name, boolean isComplete) throws Exception {
         Files.writeString(
                 Files.createDirectories(directory.resolve(name)).resolve("sweep.json"),

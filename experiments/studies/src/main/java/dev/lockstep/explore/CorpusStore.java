@@ -18,6 +18,7 @@ import dev.lockstep.store.LockstepVersion;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -78,7 +79,7 @@ public final class CorpusStore {
         return store;
     }
 
-    /** The run files of a corpus directory, which need not exist. */
+    /** The JSON files of a directory, which need not exist. */
     public static List<Path> list(Path directory) {
         if (!Files.isDirectory(directory)) {
             return List.of();
@@ -88,7 +89,20 @@ public final class CorpusStore {
                     .sorted()
                     .toList();
         } catch (IOException e) {
-            throw new InvalidInputException("cannot read the corpus " + directory + ": " + e.getMessage(), e);
+            throw new InvalidInputException("cannot read the directory " + directory + ": " + e.getMessage(), e);
+        }
+    }
+
+    /** Adds the corpus in one output directory to that in another. */
+    public static void copy(Path from, Path to, String scenarioName) {
+        Path directory = in(to, scenarioName);
+        for (Path file : list(in(from, scenarioName))) {
+            try {
+                Files.createDirectories(directory);
+                Files.copy(file, directory.resolve(file.getFileName()), StandardCopyOption.REPLACE_EXISTING);
+            } catch (IOException e) {
+                throw new InvalidInputException("cannot copy " + file + " to " + directory + ": " + e.getMessage(), e);
+            }
         }
     }
 

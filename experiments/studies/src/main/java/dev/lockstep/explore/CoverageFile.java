@@ -32,7 +32,10 @@ public record CoverageFile(String format, int formatVersion, String lockstepVers
         if (!Files.exists(file)) {
             return trail;
         }
-        return new Trail(trail.hunt().withCoverage(FORMAT.read(file, CoverageFile.class).coverage), trail.states());
+        return new Trail(
+                trail.hunt().withCoverage(FORMAT.read(file, CoverageFile.class).coverage),
+                trail.states(),
+                trail.mergedRuns());
     }
 
     private static Path nextTo(Path huntFile) {

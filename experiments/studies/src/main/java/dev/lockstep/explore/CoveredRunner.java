@@ -56,8 +56,19 @@ final class CoveredRunner {
     record Attempt(Scenario scenario, long seed, @Nullable Finished result) {}
 
     CoveredRunner(HuntPlan plan, BooleanSupplier isOver) {
+        this(plan.scenario().protocol(), plan.cover(), isOver);
+    }
+
+    /** A runner that shares the instrumented classes of another. */
+    CoveredRunner(CoveredRunner other, BooleanSupplier isOver) {
         this.isOver = isOver;
-        if (plan.cover() == null) {
+        this.instrumented = other.instrumented;
+        this.notes = other.notes;
+    }
+
+    CoveredRunner(String protocol, @Nullable List<String> cover, BooleanSupplier isOver) {
+        this.isOver = isOver;
+        if (cover == null) {
             disable("it is switched off");
             return;
         }
@@ -66,7 +77,7 @@ final class CoveredRunner {
                     .findFirst()
                     .orElseThrow(
                             () -> new NotInstrumentedException("the module dev.lockstep:lab is not on the class path"))
-                    .instrument(Protocols.named(plan.scenario().protocol()).getClass(), plan.cover());
+                    .instrument(Protocols.named(protocol).getClass(), cover);
         } catch (NotInstrumentedException e) {
             disable(String.valueOf(e.getMessage()));
         }
@@ -111,7 +122,13 @@ final class CoveredRunner {
         return execute(attempt.scenario, attempt.seed, null);
     }
 
-    private void disable(String reason) {
+    /** Why branches are not measured; null if they are. */
+    @Nullable
+    String disabledReason() {
+        return notes.isEmpty() ? null : notes.get(0);
+    }
+
+    void disable(String reason) {
         notes = List.of(reason);
         instrumented = null;
     }

@@ -1,6 +1,10 @@
 package dev.lockstep.explore;
 
 import dev.lockstep.execution.OrderedExecutor;
+import dev.lockstep.sweep.RunPlace;
+import java.time.Duration;
+import java.util.concurrent.CancellationException;
+import org.jspecify.annotations.Nullable;
 
 /** Hunts with a strategy that gives a scenario for each seed. */
 final class Explorer implements Hunter {
@@ -16,30 +20,38 @@ final class Explorer implements Hunter {
     private final Strategy strategy;
     private final HuntListener listener;
     private final Tally tally;
+    private final SeedSchedule schedule;
+    private final @Nullable RemoteAttempts remote;
     private volatile boolean isStopped;
 
     /** A hunt that goes on from where it was. */
-    Explorer(HuntPlan plan, Trail before, CorpusStore corpus, HuntListener listener) {
+    Explorer(HuntPlan plan, Trail before, CorpusStore corpus, @Nullable RunPlace place, HuntListener listener) {
         this.plan = plan;
         this.strategy = plan.strategy().on(plan.scenario(), plan.pins(), corpus);
         this.listener = listener;
         this.tally = new Tally(before, listener);
+        this.schedule = plan.schedule(before.mergedRuns());
+        this.remote = place == null ? null : new RemoteAttempts(place, plan);
     }
 
     @Override
     public void stop() {
         isStopped = true;
+        if (remote != null) {
+            remote.cancel();
+        }
     }
 
     @Override
     public Hunt run() {
         int next = Math.toIntExact(tally.runs());
         CoveredRunner runner = new CoveredRunner(plan, this::isOver);
-        try (OrderedExecutor<CoveredRunner.Attempt> pool = new OrderedExecutor<>("explore-worker", plan.workers())) {
-            while (!isOver() && (next < plan.seeds().count() || pool.pending() > 0)) {
-                if (next < plan.seeds().count() && pool.pending() < window(next)) {
-                    PlannedRun run = strategy.plan(plan.seeds().at(next++));
-                    pool.submit(() -> runner.attempt(run.scenario(), run.seed()));
+        try (OrderedExecutor<CoveredRunner.Attempt> pool = new OrderedExecutor<>("explore-worker", workers())) {
+            while (!isOver() && (next < plan.runs() || pool.pending() > 0)) {
+                if (next < plan.runs() && pool.pending() < window(next)) {
+                    PlannedRun run = strategy.plan(schedule.seed(next++));
+                    pool.growTo(workers());
+                    pool.submit(() -> attempt(runner, run));
                 } else {
                     CoveredRunner.Finished finished = runner.confirm(pool.take());
                     if (!isOver()) {
@@ -49,8 +61,28 @@ final class Explorer implements Hunter {
                     }
                 }
             }
+        } catch (CancellationException e) {
+            if (!isStopped) {
+                throw e;
+            }
+        } finally {
+            if (remote != null) {
+                remote.cancel();
+            }
         }
         return soFar();
+    }
+
+    private int workers() {
+        return remote == null ? plan.workers() : remote.slots();
+    }
+
+    private CoveredRunner.Attempt attempt(CoveredRunner runner, PlannedRun run) {
+        if (remote == null) {
+            return runner.attempt(run.scenario(), run.seed());
+        }
+        Duration left = plan.budget() == null ? null : plan.budget().minusNanos(tally.elapsedNanos());
+        return remote.attempt(run, runner.disabledReason(), left);
     }
 
     /** It must not depend on the number of workers, as it decides what the strategy knows when it plans a run. */
@@ -60,7 +92,7 @@ final class Explorer implements Hunter {
 
     @Override
     public Trail trail() {
-        return new Trail(soFar(), tally.states());
+        return new Trail(soFar(), tally.states(), schedule.mergedRuns());
     }
 
     private Hunt soFar() {

@@ -13,6 +13,7 @@ import dev.lockstep.store.FileNames;
 import dev.lockstep.store.LockstepVersion;
 import dev.lockstep.store.ScenarioIdentity;
 import dev.lockstep.sweep.Seeds;
+import dev.lockstep.sweep.Shard;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -33,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param formatVersion version of the format, counted from 1
  * @param lockstepVersion version that wrote the file
  * @param hunted a hash of scenario, pins and strategy; it identifies the exploration in format 1 only
- * @param seeds of the hunt; as many of them are done as there were runs
+ * @param seeds of the whole exploration; {@link SeedSchedule} says which of them are done
  * @param runs number of runs
  * @param events of all of them
  * @param wallSeconds time on the wall
@@ -41,6 +43,9 @@ import org.jspecify.annotations.Nullable;
  * @param states abstract states of the protocol that were seen
  * @param findings in the order in which they were found
  * @param checks the outcome of each check over all runs; null in files of versions that did not store it
+ * @param shard as {@code i/N}; null if the exploration is not sharded
+ * @param complete whether a shard has reached the end of its seeds or its budget; null if it is no shard
+ * @param mergedRuns the number of runs from each shard that was merged into this exploration; null if there was no merge
  * @param subject identifies the exploration; null in format 1
  */
 public record HuntFile(
@@ -56,9 +61,15 @@ public record HuntFile(
         List<Long> states,
         List<Found> findings,
         @Nullable CheckSummary checks,
+        @Nullable String shard,
+        @Nullable Boolean complete,
+        @Nullable List<Integer> mergedRuns,
         @Nullable Subject subject) {
 
-    private static final FileFormat FORMAT = new FileFormat("lockstep-hunt", 2);
+    private static final FileFormat FORMAT = new FileFormat("lockstep-hunt", 3);
+
+    /** Files that have nothing to do with shards stay readable by earlier releases. */
+    private static final int VERSION_WITHOUT_SHARDS = 2;
 
     /** A file without check outcomes. */
     public HuntFile(
@@ -85,6 +96,9 @@ public record HuntFile(
                 cpuSeconds,
                 states,
                 findings,
+                null,
+                null,
+                null,
                 null,
                 null);
     }
@@ -147,6 +161,13 @@ public record HuntFile(
         return !Files.exists(file) && Files.exists(legacy) && belongsTo(legacy, plan) ? legacy : file;
     }
 
+    /** The files of all explorations in a directory, which need not exist. */
+    public static List<Path> list(Path folder) {
+        return CorpusStore.list(folder).stream()
+                .filter(file -> String.valueOf(file.getFileName()).startsWith("hunt-"))
+                .toList();
+    }
+
     /** The strategy of the exploration that a directory holds for a scenario, so that it resumes whatever the default has become. */
     public static Optional<StrategyName> storedStrategy(@Nullable Path folder, String scenario) {
         if (folder == null) {
@@ -157,11 +178,15 @@ public record HuntFile(
                         folder.resolve(FileNames.of("hunt-", FileNames.legacy(scenario), ".json")))
                 .filter(Files::exists)
                 .findFirst()
-                .map(file -> FORMAT.read(file, HuntFile.class))
+                .map(HuntFile::read)
                 // format 1 does not name its strategy, and this was the default then
                 .map(stored -> stored.subject == null ? "mixed" : stored.subject.strategy)
-                .flatMap(name -> Enums.getIfPresent(StrategyName.class, name.toUpperCase(Locale.ROOT))
-                        .toJavaUtil());
+                .flatMap(HuntFile::strategyNamed);
+    }
+
+    static Optional<StrategyName> strategyNamed(String name) {
+        return Enums.getIfPresent(StrategyName.class, name.toUpperCase(Locale.ROOT))
+                .toJavaUtil();
     }
 
     private static boolean belongsTo(Path file, HuntPlan plan) {
@@ -175,10 +200,17 @@ public record HuntFile(
 
     /** The file of a hunt that has come so far. */
     public static HuntFile of(HuntPlan plan, Trail trail, List<Found> findings) {
+        return of(plan, trail, findings, false);
+    }
+
+    /** The same, for an exploration that may have reached the end of its seeds or its budget. */
+    public static HuntFile of(HuntPlan plan, Trail trail, List<Found> findings, boolean isComplete) {
         Hunt hunt = trail.hunt();
+        Shard shard = plan.shard();
+        boolean isMerged = !trail.mergedRuns().isEmpty();
         return new HuntFile(
                 FORMAT.name(),
-                FORMAT.version(),
+                shard != null || isMerged ? FORMAT.version() : VERSION_WITHOUT_SHARDS,
                 LockstepVersion.current(),
                 Format1Hash.of(plan, plan.scenario()),
                 plan.seeds().text(),
@@ -189,7 +221,15 @@ public record HuntFile(
                 List.copyOf(new TreeSet<>(trail.states())),
                 findings,
                 hunt.checks(),
+                shard == null ? null : shard.text(),
+                shard == null ? null : isComplete,
+                isMerged ? trail.mergedRuns() : null,
                 Subject.of(plan));
+    }
+
+    /** Reads the file of any exploration. */
+    static HuntFile read(Path file) {
+        return FORMAT.read(file, HuntFile.class);
     }
 
     /**
@@ -198,19 +238,29 @@ public record HuntFile(
      * @throws InvalidInputException if it cannot be read, or has another hunt
      */
     public static HuntFile read(Path file, HuntPlan plan) {
-        HuntFile found = FORMAT.read(file, HuntFile.class);
+        HuntFile found = read(file);
+        String shard = plan.shard() == null ? null : plan.shard().text();
+        if (!Objects.equals(found.shard, shard)) {
+            throw new InvalidInputException("--out " + file.toAbsolutePath().getParent()
+                    + " must be a different directory: " + file.getFileName() + " belongs to " + part(found.shard)
+                    + ", not to " + part(shard));
+        }
         Optional<String> change =
                 Optional.ofNullable(found.subject).flatMap(stored -> stored.firstChange(Subject.of(plan)));
         boolean isSame = found.subject != null
                 ? change.isEmpty()
                 : new Format1Hash(found.hunted, plan).matches(found.descriptions(file, plan));
-        if (!isSame || !found.beginsLike(plan.seeds())) {
+        if (!isSame || !found.beginsLike(plan)) {
             throw new InvalidInputException("--out " + file.toAbsolutePath().getParent()
                     + " must be a different directory: " + file.getFileName()
                     + " belongs to an exploration with another scenario, --set, --strategy or --seeds"
                     + change.map(text -> " (" + text + ")").orElse(""));
         }
         return found;
+    }
+
+    private static String part(@Nullable String shard) {
+        return shard == null ? "an exploration without --shard" : "shard " + shard;
     }
 
     /** The descriptions that the scenario may have had: the current one, none, or the one in a capsule. */
@@ -245,20 +295,21 @@ public record HuntFile(
                         runs, findings.stream().mapToLong(Found::times).sum());
         return new Trail(
                 new Hunt(runs, events, states.size(), wallSeconds, cpuSeconds, false, known, null, outcomes),
-                new HashSet<>(states));
+                new HashSet<>(states),
+                merged());
     }
 
-    /** Whether the seeds that are done are the first ones of these. */
-    private boolean beginsLike(Seeds asked) {
+    private List<Integer> merged() {
+        return mergedRuns == null ? List.of() : mergedRuns;
+    }
+
+    /** Whether the seeds that are done are at the same positions in those of a plan. */
+    private boolean beginsLike(HuntPlan plan) {
         Seeds before = Seeds.parse(seeds);
-        if (runs > asked.count()) {
-            return false;
-        }
-        for (int i = 0; i < runs; i++) {
-            if (before.at(i) != asked.at(i)) {
-                return false;
-            }
-        }
-        return true;
+        Seeds asked = plan.seeds();
+        return runs <= plan.runs()
+                && plan.schedule(merged())
+                        .indexes((int) runs)
+                        .allMatch(i -> i < asked.count() && before.at(i) == asked.at(i));
     }
 }

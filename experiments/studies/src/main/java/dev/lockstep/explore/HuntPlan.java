@@ -4,6 +4,7 @@ import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.sweep.Seeds;
+import dev.lockstep.sweep.Shard;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param crashes how many servers crash at most, where all orders are tried
  * @param workers number of runs at the same time
  * @param cover the packages or classes whose branches are measured; empty for the default, null for none
+ * @param shard the part of the seeds to run; null if the exploration is not sharded
  */
 public record HuntPlan(
         Scenario scenario,
@@ -30,7 +32,8 @@ public record HuntPlan(
         int depth,
         int crashes,
         int workers,
-        @Nullable List<String> cover) {
+        @Nullable List<String> cover,
+        @Nullable Shard shard) {
 
     /** As many as a search comes to an end with in good time. */
     public static final int USUAL_DEPTH = 8;
@@ -48,6 +51,20 @@ public record HuntPlan(
         this(scenario, pins, strategy, seeds, budget, depth, crashes, workers, List.of());
     }
 
+    /** A plan that is not sharded. */
+    public HuntPlan(
+            Scenario scenario,
+            Pins pins,
+            StrategyName strategy,
+            Seeds seeds,
+            @Nullable Duration budget,
+            int depth,
+            int crashes,
+            int workers,
+            @Nullable List<String> cover) {
+        this(scenario, pins, strategy, seeds, budget, depth, crashes, workers, cover, null);
+    }
+
     /** Checks that there is some time, and something to put in order. */
     public HuntPlan {
         if (depth < 1) {
@@ -59,5 +76,14 @@ public record HuntPlan(
         if (budget != null && (budget.isZero() || budget.isNegative())) {
             throw new InvalidInputException("--budget " + DurationText.format(budget) + " must be above 0");
         }
+    }
+
+    /** The number of runs if the budget does not end first. */
+    public int runs() {
+        return shard == null ? seeds.count() : shard.share(seeds.count());
+    }
+
+    SeedSchedule schedule(List<Integer> mergedRuns) {
+        return new SeedSchedule(seeds, shard == null ? Shard.WHOLE : shard, mergedRuns);
     }
 }

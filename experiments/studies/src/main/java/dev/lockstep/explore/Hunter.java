@@ -1,5 +1,8 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.sweep.RunPlace;
+import org.jspecify.annotations.Nullable;
+
 /** Carries out a hunt. It can be used once. */
 public interface Hunter {
 
@@ -15,9 +18,18 @@ public interface Hunter {
 
     /** The same, with a place for the corpus. */
     static Hunter of(HuntPlan plan, Trail before, CorpusStore corpus, HuntListener listener) {
+        return of(plan, before, corpus, null, listener);
+    }
+
+    /**
+     * The same, on other machines.
+     *
+     * @param place executes the runs of all strategies but the exhaustive one; null for this JVM
+     */
+    static Hunter of(HuntPlan plan, Trail before, CorpusStore corpus, @Nullable RunPlace place, HuntListener listener) {
         return plan.strategy() == StrategyName.EXHAUSTIVE
                 ? new OrderSearch(plan, listener)
-                : new Explorer(plan, before, corpus, listener);
+                : new Explorer(plan, before, corpus, place, listener);
     }
 
     /** Runs until nothing is left to run, or no time. */

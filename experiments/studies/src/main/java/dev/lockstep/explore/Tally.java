@@ -54,7 +54,7 @@ final class Tally {
     }
 
     /** The shape of a stored failure in this build. Throw sites move and older capsules have none, so these are run again. */
-    private static FailureShape currentShape(Capsule capsule) {
+    static FailureShape currentShape(Capsule capsule) {
         Violation stored = capsule.violation();
         if (stored.facts().hasNamedRule()) {
             return FailureShape.of(stored);
@@ -111,7 +111,11 @@ final class Tally {
 
     /** Whether as much time has passed since this hunt began, or began anew. */
     boolean hasPassed(long nanos) {
-        return System.nanoTime() - startNanos >= nanos;
+        return elapsedNanos() >= nanos;
+    }
+
+    long elapsedNanos() {
+        return System.nanoTime() - startNanos;
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.lockstep.spark;
 
+import dev.lockstep.explore.RemoteAttempts;
 import dev.lockstep.sweep.RemoteRuns;
 import java.io.Serializable;
 import java.lang.reflect.InvocationHandler;
@@ -12,7 +13,7 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 
 /**
- * The calls to a {@code JavaSparkContext} that sweeps need. They are reflective, so that every build of Lockstep can use Spark
+ * The calls to a {@code JavaSparkContext} that Lockstep needs. They are reflective, so that every build of Lockstep can use Spark
  * without downloading it. A failed call throws an {@link IllegalStateException} with Spark's message.
  */
 final class SparkApplication {
@@ -51,7 +52,7 @@ final class SparkApplication {
         return inSpark(() -> (Integer) call(context, "defaultParallelism"));
     }
 
-    /** Runs {@code parallelize(List.of(order), 1).map(RemoteRuns::carryOut).first()}. */
+    /** Runs {@code parallelize(List.of(order), 1).map(task).first()}. */
     String execute(String order) {
         return inSpark(() -> {
             Class<?> function = loader.loadClass("org.apache.spark.api.java.function.Function");
@@ -102,9 +103,11 @@ final class SparkApplication {
 
         @Override
         public Object invoke(Object proxy, Method method, Object[] arguments) throws ReflectiveOperationException {
-            return method.getDeclaringClass() == Object.class
-                    ? method.invoke(this, arguments)
-                    : RemoteRuns.carryOut((String) arguments[0]);
+            if (method.getDeclaringClass() == Object.class) {
+                return method.invoke(this, arguments);
+            }
+            String order = (String) arguments[0];
+            return RemoteAttempts.accepts(order) ? RemoteAttempts.execute(order) : RemoteRuns.carryOut(order);
         }
     }
 }

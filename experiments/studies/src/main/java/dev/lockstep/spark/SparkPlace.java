@@ -42,7 +42,7 @@ final class SparkPlace implements RunPlace {
 
     private static Map<String, String> settings(SparkInstallation spark, boolean isLocal) {
         Map<String, String> settings = new TreeMap<>();
-        settings.put("spark.app.name", "lockstep sweep");
+        settings.put("spark.app.name", "lockstep");
         settings.put("spark.ui.enabled", "false");
         // otherwise twenty lines per job under spark-submit, which configures logging itself
         settings.put("spark.log.level", "WARN");
@@ -88,7 +88,7 @@ final class SparkPlace implements RunPlace {
     @Override
     public String carryOut(String order) {
         if (isStopped) {
-            throw new IllegalStateException("the sweep was stopped");
+            throw new IllegalStateException("the runs were stopped");
         }
         try {
             return application.execute(order);

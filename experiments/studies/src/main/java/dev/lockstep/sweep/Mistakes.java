@@ -30,6 +30,14 @@ public final class Mistakes {
         }
     }
 
+    /** Runs a step without a result, and collects its problems. */
+    public void check(Runnable step) {
+        attempt(() -> {
+            step.run();
+            return step;
+        });
+    }
+
     /** Adds one. */
     public void add(String problem) {
         problems.add(problem);

@@ -133,7 +133,8 @@ public final class RemoteRuns implements SingleRun {
         return lines.toString();
     }
 
-    private static void requireVersion(String wanted) {
+    /** Rejects an order from another release. */
+    public static void requireVersion(String wanted) {
         if (!wanted.equals(LockstepVersion.current())) {
             throw new InvalidInputException("lockstepVersion=" + wanted + " must be " + LockstepVersion.current()
                     + ", the version on this worker");

@@ -2,7 +2,7 @@ package dev.lockstep.sweep;
 
 import dev.lockstep.node.Internal;
 
-/** Other machines that carry out runs of a sweep. */
+/** Other machines that carry out runs of a sweep or an exploration. */
 @Internal
 public interface RunPlace extends AutoCloseable {
 
@@ -10,10 +10,10 @@ public interface RunPlace extends AutoCloseable {
     int slots();
 
     /**
-     * Has {@link RemoteRuns#carryOut} done there, again if a machine is lost, and waits for what it returns. Called by as many
+     * Executes an order there, again if a machine is lost, and waits for the reply. Called by as many
      * threads as there are slots.
      *
-     * @param order what it is given
+     * @param order the input of {@link RemoteRuns#carryOut}, or of its counterpart for explorations
      */
     String carryOut(String order);
 

@@ -1,6 +1,7 @@
 package dev.lockstep.sweep;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.node.Internal;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -50,12 +51,14 @@ public record Shard(int number, int count) {
     }
 
     /** How many of so many runs it has. */
-    int share(int runs) {
+    @Internal
+    public int share(int runs) {
         return Math.max(0, (runs - number) / count + (runs >= number ? 1 : 0));
     }
 
     /** The number in the whole sweep of a run of this shard. */
-    int inWhole(int run) {
+    @Internal
+    public int inWhole(int run) {
         return number - 1 + run * count;
     }
 }

@@ -6,15 +6,16 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.store.LockstepVersion;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** The shards of a sweep, each in its folder, put together: their runs in the order that they have in one piece. */
 @Internal
 public final class ShardedSweep implements KeptRuns {
+
+    /** What differs from shard to shard. */
+    private static final List<String> OF_A_SHARD = List.of("shard", "runs");
 
     private final SweepPlan plan;
     private final List<KeptRows> shards = new ArrayList<>();
@@ -48,10 +49,7 @@ public final class ShardedSweep implements KeptRuns {
         if (!problems.isEmpty()) {
             throw new InvalidSweepException(problems);
         }
-        Map<Shard, Path> byNumber = new ShardCheck(problems).sorted(sweeps);
-        if (!problems.isEmpty()) {
-            throw new InvalidSweepException(problems);
-        }
+        Map<Shard, Path> byNumber = sorted(sweeps);
         StoredSweep first = sweeps.values().iterator().next();
         SweepPlan plan = first.wholePlan();
         String version = first.lockstepVersion();
@@ -105,77 +103,38 @@ public final class ShardedSweep implements KeptRuns {
         shards.forEach(KeptRows::close);
     }
 
-    /** Finds out whether folders have the shards of one sweep, each once and complete. */
-    private static final class ShardCheck {
+    /** The folders by their shards, from the first to the last. */
+    private static Map<Shard, Path> sorted(Map<Path, StoredSweep> sweeps) {
+        StoredSweep first = sweeps.values().iterator().next();
+        ShardSet set = new ShardSet(
+                "sweep", sweeps.keySet().iterator().next(), shard(first).count());
+        sweeps.forEach((folder, sweep) -> {
+            List<String> changes = PlanChanges.between(common(first), common(sweep));
+            String difference = changes.isEmpty() ? "" : String.join("; ", changes) + releases(sweep, first);
+            set.add(folder, shard(sweep), difference, sweep.complete() ? null : howToFinish(sweep));
+        });
+        return set.requireAll();
+    }
 
-        /** What differs from shard to shard. */
-        private static final List<String> OF_A_SHARD = List.of("shard", "runs");
+    private static String howToFinish(StoredSweep sweep) {
+        return "finish it with --resume"
+                + (sweep.lockstepVersion().equals(LockstepVersion.current())
+                        ? ""
+                        : ", using lockstep " + sweep.lockstepVersion() + ", which started it");
+    }
 
-        private final List<String> problems;
+    private static String releases(StoredSweep sweep, StoredSweep first) {
+        return sweep.lockstepVersion().equals(first.lockstepVersion())
+                ? ""
+                : " (written by lockstep " + sweep.lockstepVersion() + " and " + first.lockstepVersion()
+                        + ": use one release for all shards)";
+    }
 
-        /** A check that adds what is wrong to a list. */
-        ShardCheck(List<String> problems) {
-            this.problems = problems;
-        }
+    private static Shard shard(StoredSweep sweep) {
+        return sweep.shard() == null ? Shard.WHOLE : Shard.parse(sweep.shard());
+    }
 
-        /** The folders by their shards, from the first to the last. */
-        Map<Shard, Path> sorted(Map<Path, StoredSweep> sweeps) {
-            Map<Shard, Path> folders = new TreeMap<>(Comparator.comparingInt(Shard::number));
-            Path first = sweeps.keySet().iterator().next();
-            StoredSweep firstSweep = sweeps.values().iterator().next();
-            int count = shard(firstSweep).count();
-
-            for (Map.Entry<Path, StoredSweep> entry : sweeps.entrySet()) {
-                Path folder = entry.getKey();
-                StoredSweep sweep = entry.getValue();
-                Shard shard = shard(sweep);
-                List<String> changes = PlanChanges.between(common(firstSweep), common(sweep));
-                if (!changes.isEmpty()) {
-                    problems.add("directory=" + folder + " must contain a shard of the same sweep as " + first
-                            + ", but differs: " + String.join("; ", changes) + releases(sweep, firstSweep));
-                } else if (shard.count() != count) {
-                    problems.add("directory=" + folder + " must contain one of " + count + " shards, like " + first
-                            + ", but contains shard " + shard.text());
-                } else {
-                    Path other = folders.putIfAbsent(shard, folder);
-                    if (other != null) {
-                        problems.add("shard " + shard.text() + " must appear only once, but is in " + other + " and "
-                                + folder);
-                    }
-                    requireComplete(folder, sweep, shard);
-                }
-            }
-            for (int number = 1; number <= count; number++) {
-                Shard shard = new Shard(number, count);
-                if (!folders.containsKey(shard)) {
-                    problems.add("shard " + shard.text() + " is missing");
-                }
-            }
-            return folders;
-        }
-
-        private void requireComplete(Path folder, StoredSweep sweep, Shard shard) {
-            if (!sweep.complete()) {
-                problems.add("shard " + shard.text() + " in " + folder + " must be complete: finish it with --resume"
-                        + (sweep.lockstepVersion().equals(LockstepVersion.current())
-                                ? ""
-                                : ", using lockstep " + sweep.lockstepVersion() + ", which started it"));
-            }
-        }
-
-        private static String releases(StoredSweep sweep, StoredSweep first) {
-            return sweep.lockstepVersion().equals(first.lockstepVersion())
-                    ? ""
-                    : " (written by lockstep " + sweep.lockstepVersion() + " and " + first.lockstepVersion()
-                            + ": use one release for all shards)";
-        }
-
-        private static Shard shard(StoredSweep sweep) {
-            return sweep.shard() == null ? Shard.WHOLE : Shard.parse(sweep.shard());
-        }
-
-        private static ObjectNode common(StoredSweep sweep) {
-            return sweep.identity().remove(OF_A_SHARD);
-        }
+    private static ObjectNode common(StoredSweep sweep) {
+        return sweep.identity().remove(OF_A_SHARD);
     }
 }

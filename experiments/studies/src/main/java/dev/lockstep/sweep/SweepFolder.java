@@ -38,7 +38,10 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
     static final String RUNS_JSONL = "runs.jsonl";
     private static final String CELLS_CSV = "cells.csv";
     static final String TIMING_CSV = "timing.csv";
-    static final String SWEEP_JSON = "sweep.json";
+    /** The file that defines the sweep in a directory. */
+    @Internal
+    public static final String SWEEP_JSON = "sweep.json";
+
     private static final String CAPSULES = "capsules";
 
     private final Path folder;

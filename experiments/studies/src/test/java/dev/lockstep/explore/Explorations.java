@@ -8,6 +8,14 @@ import java.util.stream.LongStream;
 
 /** Explores scenario files as the command does. */
 final class Explorations {
+    static final HuntListener SILENT = new HuntListener() {
+        @Override
+        public void ran(Hunt soFar) {}
+
+        @Override
+        public void found(Finding finding) {}
+    };
+
     private Explorations() {}
 
     static HuntPlan plan(String yaml, StrategyName strategy, int seeds) {
@@ -27,14 +35,7 @@ final class Explorations {
     }
 
     static Hunt run(HuntPlan plan) {
-        HuntListener silent = new HuntListener() {
-            @Override
-            public void ran(Hunt soFar) {}
-
-            @Override
-            public void found(Finding finding) {}
-        };
-        return Hunter.of(plan, Trail.NONE, silent).run();
+        return Hunter.of(plan, Trail.NONE, SILENT).run();
     }
 
     static List<String> failedChecks(HuntPlan plan) {

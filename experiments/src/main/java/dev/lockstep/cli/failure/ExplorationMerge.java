@@ -1,0 +1,68 @@
+package dev.lockstep.cli.failure;
+
+import dev.lockstep.cli.CommandSession;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.explore.Finding;
+import dev.lockstep.explore.HuntFile;
+import dev.lockstep.explore.HuntPlan;
+import dev.lockstep.explore.ShardedExploration;
+import dev.lockstep.node.Internal;
+import dev.lockstep.store.LockstepVersion;
+import dev.lockstep.sweep.SweepFolder;
+import java.io.PrintStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** {@code lockstep merge} for the shards of an exploration. */
+@Internal
+public final class ExplorationMerge {
+
+    private ExplorationMerge() {}
+
+    /**
+     * Whether directories hold an exploration instead of a sweep.
+     *
+     * @throws InvalidInputException if there are some of each kind
+     */
+    public static boolean appliesTo(List<Path> folders) {
+        Optional<Path> sweep =
+                folders.stream().filter(ExplorationMerge::hasSweep).findFirst();
+        Optional<Path> exploration = folders.stream()
+                .filter(folder -> !hasSweep(folder) && !HuntFile.list(folder).isEmpty())
+                .findFirst();
+        if (sweep.isPresent() && exploration.isPresent()) {
+            throw new InvalidInputException("the directories must be shards of one sweep or of one exploration, but "
+                    + sweep.get() + " has a sweep and " + exploration.get() + " an exploration");
+        }
+        return exploration.isPresent();
+    }
+
+    /** Writes and reports the merged exploration, and returns the exit code. */
+    public static int run(List<Path> folders, Path out, CommandSession session) {
+        HuntKeeper.requireNoOther(out, null);
+        ShardedExploration shards = ShardedExploration.open(folders);
+        HuntPlan plan = shards.plan();
+        session.claimOutput(out);
+        PrintStream messages = session.messages();
+        messages.println("merge   scenario " + plan.scenario().name() + "   strategy "
+                + plan.strategy().name().toLowerCase(Locale.ROOT) + "   shards " + folders.size());
+        shards.versions().stream()
+                .filter(version -> !version.equals(LockstepVersion.current()))
+                .forEach(version -> messages.println("note: includes runs of lockstep " + version));
+        shards.copyCorpora(out);
+        HuntKeeper keeper = new HuntKeeper(plan, out);
+        for (Finding finding : shards.trail().hunt().findings()) {
+            Optional.ofNullable(shards.steps(finding)).ifPresent(steps -> keeper.shrunk(finding, steps));
+        }
+        FailureArtifacts artifacts = new FailureArtifacts(keeper, messages, plan.workers());
+        session.onInterrupt(artifacts::stop);
+        return ExploreCommand.print(artifacts.report(shards.trail(), true), session);
+    }
+
+    private static boolean hasSweep(Path folder) {
+        return Files.exists(folder.resolve(SweepFolder.SWEEP_JSON));
+    }
+}

@@ -1,0 +1,119 @@
+package dev.lockstep.cli.failure;
+
+import com.google.common.io.MoreFiles;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.explore.Finding;
+import dev.lockstep.explore.Trail;
+import dev.lockstep.report.HuntReport;
+import dev.lockstep.report.HuntReport.Beside;
+import dev.lockstep.report.HuntReport.Prey;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.shrink.NotReproducedException;
+import dev.lockstep.shrink.ShrinkLimits;
+import dev.lockstep.shrink.Shrinker;
+import dev.lockstep.shrink.Shrunk;
+import dev.lockstep.shrink.ShrunkFiles;
+import dev.lockstep.store.Capsule;
+import dev.lockstep.story.Recording;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CancellationException;
+
+/** Shrinks the failures of an exploration, and writes the scenario, test and diagram of each. */
+final class FailureArtifacts {
+
+    private static final int MOST_SHRINKING_RUNS = 500;
+    private static final Duration LONGEST_SHRINKING = Duration.ofSeconds(20);
+    /** Enough to see what it is about; the picture has all. */
+    private static final int SENTENCES = 6;
+
+    private final HuntKeeper keeper;
+    private final PrintStream messages;
+    private final Shrinker shrinker;
+    private volatile boolean isStopped;
+
+    FailureArtifacts(HuntKeeper keeper, PrintStream messages, int workers) {
+        this.keeper = keeper;
+        this.messages = messages;
+        this.shrinker = new Shrinker(new ShrinkLimits(MOST_SHRINKING_RUNS, LONGEST_SHRINKING, workers));
+    }
+
+    /** Skips the remaining shrinking and diagrams. Any thread may call this. */
+    void stop() {
+        isStopped = true;
+        shrinker.stop();
+    }
+
+    /** Saves the exploration before the first failure is shrunk, and after each. */
+    HuntReport report(Trail trail, boolean isComplete) {
+        keeper.keep(trail, isComplete);
+        List<Prey> prey = new ArrayList<>();
+        for (Finding finding : trail.hunt().findings()) {
+            prey.add(shrunk(finding));
+            keeper.keep(trail, isComplete);
+        }
+        return new HuntReport(trail.hunt(), prey);
+    }
+
+    /** The simplest run that fails like this, in place of the one that was found. */
+    private Prey shrunk(Finding finding) {
+        Capsule capsule = finding.capsule();
+        Integer known = keeper.steps(finding);
+        if (known != null) {
+            return prey(finding, capsule, known);
+        }
+        int steps = capsule.faults().size()
+                + (capsule.administration() == null
+                        ? 0
+                        : capsule.administration().size());
+        try {
+            Shrunk shrunk = shrinker.shrink(
+                    capsule.resolvedScenario(), capsule.seed(), capsule.violation(), (runs, left) -> {});
+            capsule = shrunk.capsule();
+            steps = shrunk.steps();
+            keeper.write(finding, capsule);
+        } catch (CancellationException stopped) {
+            messages.println("seed " + capsule.seed() + " was not shrunk");
+        } catch (NotReproducedException e) {
+            messages.println("seed " + capsule.seed() + " could not be shrunk: " + e.getMessage());
+        }
+        if (!isStopped) {
+            keeper.shrunk(finding, steps);
+        }
+        return prey(finding, capsule, steps);
+    }
+
+    private Prey prey(Finding finding, Capsule capsule, int steps) {
+        Path file = keeper.file(finding);
+        return new Prey(
+                capsule.seed(),
+                finding.runs(),
+                finding.cpuSeconds(),
+                finding.times(),
+                steps,
+                capsule,
+                file,
+                beside(file, capsule));
+    }
+
+    /** Makes a scenario and a test of a run, and draws and tells it. Whoever ends the hunt does not want to wait for that. */
+    private Beside beside(Path file, Capsule capsule) {
+        ShrunkFiles files = ShrunkFiles.beside(file, capsule);
+        if (isStopped) {
+            return new Beside(files.scenario(), files.test(), null, null);
+        }
+        Path picture = file.resolveSibling(MoreFiles.getNameWithoutExtension(file) + ".html");
+        try {
+            Recording recording = Recording.of(capsule, ProgressListener.cancellingWhen(() -> isStopped));
+            recording.write(picture, Recording.USUAL_EVENTS);
+            return new Beside(files.scenario(), files.test(), picture, recording.story(SENTENCES));
+        } catch (InvalidInputException | CancellationException e) {
+            // too little memory, or a full disk, must not cost what was found
+            messages.println("seed " + capsule.seed() + " has no diagram: " + e.getMessage());
+            return new Beside(files.scenario(), files.test(), null, null);
+        }
+    }
+}
