@@ -5,11 +5,10 @@ import static java.time.Duration.ofSeconds;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.scenario.FaultWindow;
-import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.node.Node;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Outcome;
@@ -19,6 +18,7 @@ import dev.lockstep.raft.ServerMessage.AppendEntries;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.Workloads;
@@ -55,7 +55,9 @@ class TestClusterTest {
     @Test
     void aTriggerWaitsForItsRoleAndFiresDuringLaterSteps() {
         TestCluster cluster = TestCluster.start("raft", 3);
-        cluster.inject(now -> now.when(TriggerPoint.SEND, "Answer", Faults.atStart().self().crash()).onlyOn("leader"));
+        cluster.inject(now -> now.when(
+                        TriggerPoint.SEND, "Answer", Faults.atStart().self().crash())
+                .onlyOn("leader"));
         int first = cluster.awaitLeader();
         cluster.put("x", "a");
 
