@@ -25,13 +25,15 @@ class AvailabilityOfRunsTest {
 
     private static final String WAN = "network={topology: {regions: {names: [us-east-1, eu-west-1, ap-northeast-1]}}}";
 
-    /** Under 2,000 operations per second some client always waits, so the outages are the long gaps between responses. */
+    /** At 400 operations per second across regions some client always waits, so the outages are the long gaps between responses. */
     @Test
     @Tag("slow")
     void theMainJobAgreesWithItsOperationHistory() {
         HistoryRecorder recorder = new HistoryRecorder();
-        RunResult result = Runner.prepare(new RaftAcrossRegions().scenario(), 1, List.of(recorder))
-                .execute(ProgressListener.NONE);
+        Scenario scenario = ScenarioTree.of(new RaftAcrossRegions().scenario())
+                .with(List.of("workload.openLoop.rate=400"))
+                .bind();
+        RunResult result = Runner.prepare(scenario, 1, List.of(recorder)).execute(ProgressListener.NONE);
         double[] responses = recorder.history().entries().stream()
                 .filter(entry -> entry.completion() == History.Completion.OK)
                 .mapToDouble(entry -> entry.completedNanos() / 1e9)

@@ -96,9 +96,22 @@ class CatalogTest {
         assertThat(main.getReturnType()).isEqualTo(void.class);
     }
 
-    @Tag("slow")
     @ParameterizedTest
     @MethodSource("entries")
+    void theMainOfAnEntryNamesThatEntry(CatalogEntry entry) {
+        assertThat(Path.of("src/main/java", entry.getClass().getName().replace('.', '/') + ".java"))
+                .content(StandardCharsets.UTF_8)
+                .containsPattern("Lockstep.main\\(CatalogArguments.(run|real)\\(\"" + entry.name() + "\", args\\)\\);");
+    }
+
+    /** One entry for each form of {@code main} that the test above accepts. */
+    static Stream<CatalogEntry> simulatedAndReal() {
+        return Stream.of(new RaftAcrossRegions(), new RaftOnThreads());
+    }
+
+    @Tag("slow")
+    @ParameterizedTest
+    @MethodSource("simulatedAndReal")
     void theMainOfAnEntryRunsThatEntry(CatalogEntry entry) throws IOException {
         List<String> command = List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),

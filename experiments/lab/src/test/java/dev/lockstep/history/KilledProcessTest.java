@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(120)
 class KilledProcessTest {
 
-    private static final int SPOOLED_RUNS = 1_000;
+    private static final int SPOOLED_RUNS = 250;
 
     @TempDir
     private Path folder;

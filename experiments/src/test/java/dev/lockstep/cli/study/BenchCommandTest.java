@@ -11,6 +11,8 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -100,19 +102,19 @@ class BenchCommandTest {
 
     @Tag("slow")
     @Test
-    void aCaseThatIsRunAloneTellsWhatItTookAndIsNotPartOfTheQuickOnes() throws IOException {
+    void aCaseThatIsRunAloneTellsWhatItTookAndIsNotPartOfTheQuickOnes() throws Exception {
         Files.writeString(Path.of(suite), SUITE.replace("category: latency", "alone: true\n    category: latency"));
         assertThat(execute("bench", "--suite", suite, "--quick").out)
                 .startsWith("bench   1 cases x 2 seeds = 2 runs\n")
                 .doesNotContain("quick-echo");
-        Output output = execute("bench", "--suite", suite, "--quick", "--case", "quick-echo");
-        assertThat(output.exitCode).isZero();
+        Output output = executeInNewJvm("bench", "--suite", suite, "--quick", "--case", "quick-echo");
+        assertThat(output.exitCode).as(output.err).isZero();
         assertThat(output.out)
                 .startsWith("bench   0 cases x 2 seeds and 1 long-running, once each = 1 runs\n")
                 .containsPattern("long run .*growth")
                 .contains("1 of 1 runs");
         JsonNode run = LockstepMapper.json()
-                .readTree(execute("bench", "--suite", suite, "--case", "quick-echo", "--json").out)
+                .readTree(executeInNewJvm("bench", "--suite", suite, "--case", "quick-echo", "--json").out)
                 .get("longRuns")
                 .get(0);
         assertThat(run.get("name").textValue()).isEqualTo("quick-echo");
@@ -189,6 +191,23 @@ class BenchCommandTest {
                 new PrintStream(out, true, StandardCharsets.UTF_8),
                 new PrintStream(err, true, StandardCharsets.UTF_8));
         return new Output(exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+    }
+
+    /** A long run forces a hundred full collections, which are slow in a heap that other tests have filled. */
+    private Output executeInNewJvm(String... args) throws IOException, InterruptedException {
+        List<String> command = new ArrayList<>(List.of(
+                ProcessHandle.current().info().command().orElseThrow(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
+                "-cp",
+                System.getProperty("java.class.path"),
+                Lockstep.class.getName()));
+        command.addAll(List.of(args));
+        Path err = folder.resolve("err.txt");
+        Process process =
+                new ProcessBuilder(command).redirectError(err.toFile()).start();
+        String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Output(process.waitFor(), out, Files.readString(err));
     }
 
     private record Output(int exitCode, String out, String err) {}

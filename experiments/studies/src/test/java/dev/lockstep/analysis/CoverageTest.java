@@ -22,8 +22,8 @@ class CoverageTest {
 
     private static final double MEAN = 40;
     private static final double DEVIATION = 10;
-    /** With so many, 93 to 97 % are six times as wide as chance. */
-    private static final int MANY = 4_000;
+    /** The tolerance of 2 points is 4.1 standard errors: one of 48 exact intervals misses it with a probability of 0.3 %. */
+    private static final int MANY = 2_000;
 
     @Test
     void intervalsCoverTheTruthInAFewHundredSamples() {

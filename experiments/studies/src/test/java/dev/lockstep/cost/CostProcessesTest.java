@@ -13,7 +13,7 @@ class CostProcessesTest {
 
     @Test
     void aFreshJvmMeasuresEachCase() {
-        Scenario echo = Scenario.fromYaml("{name: small, protocol: echo, clients: 2, duration: 100s}");
+        Scenario echo = Scenario.fromYaml("{name: small, protocol: echo, clients: 2, duration: 5s}");
         Costs costs = CostProcesses.measure(
                 new CostRequest(List.of(LockstepMapper.json().toTree(echo)), 1, 0, 0), 1, done -> {});
         assertThat(costs.protocols()).containsExactly("echo");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.within;
 
+import com.google.common.base.Suppliers;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.network.NetworkConfig;
@@ -20,11 +21,15 @@ import dev.lockstep.workload.ClosedLoop;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class SaturationSearchTest {
+
+    /** The mean time in M/M/1 is 1 / (1000 - rate) s: 5 ms at 800 per second. */
+    private static final Supplier<Saturation> AT_5_MS = Suppliers.memoize(() -> search(queue(), 2, "steady.mean<5ms"));
 
     /** A queue with one server that takes a millisecond in the mean, exponentially distributed. */
     private static Scenario queue() {
@@ -40,6 +45,11 @@ class SaturationSearchTest {
                 .bind();
     }
 
+    /** For tests that do not compare with the closed form. */
+    private static Scenario shortQueue() {
+        return queue().toBuilder().duration(Duration.ofSeconds(4)).build();
+    }
+
     private static Saturation search(Scenario scenario, int workers, String... bounds) {
         return search(scenario, workers, 0.01, bounds);
     }
@@ -51,8 +61,7 @@ class SaturationSearchTest {
 
     @Test
     void theSearchFindsTheRateOfTheClosedForm() {
-        // the mean time in M/M/1 is 1 / (1000 - rate) s: 5 ms at 800 per second
-        Saturation result = search(queue(), 2, "steady.mean<5ms");
+        Saturation result = AT_5_MS.get();
         assertThat(result.rate()).isNotNull();
         assertThat(result.rate().mean()).isCloseTo(800, within(20.0));
         assertThat(Math.abs(result.rate().mean() - 800))
@@ -65,7 +74,7 @@ class SaturationSearchTest {
 
     @Test
     void theCurveTellsWhatBecomesOfLoadsBelowAndAbove() {
-        Saturation result = search(queue(), 2, "steady.mean<5ms");
+        Saturation result = AT_5_MS.get();
         assertThat(result.curve()).hasSize(LoadCurve.POINTS);
         LoadPoint lowest = result.curve().get(0);
         LoadPoint highest = result.curve().get(LoadCurve.POINTS - 1);
@@ -101,7 +110,7 @@ class SaturationSearchTest {
 
     @Test
     void aCurveOnACoarseLatticeHasEachLoadOnce() {
-        Saturation result = search(queue(), 2, 0.5, "steady.mean<5ms");
+        Saturation result = search(shortQueue(), 2, 0.5, "steady.mean<5ms");
         assertThat(result.curve())
                 .extracting(LoadPoint::rate)
                 .doesNotHaveDuplicates()
@@ -111,17 +120,18 @@ class SaturationSearchTest {
 
     @Test
     void theResultIsTheSameForAnyNumberOfWorkers() {
-        assertThat(search(queue(), 3, "steady.p99<20ms").seeds())
-                .isEqualTo(search(queue(), 1, "steady.p99<20ms").seeds());
+        assertThat(search(shortQueue(), 3, "steady.p99<20ms").seeds())
+                .isEqualTo(search(shortQueue(), 1, "steady.p99<20ms").seeds());
     }
 
     @Test
     void aBoundThatNothingKeepsOrNothingBreaksGivesNoRate() {
-        Saturation never = search(queue(), 2, "latency.max<1us");
+        Saturation never = search(shortQueue(), 2, "latency.max<1us");
         assertThat(never.rate()).isNull();
         assertThat(never.curve()).isEmpty();
         assertThat(never.seeds()).allSatisfy(seed -> assertThat(seed.keptRate()).isNull());
-        SaturationPlan plan = new SaturationPlan(queue(), Seeds.range(1, 2), List.of("latency.max<1h"), 0.1, 1_500);
+        SaturationPlan plan =
+                new SaturationPlan(shortQueue(), Seeds.range(1, 2), List.of("latency.max<1h"), 0.1, 1_500);
         Saturation always = new SaturationSearch(plan, 2, ProgressListener.NONE).run();
         assertThat(always.rate()).isNull();
         assertThat(always.seeds()).allSatisfy(seed -> {

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -17,7 +18,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -214,7 +214,6 @@ class SweepExecutionTest {
         assertThat(threads).hasSize(2).noneMatch(Thread::isAlive);
     }
 
-    @Tag("slow")
     @Test
     void armsThatAreRunAloneComeLastOnceAndWithNoOtherRunBesideThem() {
         Scenario scenario = Scenario.builder("echo").nodes(1).clients(1).build();
@@ -228,7 +227,9 @@ class SweepExecutionTest {
         List<String> overlapping = new ArrayList<>();
         SingleRun watched = (index, cell, seed, worker, progress) -> {
             int beside = running.getAndIncrement();
-            SweepRun run = SingleRun.SIMULATED.carryOut(index, cell, seed, worker, progress);
+            SweepRun run = SingleRun.SIMULATED.carryOut(index, cell, seed, worker, ProgressListener.NONE);
+            // only once, because each sample of the heap takes a full collection
+            progress.reached(1, 1, 0);
             if (cell.index() > 0 && beside > 0) {
                 overlapping.add(name(run));
             }
@@ -239,7 +240,7 @@ class SweepExecutionTest {
         List<String> withHeap = new ArrayList<>();
         SweepResult result = new SweepExecution(plan, 4, watched).run(run -> {
             told.add(name(run));
-            if (run.heap() != null) {
+            if (run.heap() != null && !run.heap().mebibytes().isEmpty()) {
                 withHeap.add(name(run));
             }
         });
