@@ -10,6 +10,7 @@ import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.ReferencedClassObject;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import com.tngtech.archunit.core.importer.Location;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
@@ -17,6 +18,10 @@ import com.tngtech.archunit.lang.SimpleConditionEvent;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
 import dev.lockstep.node.ProtocolEvent;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -41,6 +46,7 @@ class ObserverInterestsTest {
     void observersNameAllEventsThatTheyLookFor() {
         JavaClasses ours = new ClassFileImporter()
                 .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
+                .withImportOption(ObserverInterestsTest::mentionsInterests)
                 .importPackages("dev.lockstep");
         RULE.check(ours);
         assertThat(ours.stream().filter(ObserverInterestsTest::isChoosy))
@@ -56,6 +62,18 @@ class ObserverInterestsTest {
                 .singleElement()
                 .asString()
                 .contains("HardOfHearing", "NodeLifecycle$Paused");
+    }
+
+    /** The rule concerns only classes that declare the method, and importing all the others takes seconds. */
+    private static boolean mentionsInterests(Location location) {
+        if (!location.asURI().toString().endsWith(".class")) {
+            return true;
+        }
+        try (InputStream file = location.asURI().toURL().openStream()) {
+            return new String(file.readAllBytes(), StandardCharsets.ISO_8859_1).contains("interests");
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     private static ArchCondition<JavaClass> nameAllEventsThatTheyLookFor() {
