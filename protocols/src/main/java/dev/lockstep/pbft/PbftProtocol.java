@@ -191,6 +191,11 @@ public final class PbftProtocol implements Protocol<PbftOptions> {
     }
 
     @Override
+    public boolean survivesClientCrashes() {
+        return true;
+    }
+
+    @Override
     public boolean survivesFailedWrites() {
         return true;
     }

@@ -167,6 +167,11 @@ public final class RaftProtocol implements Protocol<RaftOptions> {
     }
 
     @Override
+    public boolean survivesClientCrashes() {
+        return true;
+    }
+
+    @Override
     public boolean survivesFailedWrites() {
         return true;
     }

@@ -336,6 +336,11 @@ public interface Protocol<O extends Record> {
         return false;
     }
 
+    /** Whether exploration may crash and restart clients. Replicas must then not mistake a new request for one of an earlier start. */
+    default boolean survivesClientCrashes() {
+        return false;
+    }
+
     /** Whether its replicas handle {@link Shutdown}. If not, a {@code stop} fault ends their process at once. */
     default boolean stopsGracefully() {
         return false;

@@ -306,6 +306,11 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     }
 
     @Override
+    public boolean survivesClientCrashes() {
+        return protocol.survivesClientCrashes();
+    }
+
+    @Override
     public boolean survivesFailedWrites() {
         return protocol.survivesFailedWrites();
     }

@@ -41,7 +41,6 @@ final class BurstDraw {
     private final TroubleTimes times;
     private final CutDraw cuts;
     private final List<String> roles;
-    private final PursuitDraw pursuits;
     private final Duration healAt;
     private final boolean areSlow;
     private final List<Fault> faults = new ArrayList<>();
@@ -62,7 +61,6 @@ final class BurstDraw {
         this.healAt = times.healAt();
         this.cuts = new CutDraw(deployment.cluster(), scale);
         this.roles = deployment.roles().names();
-        this.pursuits = new PursuitDraw(deployment.cluster(), roles, times, disks, areSlow);
         this.areSlow = areSlow;
     }
 
@@ -80,10 +78,6 @@ final class BurstDraw {
             Duration at = from.plusMillis(draw.below("at", healAt.minus(from).toMillis()));
             NodeTarget victim = NodeTarget.node(
                     (int) draw.below("victim", deployment.cluster().replicas()));
-            if (!roles.isEmpty() && draw.happens("pursuit", 0.3)) {
-                pursuits.from(draw, at).forEach(this::add);
-                continue;
-            }
             if (draw.happens("crashes", HALF)) {
                 crashes(draw, at, victim);
                 continue;

@@ -46,7 +46,8 @@ public record Exclusion(List<String> protocols, List<String> items, String reaso
                     "would forge signed values in protocols that do not model signatures",
                     "faults.byzantine.behaviour=forged-values"),
             of(ANY, "only the protocol knows the names of its cells", "faults.corruptDisk.cell"),
-            of(ANY, "not generated yet", "faults.dropMessages", "faults.delayMessages", "faults.trigger"),
+            of(ANY, "triggers fire on replicas only, because they may crash the node", "faults.trigger.nodes"),
+            of(ANY, "a trigger injects crashes, pauses, disk stalls and link faults; others are placed by time", "faults.trigger.inject"),
             of(
                     ANY,
                     "another notation for what is generated",

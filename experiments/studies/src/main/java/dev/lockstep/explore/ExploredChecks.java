@@ -1,5 +1,9 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.scenario.Protocols;
+
+import java.util.Arrays;
+
 import com.google.common.collect.Comparators;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Synchrony;
@@ -21,6 +25,7 @@ final class ExploredChecks {
     private static final Synchrony INSTANT = new Synchrony(Duration.ZERO, Duration.ofNanos(1));
 
     private static final double CORE_ONLY = 0.25;
+    private static final double SHARED_EXECUTION = 0.08;
     private static final double LOADED = 0.1;
 
     /** A run that leaves faults in place would conflict with these fields, or leave the checks among them undecided. */
@@ -31,6 +36,7 @@ final class ExploredChecks {
     private final boolean endsQuietly;
 
     private final boolean linearizability;
+    private final boolean mayShareExecution;
     private final boolean clientsMayGiveUp;
     private final @Nullable Duration watchdog;
 
@@ -54,10 +60,23 @@ final class ExploredChecks {
         this.clientsMayGiveUp = base.deployment().isLinearizable()
                 && (pins.hasTimeoutOf(base.options())
                         || guarantee(base.deployment(), INSTANT).isEmpty());
+        this.mayShareExecution = sharesExecution(base)
+                && !pins.statedChecks().contains("linearizability")
+                && !pins.has("checks");
         boolean isDefault =
                 Objects.equals(requested.watchdog(), Checks.defaults().watchdog());
         boolean isStated = pins.statedChecks().contains("watchdog") || pins.has("checks.watchdog");
         this.watchdog = isDefault && !isStated ? null : requested.watchdog();
+    }
+
+    /** Replicas share their execution only in runs that do not check linearizability, so a few runs must not, to test that code. */
+    boolean omitsLinearizability(KeyedDraw draw) {
+        return mayShareExecution && draw.happens("shared execution", SHARED_EXECUTION);
+    }
+
+    private static boolean sharesExecution(Scenario base) {
+        return Arrays.stream(Protocols.named(base.protocol()).getClass().getMethods())
+                .anyMatch(method -> method.getName().equals("replicasOfOneRun") && !method.isDefault());
     }
 
     /** Whether an undecided check is a failure, so that runs must give every check something to decide. */

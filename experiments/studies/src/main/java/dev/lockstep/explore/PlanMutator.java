@@ -113,7 +113,8 @@ final class PlanMutator {
     }
 
     private boolean fits(Fault fault, FaultPhase donorPhase) {
-        int common = donorPhase.cluster().replicas() == phase.cluster().replicas()
+        // whether clients may crash depends on the rest of a scenario
+        int common = donorPhase.cluster().replicas() == phase.cluster().replicas() && !(fault instanceof NodeFault)
                 ? phase.cluster().size()
                 : Math.min(donorPhase.cluster().replicas(), phase.cluster().replicas());
         return (phase.hasDatagrams() || !donorPhase.hasDatagrams())

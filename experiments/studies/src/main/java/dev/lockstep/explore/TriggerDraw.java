@@ -21,7 +21,7 @@ final class TriggerDraw {
 
     private static final double HALF = 0.5;
     private static final NodeTarget ANY_REPLICA = NodeTarget.role("any");
-    private static final int MAX_TRIGGERS = 5;
+    private static final int MAX_TRIGGERS = 8;
     private static final int MAX_MESSAGE_FAULTS = 4;
     private static final List<Integer> FIRINGS = List.of(1, 3, 8, 8, 24);
 
@@ -90,7 +90,7 @@ final class TriggerDraw {
         Duration delay = draw.happens("at once", 0.6)
                 ? Duration.ZERO
                 : phase.times().way().draw(draw, "delay", 0.1, 4);
-        List<NodeTarget> nodes = List.of(ANY_REPLICA);
+        List<NodeTarget> nodes = List.of(draw.happens("one replica", 0.15) ? phase.anyReplica(draw, "on") : ANY_REPLICA);
         return reaction.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Trigger(type.point(), type.name(), nodes, at, armed, nth, firings, delay, reaction));

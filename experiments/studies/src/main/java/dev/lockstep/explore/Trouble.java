@@ -36,7 +36,8 @@ record Trouble(
     static final Trouble NONE = new Trouble(FaultPlan.NONE, null, List.of(), null);
 
     private static final double HALF = 0.5;
-    private static final double SUCCESSIONS = 0.2;
+    private static final double CLIENT_CRASHES = 0.3;
+    private static final int MAX_CLIENT_CRASHES = 12;
     private static final double BROKEN_LINK = 0.2;
     private static final double CLOCKS_APART = 0.3;
     /** Where promises rest on clocks. */
@@ -53,7 +54,7 @@ record Trouble(
     }
 
     /**
-     * Faults of all kinds: at any time, close together, and clocks that are wrong all the time. Or nothing but changes of power.
+     * Faults of all kinds: at any time, close together, and clocks that are wrong all the time.
      *
      * @param honestClients whether no client may be Byzantine
      */
@@ -67,11 +68,6 @@ record Trouble(
         FaultIntensity random =
                 new TroubleDraw(draw, deployment, times, honestClients).between(from, healAt, isClockwork);
 
-        if (!deployment.roles().names().isEmpty() && draw.happens("successions", SUCCESSIONS)) {
-            return new SuccessionDraw(seed, deployment, times)
-                    .from(from, administration != null)
-                    .with(new LiarDraw(draw, deployment).always(from));
-        }
         boolean haveSlowDisks = random.slows() == 0 && draw.happens("slow disks", 0.2);
         BurstDraw bursts = new BurstDraw(seed, deployment, times, haveSlowDisks || random.slows() > 0);
         bursts.drawFrom(from, administration != null);
@@ -85,15 +81,13 @@ record Trouble(
         faults.addAll(new LiarDraw(draw, deployment).always(from));
         faults.addAll(bursts.faults());
         faults.addAll(MachineFaultDraw.inAdditionTo(faults, random, draw, deployment, times, from));
+        // the client that requests an administrative action must live to see its outcome
+        if (administration == null) {
+            faults.addAll(clientCrashes(draw, deployment, from, times));
+        }
         faults.addAll(goneForGood(draw, cluster, healAt));
         faults.addAll(brokenLink(draw, deployment, from, healAt));
         return new Trouble(new FaultPlan(faults), random, bursts.actions(), administration);
-    }
-
-    private Trouble with(List<Fault> first) {
-        List<Fault> all = new ArrayList<>(first);
-        all.addAll(faults.faults());
-        return new Trouble(new FaultPlan(all), randomFaults, actions, randomActions);
     }
 
     ScenarioBuilder addTo(ScenarioBuilder scenario) {
@@ -101,6 +95,22 @@ record Trouble(
                 .randomFaults(randomFaults)
                 .administration(actions)
                 .randomAdministration(randomActions);
+    }
+
+    private static List<Fault> clientCrashes(KeyedDraw all, Deployment<?> deployment, Duration from, TroubleTimes times) {
+        Cluster cluster = deployment.cluster();
+        if (cluster.clients() == 0 || !deployment.protocol().survivesClientCrashes() || !all.happens("client crashes", CLIENT_CRASHES)) {
+            return List.of();
+        }
+        List<Fault> crashes = new ArrayList<>();
+        long count = 1 + all.below("client crash count", MAX_CLIENT_CRASHES);
+        for (int i = 0; i < count; i++) {
+            KeyedDraw draw = new KeyedDraw(all.bits("client crash"), "explore", "client crash", i);
+            NodeTarget client = NodeTarget.node(cluster.replicas() + (int) draw.below("client", cluster.clients()));
+            Duration at = from.plusMillis(draw.below("at", times.healAt().minus(from).toMillis()));
+            crashes.add(new NodeFault.Crash(client, at, times.left(at, times.moment(draw, "down")), draw.oneOf("disk", BurstDraw.FATES)));
+        }
+        return crashes;
     }
 
     /** Replicas that crash when all others have recovered, and do not come back. Nobody needs a quorum of them. */

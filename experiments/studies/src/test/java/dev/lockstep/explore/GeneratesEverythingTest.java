@@ -1,5 +1,15 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.fault.FaultPlan;
+
+import dev.lockstep.host.TriggerPoint;
+
+import java.time.Duration;
+
+import java.util.TreeMap;
+
+import java.util.SortedMap;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.byzantine.Behaviours;
@@ -129,6 +139,7 @@ class GeneratesEverythingTest {
                     .filter(i == 0 ? fault -> true : NodeFault.Byzantine.class::isInstance)
                     .forEach(faults::add);
         }
+        faults.addAll(guidedFaults(scenario, new FaultPlan(faults), seed));
         for (Fault fault : faults) {
             census.add("faults", Fault.class, fault);
             types.add(FaultType.of(fault));
@@ -136,6 +147,17 @@ class GeneratesEverythingTest {
                 census.addOneOf("faults.byzantine.behaviour", behaviours.names(), byzantine.behaviour());
             }
         }
+    }
+
+    /** What the guided strategy adds once it has seen a step of each kind. */
+    private static List<Fault> guidedFaults(Scenario scenario, FaultPlan plan, long seed) {
+        SortedMap<StepType, Integer> counts = new TreeMap<>(StepType.ORDER);
+        for (TriggerPoint point : TriggerPoint.values()) {
+            counts.put(new StepType(point, "Of" + point), 100);
+        }
+        FaultPhase phase = FaultPhase.of(scenario.toBuilder().faults(new FaultPlan(List.of(new Fault.Heal(scenario.randomFaults().healAt())))).unvalidated()).orElseThrow();
+        return new TriggerDraw(phase, counts, new HangingDisks(phase.times(), plan))
+                .from(new KeyedDraw(seed, "test", "triggers", 0), Duration.ZERO);
     }
 
     private static void requireReasons(Set<String> missing, List<Exclusion> exclusions) {
