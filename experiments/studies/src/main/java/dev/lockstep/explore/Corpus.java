@@ -15,7 +15,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * The runs that reached something first: a branch, an assertion, a pair of steps or of events. A run is chosen for mutation in
+ * The runs that reached something first: a branch, an assertion, the context of a step, or a pair of events. A run is chosen for mutation in
  * proportion to how rare its discoveries still are, and less often if it is expensive. Mutants usually repeat their parent's
  * discoveries, so a parent's weight falls with use (Böhme et al., "Coverage-based greybox fuzzing as Markov chain", 2016).
  */

@@ -17,8 +17,8 @@ import java.util.function.UnaryOperator;
  */
 final class GuidedStrategy implements Strategy {
 
-    private static final double FRESH = 0.5;
-    private static final double WITH_TRIGGERS = 0.7;
+    private static final double FRESH = 0.6;
+    private static final double WITH_TRIGGERS = 0.6;
     private static final double BRANCH = 0.6;
     private static final double SPLICE = 0.3;
 

@@ -31,7 +31,7 @@ import java.util.SortedMap;
 final class PlanMutator {
 
     private static final double HALF = 0.5;
-    private static final List<Double> KEPT_FRACTIONS = List.of(0.0, 0.1, 0.3, 1.0);
+    private static final List<Double> KEPT_FRACTIONS = List.of(0.0, 0.2, 1.0, 1.0);
 
     private final Scenario parent;
     private final FaultPhase phase;

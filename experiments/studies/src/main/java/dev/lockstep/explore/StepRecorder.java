@@ -1,34 +1,43 @@
 package dev.lockstep.explore;
 
-import com.google.common.collect.ImmutableSortedMap;
-import dev.lockstep.host.TriggerListener;
 import dev.lockstep.host.TriggerPoint;
-import dev.lockstep.node.ContentHash;
-import dev.lockstep.random.Draws;
-import dev.lockstep.random.Mix;
-import dev.lockstep.scenario.Scenario;
-import java.time.Duration;
+import dev.lockstep.host.TriggerListener;
+import com.google.common.collect.ImmutableSortedMap;
 import java.util.ArrayList;
 import java.util.Arrays;
+import dev.lockstep.node.ContentHash;
+import dev.lockstep.random.Draws;
+import java.time.Duration;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import dev.lockstep.random.Mix;
+import dev.lockstep.host.NodeLifecycle;
 import org.jspecify.annotations.Nullable;
+import dev.lockstep.scenario.Scenario;
 
 /**
- * Counts the steps that replicas take in the fault-injection phase of one run, and samples one {@link Moment} for each pair of
- * consecutive step types. The pairs are coverage that needs no instrumentation, and the rare ones are the short protocol windows.
+ * Counts the steps that replicas take in the fault-injection phase of one run, and samples one {@link Moment} for each context: a
+ * type of step, the type of the replica's previous step, and the replica's situation. Contexts are coverage that needs no
+ * instrumentation, and the rare ones are the protocol's short windows.
  */
 final class StepRecorder implements TriggerListener {
 
+    // the bits of a situation
+    private static final int UNSYNCED = 1;
+    private static final int JUST_RESTARTED = 2;
+    private static final int ISOLATED = 4;
+    private static final int SITUATIONS = 8;
+
     private final long untilNanos;
+    private final long timeoutNanos;
     private final Map<TriggerPoint, Map<String, Counter>> counters = new EnumMap<>(TriggerPoint.class);
     private final List<Counter> all = new ArrayList<>();
     private final List<Sample> samples = new ArrayList<>();
-    private final Counter[] previous;
+    private final Replica[] replicas;
 
-    /** The steps of one type, and samples of the steps that followed them, by the number of their type. */
+    /** The steps of one type, and samples of the steps that followed them, by their type's number and situation. */
     private static final class Counter {
         private final StepType type;
         private final int number;
@@ -56,11 +65,38 @@ final class StepRecorder implements TriggerListener {
         }
     }
 
+    private final class Replica {
+        private Counter previous;
+        private boolean hasUnsyncedWrites;
+        private long justRestartedUntilNanos;
+        private long heardNanos;
+
+        Replica(Counter previous) {
+            this.previous = previous;
+        }
+
+        /** The situation in which it takes a step, which the step then changes. */
+        int situationBefore(TriggerPoint point, Object subject, int peer, long timeNanos) {
+            int situation = (hasUnsyncedWrites ? UNSYNCED : 0)
+                    | (timeNanos < justRestartedUntilNanos ? JUST_RESTARTED : 0)
+                    | (timeNanos - heardNanos > timeoutNanos ? ISOLATED : 0);
+            if (point == TriggerPoint.WRITE || point == TriggerPoint.SYNC) {
+                hasUnsyncedWrites = point == TriggerPoint.WRITE;
+            } else if (point == TriggerPoint.RECEIVE && peer >= 0 && peer < replicas.length) {
+                heardNanos = timeNanos;
+            } else if (subject instanceof NodeLifecycle.Started && timeNanos > 0) {
+                justRestartedUntilNanos = timeNanos + timeoutNanos;
+            }
+            return situation;
+        }
+    }
+
     StepRecorder(Scenario scenario) {
-        this.untilNanos =
-                FaultPhase.end(scenario.faults()).orElse(Duration.ZERO).toNanos();
-        this.previous = new Counter[scenario.nodes()];
-        Arrays.fill(previous, new Counter(new StepType(TriggerPoint.EMIT, ""), -1));
+        this.untilNanos = FaultPhase.end(scenario.faults()).orElse(Duration.ZERO).toNanos();
+        this.timeoutNanos = TimeoutScale.of(scenario.deployment()).shortest().toNanos();
+        this.replicas = new Replica[scenario.nodes()];
+        Counter none = new Counter(new StepType(TriggerPoint.EMIT, ""), -1);
+        Arrays.setAll(replicas, node -> new Replica(none));
     }
 
     /** Whether the scenario has a fault-injection phase to record. */
@@ -70,13 +106,14 @@ final class StepRecorder implements TriggerListener {
 
     @Override
     public void reached(TriggerPoint point, String type, Object subject, int node, int peer, long timeNanos) {
-        if (timeNanos >= untilNanos || node < 0 || node >= previous.length) {
+        if (timeNanos >= untilNanos || node < 0 || node >= replicas.length) {
             return;
         }
         Counter counter = counter(point, type);
         counter.count++;
-        Sample sample = sample(previous[node], counter);
-        previous[node] = counter;
+        Replica replica = replicas[node];
+        Sample sample = sample(replica.previous, counter, replica.situationBefore(point, subject, peer, timeNanos));
+        replica.previous = counter;
         if (Draws.below(Mix.mix(timeNanos, sample.count), ++sample.count) == 0) {
             sample.node = node;
             sample.peer = peer;
@@ -95,14 +132,15 @@ final class StepRecorder implements TriggerListener {
         return counter;
     }
 
-    private Sample sample(Counter before, Counter next) {
-        if (next.number >= before.followers.length) {
-            before.followers = Arrays.copyOf(before.followers, 2 * all.size());
+    private Sample sample(Counter before, Counter next, int situation) {
+        int index = next.number * SITUATIONS + situation;
+        if (index >= before.followers.length) {
+            before.followers = Arrays.copyOf(before.followers, 2 * all.size() * SITUATIONS);
         }
-        Sample sample = before.followers[next.number];
+        Sample sample = before.followers[index];
         if (sample == null) {
-            sample = new Sample(Mix.mix(before.hash, next.hash));
-            before.followers[next.number] = sample;
+            sample = new Sample(Mix.mix(Mix.mix(before.hash, next.hash), situation));
+            before.followers[index] = sample;
             samples.add(sample);
         }
         return sample;

@@ -8,7 +8,7 @@ import java.util.SortedMap;
  * What replicas did in the fault-injection phase of a run.
  *
  * @param counts how often each type of step occurred
- * @param moments one sample for each pair of consecutive step types
+ * @param moments one sample for each context
  */
 public record Steps(SortedMap<StepType, Integer> counts, List<Moment> moments) {
 

@@ -36,6 +36,7 @@ record Trouble(
     static final Trouble NONE = new Trouble(FaultPlan.NONE, null, List.of(), null);
 
     private static final double HALF = 0.5;
+    private static final double SUCCESSIONS = 0.2;
     private static final double CLIENT_CRASHES = 0.3;
     private static final int MAX_CLIENT_CRASHES = 12;
     private static final double BROKEN_LINK = 0.2;
@@ -54,7 +55,7 @@ record Trouble(
     }
 
     /**
-     * Faults of all kinds: at any time, close together, and clocks that are wrong all the time.
+     * Faults of all kinds: at any time, close together, and clocks that are wrong all the time. Or nothing but changes of power.
      *
      * @param honestClients whether no client may be Byzantine
      */
@@ -68,6 +69,11 @@ record Trouble(
         FaultIntensity random =
                 new TroubleDraw(draw, deployment, times, honestClients).between(from, healAt, isClockwork);
 
+        if (!deployment.roles().names().isEmpty() && draw.happens("successions", SUCCESSIONS)) {
+            return new SuccessionDraw(seed, deployment, times)
+                    .from(from, administration != null)
+                    .with(new LiarDraw(draw, deployment).always(from));
+        }
         boolean haveSlowDisks = random.slows() == 0 && draw.happens("slow disks", 0.2);
         BurstDraw bursts = new BurstDraw(seed, deployment, times, haveSlowDisks || random.slows() > 0);
         bursts.drawFrom(from, administration != null);
@@ -88,6 +94,12 @@ record Trouble(
         faults.addAll(goneForGood(draw, cluster, healAt));
         faults.addAll(brokenLink(draw, deployment, from, healAt));
         return new Trouble(new FaultPlan(faults), random, bursts.actions(), administration);
+    }
+
+    private Trouble with(List<Fault> first) {
+        List<Fault> all = new ArrayList<>(first);
+        all.addAll(faults.faults());
+        return new Trouble(new FaultPlan(all), randomFaults, actions, randomActions);
     }
 
     ScenarioBuilder addTo(ScenarioBuilder scenario) {

@@ -75,6 +75,31 @@ final class TroubleDraw {
                 new LiarDraw(draw, deployment).oneByOne(honestClients));
     }
 
+    /** No faults but the healing of those that others draw. */
+    static FaultIntensity onlyHealing(Duration from, Duration healAt) {
+        FaultIntensity usual = FaultIntensity.defaults();
+        return new FaultIntensity(
+                from,
+                healAt,
+                usual.lasts(),
+                0,
+                1,
+                0,
+                usual.disks(),
+                0,
+                0,
+                usual.maxSlowFactor(),
+                0,
+                usual.maxClockStep(),
+                0,
+                0,
+                0,
+                usual.maxLoss(),
+                usual.maxDelay(),
+                0,
+                usual.byzantine());
+    }
+
     /** None in half of the runs, and where all is quiet but for bursts; else often a few, and sometimes many. */
     private int count(String kind, int most) {
         if (draw.happens("quiet", QUIET) || draw.happens(kind, HALF)) {
