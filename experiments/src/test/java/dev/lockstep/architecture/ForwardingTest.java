@@ -61,7 +61,9 @@ class ForwardingTest {
             new Exemption("QuorumRpc.(Request|Reply).(contentHash|sizeBytes) changes the result", "adds a header"),
             new Exemption("ByzantineNode.Tap.send .*", "sends through the chain of behaviours"),
             new Exemption("HinderedNode.Tap.storage .*", "returns a RefusingStorage, which is checked by itself"),
-            new Exemption("GuidedStrategy.(learn|plan|scenario) .*", "its source generates unguided scenarios, which it changes"),
+            new Exemption(
+                    "GuidedStrategy.(learn|plan|scenario) .*",
+                    "its source generates unguided scenarios, which it changes"),
             new Exemption(".*MixedStrategy.scenario .*", "is the scenario of plan(), which forwards"),
             new Exemption("ClusterRoles.(interests|observe) .*", "creates its own parts, one per group"),
             new Exemption("SteppedRun.Described.describe .*", "exists to replace the description"),

@@ -138,7 +138,7 @@ final class CoveredRunner {
         Run run =
                 Runner.prepare(protocol == null ? scenario : copy(scenario, protocol.loader()), seed, List.of(states));
         RunCoverage coverage = new RunCoverage(run);
-        StepRecorder steps = new StepRecorder(scenario);
+        StepRecorder steps = new StepRecorder(run.scenario());
         if (steps.hasPhase()) {
             run.listen(steps);
         }

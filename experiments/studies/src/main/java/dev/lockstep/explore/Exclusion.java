@@ -47,7 +47,10 @@ public record Exclusion(List<String> protocols, List<String> items, String reaso
                     "faults.byzantine.behaviour=forged-values"),
             of(ANY, "only the protocol knows the names of its cells", "faults.corruptDisk.cell"),
             of(ANY, "triggers fire on replicas only, because they may crash the node", "faults.trigger.nodes"),
-            of(ANY, "a trigger injects crashes, pauses, disk stalls and link faults; others are placed by time", "faults.trigger.inject"),
+            of(
+                    ANY,
+                    "a trigger injects crashes, pauses, disk stalls and link faults; others are placed by time",
+                    "faults.trigger.inject"),
             of(
                     ANY,
                     "another notation for what is generated",

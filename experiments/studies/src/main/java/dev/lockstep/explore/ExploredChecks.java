@@ -1,9 +1,5 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.scenario.Protocols;
-
-import java.util.Arrays;
-
 import com.google.common.collect.Comparators;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Synchrony;
@@ -11,8 +7,10 @@ import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.FaultModel;
 import dev.lockstep.scenario.Liveness;
+import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -60,9 +58,8 @@ final class ExploredChecks {
         this.clientsMayGiveUp = base.deployment().isLinearizable()
                 && (pins.hasTimeoutOf(base.options())
                         || guarantee(base.deployment(), INSTANT).isEmpty());
-        this.mayShareExecution = sharesExecution(base)
-                && !pins.statedChecks().contains("linearizability")
-                && !pins.has("checks");
+        this.mayShareExecution =
+                sharesExecution(base) && !pins.statedChecks().contains("linearizability") && !pins.has("checks");
         boolean isDefault =
                 Objects.equals(requested.watchdog(), Checks.defaults().watchdog());
         boolean isStated = pins.statedChecks().contains("watchdog") || pins.has("checks.watchdog");

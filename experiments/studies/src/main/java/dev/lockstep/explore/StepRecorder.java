@@ -1,21 +1,21 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.host.TriggerPoint;
-import dev.lockstep.host.TriggerListener;
 import com.google.common.collect.ImmutableSortedMap;
-import java.util.ArrayList;
-import java.util.Arrays;
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.host.TriggerListener;
+import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.random.Draws;
+import dev.lockstep.random.Mix;
+import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import dev.lockstep.random.Mix;
-import dev.lockstep.host.NodeLifecycle;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.scenario.Scenario;
 
 /**
  * Counts the steps that replicas take in the fault-injection phase of one run, and samples one {@link Moment} for each context: a
@@ -92,7 +92,8 @@ final class StepRecorder implements TriggerListener {
     }
 
     StepRecorder(Scenario scenario) {
-        this.untilNanos = FaultPhase.end(scenario.faults()).orElse(Duration.ZERO).toNanos();
+        this.untilNanos =
+                FaultPhase.end(scenario.faults()).orElse(Duration.ZERO).toNanos();
         this.timeoutNanos = TimeoutScale.of(scenario.deployment()).shortest().toNanos();
         this.replicas = new Replica[scenario.nodes()];
         Counter none = new Counter(new StepType(TriggerPoint.EMIT, ""), -1);

@@ -1,8 +1,7 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.data.RecordCopy;
-
 import com.google.common.collect.Comparators;
+import dev.lockstep.data.RecordCopy;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.network.NetworkConfig;
@@ -129,10 +128,14 @@ final class SwarmStrategy implements Strategy {
                 .shuffleTies(draw.happens("ties", HALF))
                 .eventLimit(EVENT_LIMIT * Math.max(1, faulty.nodes() / NODES_PER_EVENT_LIMIT));
         Healing healing = new Healing(draw, run, model, times, healed);
-        Scenario scenario =
-                (ending == Ending.QUIET ? endQuietly(builder, healing) : endUnderLoad(builder, healing, ending)).build();
+        Scenario scenario = (ending == Ending.QUIET
+                        ? endQuietly(builder, healing)
+                        : endUnderLoad(builder, healing, ending))
+                .build();
         return checks.omitsLinearizability(draw)
-                ? scenario.toBuilder().checks((Checks) RecordCopy.with(scenario.checks(), "linearizability", false)).build()
+                ? scenario.toBuilder()
+                        .checks((Checks) RecordCopy.with(scenario.checks(), "linearizability", false))
+                        .build()
                 : scenario;
     }
 
@@ -170,7 +173,8 @@ final class SwarmStrategy implements Strategy {
         LoadDraw loads = healing.loads();
         Workload load = loads.between(times.scale().shortest(), loadStop, !isScheduled, checks.hasDeadline());
         if (deployment.isLinearizable() && !pins.has("workload")) {
-            // the load may have sent nothing since the healing; a last request shows whether replicas still serve clients
+            // the load may have sent nothing since the healing; a last request shows whether replicas still serve
+            // clients
             load = new Phases(List.of(load, loads.probe(end)));
             end = end.plus(tail);
         }

@@ -90,7 +90,8 @@ final class TriggerDraw {
         Duration delay = draw.happens("at once", 0.6)
                 ? Duration.ZERO
                 : phase.times().way().draw(draw, "delay", 0.1, 4);
-        List<NodeTarget> nodes = List.of(draw.happens("one replica", 0.15) ? phase.anyReplica(draw, "on") : ANY_REPLICA);
+        List<NodeTarget> nodes =
+                List.of(draw.happens("one replica", 0.15) ? phase.anyReplica(draw, "on") : ANY_REPLICA);
         return reaction.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new Trigger(type.point(), type.name(), nodes, at, armed, nth, firings, delay, reaction));

@@ -109,9 +109,12 @@ record Trouble(
                 .randomAdministration(randomActions);
     }
 
-    private static List<Fault> clientCrashes(KeyedDraw all, Deployment<?> deployment, Duration from, TroubleTimes times) {
+    private static List<Fault> clientCrashes(
+            KeyedDraw all, Deployment<?> deployment, Duration from, TroubleTimes times) {
         Cluster cluster = deployment.cluster();
-        if (cluster.clients() == 0 || !deployment.protocol().survivesClientCrashes() || !all.happens("client crashes", CLIENT_CRASHES)) {
+        if (cluster.clients() == 0
+                || !deployment.protocol().survivesClientCrashes()
+                || !all.happens("client crashes", CLIENT_CRASHES)) {
             return List.of();
         }
         List<Fault> crashes = new ArrayList<>();
@@ -119,8 +122,10 @@ record Trouble(
         for (int i = 0; i < count; i++) {
             KeyedDraw draw = new KeyedDraw(all.bits("client crash"), "explore", "client crash", i);
             NodeTarget client = NodeTarget.node(cluster.replicas() + (int) draw.below("client", cluster.clients()));
-            Duration at = from.plusMillis(draw.below("at", times.healAt().minus(from).toMillis()));
-            crashes.add(new NodeFault.Crash(client, at, times.left(at, times.moment(draw, "down")), draw.oneOf("disk", BurstDraw.FATES)));
+            Duration at =
+                    from.plusMillis(draw.below("at", times.healAt().minus(from).toMillis()));
+            crashes.add(new NodeFault.Crash(
+                    client, at, times.left(at, times.moment(draw, "down")), draw.oneOf("disk", BurstDraw.FATES)));
         }
         return crashes;
     }

@@ -1,22 +1,14 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.fault.FaultPlan;
-
-import dev.lockstep.host.TriggerPoint;
-
-import java.time.Duration;
-
-import java.util.TreeMap;
-
-import java.util.SortedMap;
-
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultGenerator;
+import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeFault;
+import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
@@ -27,12 +19,15 @@ import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.OperationKinds;
 import java.lang.reflect.RecordComponent;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -155,7 +150,11 @@ class GeneratesEverythingTest {
         for (TriggerPoint point : TriggerPoint.values()) {
             counts.put(new StepType(point, "Of" + point), 100);
         }
-        FaultPhase phase = FaultPhase.of(scenario.toBuilder().faults(new FaultPlan(List.of(new Fault.Heal(scenario.randomFaults().healAt())))).unvalidated()).orElseThrow();
+        FaultPhase phase = FaultPhase.of(scenario.toBuilder()
+                        .faults(new FaultPlan(
+                                List.of(new Fault.Heal(scenario.randomFaults().healAt()))))
+                        .unvalidated())
+                .orElseThrow();
         return new TriggerDraw(phase, counts, new HangingDisks(phase.times(), plan))
                 .from(new KeyedDraw(seed, "test", "triggers", 0), Duration.ZERO);
     }

@@ -46,11 +46,14 @@ public final class RaftLiveness implements LivenessRule {
             // a client stays with its member for as long as that responds, even if only with timeouts
             return tolerated;
         }
-        tolerated.add(PermanentFault.ISOLATION);
         ElectionOptions elections = options.elections();
+        if (options.requests().maxUncommitted() > 0 && !elections.checkQuorum()) {
+            // an isolated leader never steps down, and keeps its clients by responding that it is overloaded
+            return tolerated;
+        }
+        tolerated.add(PermanentFault.ISOLATION);
         // without pre-votes a server that misses heartbeats deposes every leader (dissertation 9.6), and with
-        // priorities every
-        // leader may hand over to a server that cannot win
+        // priorities every leader may hand over to a server that cannot win
         if (elections.preVote() && options.leaderPriorities().isEmpty()) {
             tolerated.add(PermanentFault.DEGRADATION);
             // otherwise the heartbeats of a leader that cannot commit suppress every election (dissertation 6.2)
