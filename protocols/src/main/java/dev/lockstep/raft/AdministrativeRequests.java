@@ -90,7 +90,25 @@ final class AdministrativeRequests {
         setTimer(context);
     }
 
+    /**
+     * Whether the next probe must wait. Actions that have had no word from a leader for a retry timeout share the search interval:
+     * otherwise the backlog of an outage can saturate the servers, which then never elect a leader.
+     */
+    private boolean postponesProbe(PendingAction pending, long nowNanos) {
+        if (nowNanos < pending.nextProbeNanos) {
+            pending.deadlineNanos = pending.nextProbeNanos;
+            return true;
+        }
+        if (nowNanos - pending.heardNanos > retryNanos) {
+            pending.nextProbeNanos = nowNanos + Math.min(retryNanos, underWay.size() * searchNanos);
+        }
+        return false;
+    }
+
     private void askAgain(NodeContext context, PendingAction pending) {
+        if (postponesProbe(pending, context.monotonicNanos())) {
+            return;
+        }
         if (pending.isBegun) {
             pending.isBegun = false;
             ask(context, pending, pending.target, retryNanos);
@@ -159,6 +177,9 @@ final class AdministrativeRequests {
 
         /** When something is to be done if nothing is heard. */
         long deadlineNanos;
+
+        /** The earliest time at which the search may ask another server. */
+        long nextProbeNanos = Long.MIN_VALUE;
 
         PendingAction(ActionRequest request, long nowNanos) {
             this.request = request;

@@ -51,6 +51,20 @@ class AdministrativeRequestsTest {
     }
 
     @Test
+    void aBacklogOfActionsProbesNoMoreOftenThanOneAction() {
+        for (int request = 0; request < 5; request++) {
+            administer(request, ACTION);
+        }
+        expireUntil(Duration.ofMillis(200));
+        context.clearEffects();
+
+        expireUntil(Duration.ofMillis(700));
+
+        assertThat(context.sent()).as("one probe per search interval of 10 ms").hasSizeBetween(45, 55);
+        assertThat(askedOf(2)).contains(0, 1, 2, 3, 4);
+    }
+
+    @Test
     void aRefusalIsPassedOnWithItsReason() {
         administer(0, ACTION);
         reply(0, new ActionRefused(0, "no such server"));
@@ -185,6 +199,12 @@ class AdministrativeRequestsTest {
 
     private void reply(int from, ClientMessage.ClientReply reply) {
         client.receive(context, from, reply);
+    }
+
+    private void expireUntil(Duration time) {
+        while (context.monotonicNanos() < time.toNanos()) {
+            expire();
+        }
     }
 
     private void expire() {
