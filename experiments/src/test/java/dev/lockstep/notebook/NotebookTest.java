@@ -68,6 +68,7 @@ class NotebookTest {
                         "the clock of node 0 runs 50 % slow",
                         "reads-are-current is violated",
                         "text/html <iframe",
+                        "violations in the counterexample: 0",
                         "10 runs with ReadIndex: PASSED");
     }
 
