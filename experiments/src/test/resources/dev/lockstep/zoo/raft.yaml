@@ -348,6 +348,10 @@ mutants:
       - in: statemachine/Execution
         replace: if (known != null) {
         by: if (known != null && known == Outcome.DONE) {
+      # the assertion would fire before the check exactly-once, which this mutant tests
+      - in: statemachine/Session
+        replace: checkSame(outcome(sequence), null, "an operation is executed once per session");
+        by: ""
   - name: reads-before-its-own-term
     fault: a new leader answers reads from its commit index before it has committed anything
     known: etcd-io/etcd issue 7331, tikv/tikv pull 9239
