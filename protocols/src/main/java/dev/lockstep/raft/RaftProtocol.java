@@ -166,6 +166,13 @@ public final class RaftProtocol implements Protocol<RaftOptions> {
                 || options.sessions().areTimed();
     }
 
+    /** A removed server deposes every leader unless something stops it (dissertation 4.2.3), and fails the requests that it forwards. */
+    @Override
+    public boolean survivesRandomActions(RaftOptions options) {
+        return (options.elections().preVote() || options.elections().stickiness())
+                && !options.requests().forwarding();
+    }
+
     @Override
     public boolean survivesClientCrashes() {
         return true;

@@ -336,6 +336,11 @@ public interface Protocol<O extends Record> {
         return false;
     }
 
+    /** Whether the liveness guarantees survive any sequence of {@link #randomAction}s. If not, exploration generates none. */
+    default boolean survivesRandomActions(O options) {
+        return true;
+    }
+
     /** Whether exploration may crash and restart clients. Replicas must then not mistake a new request for one of an earlier start. */
     default boolean survivesClientCrashes() {
         return false;

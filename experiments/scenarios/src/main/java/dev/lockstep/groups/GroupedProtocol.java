@@ -306,6 +306,11 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     }
 
     @Override
+    public boolean survivesRandomActions(O options) {
+        return protocol.survivesRandomActions(options);
+    }
+
+    @Override
     public boolean survivesClientCrashes() {
         return protocol.survivesClientCrashes();
     }

@@ -123,6 +123,11 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
         return randomAction(new KeyedDraw(0, "administration", "probe", 0)) != null;
     }
 
+    /** Whether exploration may generate administrative actions. */
+    public boolean survivesRandomActions() {
+        return hasRandomActions() && protocol.survivesRandomActions(options);
+    }
+
     /** Whether a replica may lose synced data. */
     public boolean survivesDataLoss() {
         return protocol.survivesDataLoss(options) && survivedByzantine() > 0;

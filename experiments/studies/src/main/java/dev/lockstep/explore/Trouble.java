@@ -177,7 +177,8 @@ record Trouble(
 
     private static @Nullable RandomAdministration administration(
             KeyedDraw draw, Deployment<?> deployment, Duration from, Duration until) {
-        boolean isWanted = deployment.cluster().clients() > 0 && deployment.hasRandomActions() && isAdministered(draw);
+        boolean isWanted =
+                deployment.cluster().clients() > 0 && deployment.survivesRandomActions() && isAdministered(draw);
         return isWanted ? new RandomAdministration(from, until, 1 + (int) draw.below("actions", 20)) : null;
     }
 

@@ -81,6 +81,18 @@ class GuidedStrategyTest {
     }
 
     @Test
+    void serversAreNotRemovedIfNothingStopsThemFromDisruptingTheCluster() {
+        List<String> pinned = List.of("options.elections.preVote=false", "options.elections.stickiness=false");
+        Strategy strategy =
+                StrategyName.GUIDED.on(ScenarioTree.of(BASE).with(pinned).bind(), new Pins(pinned));
+
+        assertThat(plans(Pins.NONE))
+                .anyMatch(run -> !run.scenario().administration().isEmpty());
+        assertThat(LongStream.rangeClosed(1, 10).mapToObj(strategy::scenario))
+                .allMatch(scenario -> scenario.administration().isEmpty());
+    }
+
+    @Test
     void pinnedFaultsAreNotMutated() {
         assertThat(plans(new Pins(List.of("faults=[]"))))
                 .allSatisfy(run -> assertThat(run.scenario().faults().faults()).isEmpty());
