@@ -58,8 +58,10 @@ final class ExploredChecks {
         this.clientsMayGiveUp = base.deployment().isLinearizable()
                 && (pins.hasTimeoutOf(base.options())
                         || guarantee(base.deployment(), INSTANT).isEmpty());
-        this.mayShareExecution =
-                sharesExecution(base) && !pins.statedChecks().contains("linearizability") && !pins.has("checks");
+        this.mayShareExecution = sharesExecution(base)
+                && !pins.statedChecks().contains("linearizability")
+                && !pins.has("checks.linearizability")
+                && !requested.linearizability();
         boolean isDefault =
                 Objects.equals(requested.watchdog(), Checks.defaults().watchdog());
         boolean isStated = pins.statedChecks().contains("watchdog") || pins.has("checks.watchdog");
