@@ -102,10 +102,17 @@ class ExploreCommandTest {
         assertThat(coverage.at("/notes/0").asText()).isEqualTo("it is switched off");
     }
 
-    /** Hunts in a small cluster whose followers answer reads. */
+    /** Explores a small cluster whose followers answer reads. Load and faults are pinned so that almost every seed fails. */
     private int stale(String seeds, String... more) {
         List<String> words = new ArrayList<>(List.of("explore", "raft", "--seeds", seeds, "--out", folder.toString()));
-        for (String fixed : List.of("options.reads.mode=LOCAL_STALE", "nodes=3", "clients=1")) {
+        for (String fixed : List.of(
+                "options.reads.mode=LOCAL_STALE",
+                "nodes=3",
+                "clients=3",
+                "checks.linearizability=true",
+                "faults=[]",
+                "randomFaults=null",
+                "workload={closedLoop: {thinkTime: 20ms, stop: 5s, operations: {keys: {count: 1}, readShare: 0.5}}}")) {
             words.addAll(List.of("--set", fixed));
         }
         words.addAll(List.of(more));
