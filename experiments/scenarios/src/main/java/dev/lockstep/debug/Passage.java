@@ -90,11 +90,12 @@ final class Passage implements DispatchListener, Observer {
         }
     }
 
-    /** Dispatches the next event; false if the run has ended, by a violation or otherwise. */
+    /** Dispatches the next event; false if there is none. An event that ends in a violation counts, and is the last. */
     boolean advance() {
         if (hasEnded) {
             return false;
         }
+        long previous = event();
         try {
             if (run.simulation().step()) {
                 return true;
@@ -105,7 +106,7 @@ final class Passage implements DispatchListener, Observer {
             violation = e;
         }
         hasEnded = true;
-        return false;
+        return event() > previous;
     }
 
     /** Number of the last event that was dispatched. */

@@ -48,7 +48,10 @@ final class EventChanges {
                 changes.forEach(change -> lines.add("  " + change));
             }
         }
-        return lines.isEmpty() ? List.of("the event changed no field, storage or timer, and sent nothing") : lines;
+        String nothing = node < 0
+                ? "the event changed no storage or timer"
+                : "the event changed no field, storage or timer, and sent nothing";
+        return lines.isEmpty() ? List.of(nothing) : lines;
     }
 
     private static List<Snapshot> snapshots(Debugger debugger, int node) {

@@ -132,6 +132,22 @@ class ExplainCommandTest {
     }
 
     @Test
+    void theDebuggerStepsIntoTheFailingEventAndShowsWhatItChanged() {
+        Capsule read = Capsule.read(capsule);
+        long failing = read.violation().event();
+        Debugger debugger = Debugger.of(read);
+        DebugConsole console =
+                new DebugConsole(debugger, read.violation(), new CommandSession(new Terminal(stream, stream)));
+
+        debugger.toEvent(failing - 1);
+        console.obey("step");
+        assertThat(printed()).containsSubsequence("#" + failing, "✗ agreement", "the run ends here");
+        console.obey("changes");
+        assertThat(printed()).contains("fields:");
+        assertThat(debugger.event()).isEqualTo(failing);
+    }
+
+    @Test
     void aShrunkScenarioRunsWithItsSeed() {
         Run run = Runner.prepare(TwoLiars.scenario(), 3);
         Capsule failed = Capsule.of(run, run.execute(ProgressListener.NONE));
