@@ -165,11 +165,12 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
     }
 
     private String ofRuns() {
+        double rate = hunt.runs() / Math.max(hunt.wallSeconds(), 1e-3);
         return String.format(
                 Locale.ROOT,
-                "%,d runs, %.0f runs/s, %,d protocol states, %s",
+                "%,d runs, %s runs/s, %,d protocol states, %s",
                 hunt.runs(),
-                hunt.runs() / Math.max(hunt.wallSeconds(), 1e-3),
+                String.format(Locale.ROOT, rate < 10 ? "%.1f" : "%.0f", rate),
                 hunt.states(),
                 outcome());
     }

@@ -124,10 +124,12 @@ final class StallReport {
         String sent = node.sent == null ? "sent nothing" : "last sent " + contact(node.sent, " to ");
         String received =
                 node.received == null ? "received nothing" : "last received " + contact(node.received, " from ");
-        String timers = run.simulation().timers(id).entrySet().stream()
+        Stream<String> armed = run.simulation().timers(id).entrySet().stream()
                 .map(timer -> timer.getKey().name() + " at " + time(timer.getValue()))
-                .sorted()
-                .collect(Collectors.joining(", "));
+                .sorted();
+        Stream<String> expired = log.lastExpired(id).stream()
+                .map(expiry -> expiry.timer().name() + " expired at " + time(expiry.timeNanos()));
+        String timers = Stream.concat(expired, armed).collect(Collectors.joining(", "));
         return Stream.of(sent + "; " + received, timers.isEmpty() ? "no timer is set" : "timers: " + timers);
     }
 

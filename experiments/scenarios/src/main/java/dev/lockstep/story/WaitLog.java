@@ -6,6 +6,7 @@ import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.trace.Dispatch;
 import java.util.Collection;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,7 @@ final class WaitLog {
     private final Map<Integer, Happening> faults = new TreeMap<>();
     private final LatestItems<Tape.Loss> losses = new LatestItems<>(MAX_LOSSES);
     private long lossCount;
+    private @Nullable Dispatch last;
     private final Multiset<Held> held = LinkedHashMultiset.create();
 
     /** A message that an in-order link has neither delivered nor given up. */
@@ -32,6 +35,8 @@ final class WaitLog {
 
     /** A message to or from a peer. */
     record Contact(long timeNanos, int peer, String kind) {}
+
+    record Expiry(long timeNanos, Timer timer) {}
 
     /** The latest activity of one node. */
     static final class NodeLog {
@@ -93,6 +98,7 @@ final class WaitLog {
     }
 
     void add(Dispatch dispatch) {
+        last = dispatch;
         if (dispatch.content() instanceof Message message
                 && dispatch.from() >= 0
                 && dispatch.from() != dispatch.node()) {
@@ -128,6 +134,13 @@ final class WaitLog {
         if (from != to && (sender.sent == null || sender.sent.timeNanos <= timeNanos)) {
             sender.sent = new Contact(timeNanos, to, kind);
         }
+    }
+
+    /** The timer that this node handled in the last event. A violation may have ended the callback before it set the timer again. */
+    Optional<Expiry> lastExpired(int node) {
+        return last != null && last.node() == node && last.content() instanceof Timer timer
+                ? Optional.of(new Expiry(last.timeNanos(), timer))
+                : Optional.empty();
     }
 
     NodeLog of(int node) {

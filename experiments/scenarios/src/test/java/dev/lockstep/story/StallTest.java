@@ -36,6 +36,25 @@ class StallTest {
     }
 
     @Test
+    void aNodeWhoseTimeoutEndsTheRunIsNotSaidToLackATimer() {
+        Scenario scenario = Scenario.fromYaml("""
+                protocol: raft
+                nodes: 3
+                clients: 1
+                duration: 6s
+                workload: {closedLoop: {thinkTime: 100ms}}
+                faults: [crash: {node: leader, at: 3s}]
+                checks: {liveness: {from: 3s, within: 300ms}}
+                """);
+
+        assertThat(Recording.of(scenario, 1, null, 1_000, ProgressListener.NONE)
+                        .story(5)
+                        .text())
+                .contains("timers: ELECTION expired at ")
+                .doesNotContain("no timer is set");
+    }
+
+    @Test
     void messagesThatAnInOrderLinkStillHoldsCountAsLost() {
         assertThat(stalled("{isolate: {node: 0, at: 2s}}", "watchdog: 5s")
                         .story(5)
