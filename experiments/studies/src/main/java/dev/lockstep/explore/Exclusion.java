@@ -46,7 +46,6 @@ public record Exclusion(List<String> protocols, List<String> items, String reaso
                     "would forge signed values in protocols that do not model signatures",
                     "faults.byzantine.behaviour=forged-values"),
             of(ANY, "only the protocol knows the names of its cells", "faults.corruptDisk.cell"),
-            of(ANY, "triggers fire on replicas only, because they may crash the node", "faults.trigger.nodes"),
             of(
                     ANY,
                     "a trigger injects crashes, pauses, disk stalls and link faults; others are placed by time",
@@ -58,6 +57,7 @@ public record Exclusion(List<String> protocols, List<String> items, String reaso
                     "faults.restoreBackup.takenAt",
                     "preload.size",
                     "workload.operations.preloaded"),
+            of(ANY, "generated as the first phase of a load", "workload.openLoop", "workload.closedLoop"),
             of(ANY, "lists given operations instead of generating them", "workload.trace", "workload.script"),
             of(
                     ANY,

@@ -61,7 +61,7 @@ final class ExploredChecks {
         this.mayShareExecution = sharesExecution(base)
                 && !pins.statedChecks().contains("linearizability")
                 && !pins.has("checks.linearizability")
-                && !requested.linearizability();
+                && (!requested.linearizability() || StartingPoint.isFromName(base));
         boolean isDefault =
                 Objects.equals(requested.watchdog(), Checks.defaults().watchdog());
         boolean isStated = pins.statedChecks().contains("watchdog") || pins.has("checks.watchdog");

@@ -102,9 +102,14 @@ public final class StartingPoint {
                 OperationKinds.supported(Protocols.named(usual.protocol()), usual.options(), usual.workload()));
     }
 
+    /** Whether {@link #of} built a scenario, so that no user has chosen its checks. */
+    static boolean isFromName(Scenario scenario) {
+        return scenario.description().equals(DESCRIPTION);
+    }
+
     /** A starting point as versions without declared operations built it, which identifies their stored explorations. */
     static Scenario asFormerlyBuilt(Scenario scenario, Pins pins) {
-        if (!scenario.description().equals(DESCRIPTION)) {
+        if (!isFromName(scenario)) {
             return scenario;
         }
         Scenario usual = Scenario.builder(scenario.protocol()).build();
