@@ -14,7 +14,7 @@ final class OptionDraw {
      * The options of one run.
      *
      * @param mustPersist whether to rule out generated client timeouts. They fail operations without any bug if success is required
-     *     as soon as the faults end, or if an administrator removes the server that a client is attached to
+     *     as soon as the faults end, if the network keeps losing messages, or if an administrator removes the server that a client is attached to
      */
     static Record of(Deployment<?> base, KeyedDraw draw, boolean mustPersist) {
         KeyedDraw next = draw;

@@ -56,6 +56,7 @@ final class SwarmStrategy implements Strategy {
     private final Scenario base;
     private final Pins pins;
     private final boolean isScheduled;
+    private final boolean isLossy;
     private final ExploredChecks checks;
 
     /** The user's cluster without faults, load or checks. */
@@ -78,6 +79,8 @@ final class SwarmStrategy implements Strategy {
                 .checks(Checks.none())
                 .build();
 
+        Environment environment = new Environment(idle);
+        this.isLossy = pins.has("network") && !environment.synchronousHop().equals(Optional.of(environment.hop()));
         this.pins = pins;
         this.isScheduled = isScheduled;
     }
@@ -250,7 +253,7 @@ final class SwarmStrategy implements Strategy {
                         .build()
                         .deployment(),
                 draw,
-                checks.hasDeadline() || Trouble.isAdministered(draw));
+                checks.hasDeadline() || isLossy || Trouble.isAdministered(draw));
         Scenario generated = cluster(draw, size, pins.options(options, idle, size));
         if (!pins.hasTimeoutOf(base.options()) && new FaultModel(generated).timeoutsCover(HOPS_PER_TIMEOUT)) {
             return generated;

@@ -93,6 +93,20 @@ class GuidedStrategyTest {
     }
 
     @Test
+    void clientsGetNoTimeoutsOnANetworkThatKeepsLosingMessages() {
+        List<String> pinned = List.of("network.loss=0.05");
+        Strategy lossy =
+                StrategyName.SWARM.on(ScenarioTree.of(BASE).with(pinned).bind(), new Pins(pinned));
+        Strategy usual = StrategyName.SWARM.on(BASE, Pins.NONE);
+
+        assertThat(LongStream.rangeClosed(1, 60)
+                        .filter(seed -> usual.scenario(seed).deployment().clientsGiveUp())
+                        .mapToObj(lossy::scenario))
+                .isNotEmpty()
+                .noneMatch(scenario -> scenario.deployment().clientsGiveUp());
+    }
+
+    @Test
     void pinnedFaultsAreNotMutated() {
         assertThat(plans(new Pins(List.of("faults=[]"))))
                 .allSatisfy(run -> assertThat(run.scenario().faults().faults()).isEmpty());

@@ -10,13 +10,25 @@ final class ElectionSafety extends RaftInvariant {
     // the leader of each term, plus one
     private final LongList leaders = new LongList();
 
+    private final UndoneElections undone;
+
     ElectionSafety(Cluster cluster) {
-        super("election-safety", cluster, RaftEvent.LeaderElected.class);
+        super(
+                "election-safety",
+                cluster,
+                RaftEvent.LeaderElected.class,
+                RaftEvent.TermAdvanced.class,
+                RaftEvent.Promised.class,
+                RaftEvent.Recovered.class);
+        undone = new UndoneElections(cluster);
     }
 
     @Override
     void check(int node, RaftEvent event) {
-        if (event instanceof RaftEvent.LeaderElected elected) {
+        long undoneTerm = undone.follow(nowNanos(), node, event);
+        if (undoneTerm > 0) {
+            leaders.set(undoneTerm, 0);
+        } else if (event instanceof RaftEvent.LeaderElected elected) {
             int other = (int) leaders.get(elected.term()) - 1;
             if (other >= 0 && other != node) {
                 throw violation("term " + elected.term() + " has two leaders, " + other + " and " + node)

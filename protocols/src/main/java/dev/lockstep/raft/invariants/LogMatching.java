@@ -12,7 +12,12 @@ import java.util.TreeMap;
  */
 final class LogMatching extends RaftInvariant {
 
+    /** No entry has this term, so later ones at its index are looked up among the others. */
+    private static final long FORGOTTEN = -1;
+
     private final ReplicaLogs logs;
+    private final UndoneElections undone;
+    private long lastIndex;
     // the first term seen at each index with its chained hash, and the few that came later at the same index
     private final LongList terms = new LongList();
     private final LongList chains = new LongList();
@@ -24,7 +29,11 @@ final class LogMatching extends RaftInvariant {
                 cluster,
                 RaftEvent.EntriesAppended.class,
                 RaftEvent.LogCompacted.class,
-                RaftEvent.Recovered.class);
+                RaftEvent.Recovered.class,
+                RaftEvent.LeaderElected.class,
+                RaftEvent.TermAdvanced.class,
+                RaftEvent.Promised.class);
+        this.undone = new UndoneElections(cluster);
         this.logs = logs;
     }
 
@@ -32,7 +41,13 @@ final class LogMatching extends RaftInvariant {
     void check(int node, RaftEvent event) {
         if (event instanceof RaftEvent.EntriesAppended appended) {
             check(node, appended.firstIndex(), appended.entries());
-        } else if (event instanceof RaftEvent.Recovered recovered) {
+            return;
+        }
+        long undoneTerm = undone.follow(nowNanos(), node, event);
+        if (undoneTerm > 0) {
+            forget(undoneTerm);
+        }
+        if (event instanceof RaftEvent.Recovered recovered) {
             check(node, recovered.snapshotIndex() + 1, recovered.entries());
         } else if (event instanceof RaftEvent.LogCompacted) {
             terms.forgetBefore(logs.horizon());
@@ -41,7 +56,17 @@ final class LogMatching extends RaftInvariant {
         }
     }
 
+    private void forget(long term) {
+        others.keySet().removeIf(place -> place.term == term);
+        for (long index = logs.horizon(); index <= lastIndex; index++) {
+            if (terms.get(index) == term) {
+                terms.set(index, FORGOTTEN);
+            }
+        }
+    }
+
     private void check(int node, long firstIndex, LogSlice entries) {
+        lastIndex = Math.max(lastIndex, firstIndex + entries.size() - 1);
         for (int i = 0; i < entries.size(); i++) {
             long index = firstIndex + i;
             if (index < logs.horizon()) {

@@ -37,6 +37,7 @@ import dev.lockstep.raft.RoleName;
 import dev.lockstep.raft.ServerUnderTest;
 import dev.lockstep.statemachine.Result;
 import dev.lockstep.statemachine.Result.Verdict;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 /** Each invariant holds on a legal sequence of events and is broken by one planted event. */
@@ -203,6 +204,26 @@ class RaftInvariantsTest {
         append(1, 1, 1, 2);
         // index 2 has term 2 as well, but another entry comes before it
         assertBroken("log-matching", 2, new EntriesAppended(1, LogSlice.of(entriesOfTerms(2, 2))));
+    }
+
+    @Test
+    void logMatchingForgetsTheEntriesOfAnElectionThatACrashUndid() {
+        ReplicaLogs logs = new ReplicaLogs(3, Configuration.ofFirst(3));
+        LogMatching matching = new LogMatching(new Cluster(3, 1), logs);
+        Consumer<RaftEvent> tell = event -> {
+            logs.follow(0, event);
+            matching.observe(0, 0, event);
+        };
+        tell.accept(new TermAdvanced(2));
+        tell.accept(new LeaderElected(2));
+        tell.accept(new EntriesAppended(1, LogSlice.of(entriesOfTerms(1, 2))));
+        tell.accept(recovered(1, -1));
+
+        tell.accept(new EntriesAppended(1, LogSlice.of(entriesOfTerms(2, 2))));
+        tell.accept(recovered(2, 0));
+
+        assertThatThrownBy(() -> tell.accept(new EntriesAppended(1, LogSlice.of(entriesOfTerms(1, 2)))))
+                .isInstanceOf(InvariantViolation.class);
     }
 
     @Test
