@@ -21,6 +21,7 @@ import java.util.stream.Stream;
  */
 final class NewsSpreads implements Invariant {
 
+    private static final String NAME = "news-spreads";
     private static final long NEVER = Long.MAX_VALUE;
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -53,9 +54,18 @@ final class NewsSpreads implements Invariant {
         Arrays.fill(dueNanos, NEVER);
     }
 
+    /** The check, unless an update is transmitted fewer than log2(n) times, so that it may die out before it has spread. */
+    static Invariant of(SwimOptions options, Cluster cluster, Synchrony synchrony) {
+        int members = cluster.replicas();
+        return options.extensions().retransmitMultiplier() > 0
+                        && Math.scalb(1.0, options.transmissions(members)) < members
+                ? Invariant.notApplicable(NAME, "options.extensions.retransmitMultiplier is too low for an epidemic")
+                : new NewsSpreads(options, cluster, synchrony);
+    }
+
     @Override
     public String name() {
-        return "news-spreads";
+        return NAME;
     }
 
     @Override

@@ -112,7 +112,7 @@ public final class SwimProtocol implements Protocol<SwimOptions> {
                         new RightViews(options, cluster),
                         synchrony,
                         convergenceBound(options, cluster, synchrony)),
-                new NewsSpreads(options, cluster, synchrony)));
+                NewsSpreads.of(options, cluster, synchrony)));
         if (options.extensions().userEvents().enabled()) {
             checks.add(new UserEventsSpread(options, cluster, synchrony));
         }
