@@ -97,4 +97,15 @@ public interface NodeContext {
      * @param name identifies the assertion; if it is a constant, the assertion is reported even if no run gets here
      */
     default void sometimes(boolean condition, String name) {}
+
+    /**
+     * Registers an action that frees what this incarnation of the node holds outside the heap, such as threads. It runs once, outside
+     * any callback, when the node crashes or the run ends.
+     */
+    @Internal
+    default void onExit(Runnable release) {}
+
+    /** Declares that what this node does depends on the JDK's implementation, so that only the same JDK reproduces the run. */
+    @Internal
+    default void dependsOnJdk() {}
 }
