@@ -87,7 +87,7 @@ public final class ShrinkSession {
             out.println();
             ScenarioText.of(capsule.resolvedScenario()).lines().forEach(line -> out.println("  " + line));
             out.println();
-            out.println(capsule.violation().text());
+            out.println(capsule.violation().textWithStacks());
             out.println("scenario " + files.scenario());
             out.println("test     " + files.test());
             session.printReplay(files.capsule());

@@ -3,6 +3,7 @@ package dev.lockstep.cli;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.sweep.SweepFailedException;
 import java.util.List;
@@ -55,6 +56,10 @@ public abstract class Subcommand implements Callable<Integer> {
             if (exhausted != null) {
                 // as after an internal error, the session stays incomplete in the run database
                 return outOfMemory.report(exhausted);
+            }
+            UnsupportedGuestException unsupported = FailedCode.unsupportedGuest(e);
+            if (unsupported != null) {
+                throw new InvalidInputException(String.valueOf(unsupported.getMessage()), unsupported);
             }
             if (!(e instanceof SweepFailedException)) {
                 throw e;

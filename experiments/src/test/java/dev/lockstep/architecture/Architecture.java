@@ -86,16 +86,17 @@ final class Architecture {
         arrow("random");
         arrow("node", "random");
         arrow("host", "node", "random");
-        arrow("check", "host", "node", "random");
+        arrow("check", "hosting", "host", "node", "random");
         arrow("protocol", "check", "host", "node", "random");
         arrow("model", "check", "protocol", "node");
         arrow("byzantine", "protocol", "node", "random");
-        arrow("testing", "protocol", "host", "node", "random");
+        arrow("testing", "machine", "protocol", "host", "node", "random");
         arrow("trace", "check", "host", "node", "random");
         arrow("machine", "host", "node", "random");
         arrow("kernel", "machine", "protocol", "check", "trace", "host", "node", "random");
         arrow("hosting", "node", "random");
-        arrow("realtime", "machine", "check", "host", "node", "random");
+        arrow("realtime", "machine", "check", "hosting", "host", "node", "random");
+        arrow("threads", "hosting", "protocol", "check", "host", "node", "random");
         // network-models never sees a protocol, nor what carries out its decisions
         arrow("data", "node", "random");
         arrow("network", "data", "protocol", "host", "node", "random");

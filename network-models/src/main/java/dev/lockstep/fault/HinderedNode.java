@@ -1,11 +1,13 @@
 package dev.lockstep.fault;
 
 import dev.lockstep.byzantine.ForwardingContext;
+import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
+import dev.lockstep.node.ProcessExit;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Storage;
 import dev.lockstep.node.Timer;
@@ -38,15 +40,20 @@ final class HinderedNode implements Node {
 
     private final Tap tap = new Tap();
     private final RefusingStorage storage;
+    private final long rejectedWritesAtStart;
+    private boolean isStopping;
 
     HinderedNode(NodeFactory factory, Hindrance hindrance, NodeContext context) {
         this.hindrance = hindrance;
         this.storage = new RefusingStorage(tap, hindrance);
+        this.rejectedWritesAtStart = hindrance.rejectedWrites();
         hindrance.ending = null;
         try {
             node = factory.create(tapped(context));
         } catch (RefusingStorage.Refused refused) {
-            end(context, refused);
+            end(context, String.valueOf(refused.getMessage()), refused.fate);
+        } catch (ProcessExit exit) {
+            exit(context, exit);
         }
     }
 
@@ -66,6 +73,7 @@ final class HinderedNode implements Node {
             incoming.add(new Waiting(from, message));
             hindrance.countStalledMessage();
         } else {
+            isStopping |= message instanceof Shutdown;
             call(context, (running, tapped) -> running.receive(tapped, from, message));
         }
     }
@@ -111,7 +119,9 @@ final class HinderedNode implements Node {
         try {
             callback.accept(running, tapped(context));
         } catch (RefusingStorage.Refused refused) {
-            end(context, refused);
+            end(context, String.valueOf(refused.getMessage()), refused.fate);
+        } catch (ProcessExit exit) {
+            exit(context, exit);
         }
         release(context);
     }
@@ -129,12 +139,24 @@ final class HinderedNode implements Node {
         }
     }
 
-    private void end(NodeContext context, RefusingStorage.Refused refused) {
+    /** An exit that no fault accounts for is a failure of the node, which the host handles. */
+    private void exit(NodeContext context, ProcessExit exit) {
+        if (isStopping) {
+            node = null;
+            tap.emit(new Shutdown.Ready());
+        } else if (hindrance.rejectedWrites() > rejectedWritesAtStart || storage.isFailing() || storage.isFull()) {
+            end(context, "it exits after a disk error: " + exit.getMessage(), DiskFate.KEEP);
+        } else {
+            throw exit;
+        }
+    }
+
+    private void end(NodeContext context, String reason, DiskFate fate) {
         node = null;
         outgoing.clear();
         incoming.clear();
-        hindrance.ending = refused.fate;
-        context.emit(new NodeLifecycle.Failed(String.valueOf(refused.getMessage())));
+        hindrance.ending = fate;
+        context.emit(new NodeLifecycle.Failed(reason));
     }
 
     private final class Tap extends ForwardingContext {

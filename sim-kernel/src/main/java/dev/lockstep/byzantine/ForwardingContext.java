@@ -88,4 +88,14 @@ public abstract class ForwardingContext implements NodeContext {
     public void sometimes(boolean condition, String name) {
         host().sometimes(condition, name);
     }
+
+    @Override
+    public void onExit(Runnable release) {
+        host().onExit(release);
+    }
+
+    @Override
+    public void dependsOnJdk() {
+        host().dependsOnJdk();
+    }
 }

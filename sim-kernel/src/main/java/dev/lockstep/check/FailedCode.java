@@ -1,7 +1,9 @@
 package dev.lockstep.check;
 
 import dev.lockstep.host.Observer;
+import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.ProcessExit;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +21,9 @@ public final class FailedCode {
     /** Name of the violation if an invariant, a measure or something else that watches the run threw. */
     public static final String OBSERVER = "observer-failed";
 
+    /** Name of the violation if threads of a node wait for each other's locks. */
+    public static final String DEADLOCK = "deadlock";
+
     private static final List<String> OF_HOSTS = List.of(
             "dev.lockstep.byzantine.",
             "dev.lockstep.check.",
@@ -28,7 +33,9 @@ public final class FailedCode {
             "dev.lockstep.machine.",
             "dev.lockstep.node.",
             "dev.lockstep.random.",
-            "dev.lockstep.realtime.");
+            "dev.lockstep.realtime.",
+            "dev.lockstep.threads.",
+            "simulated.java.");
 
     private static final int MOST_PLACES = 5;
 
@@ -37,9 +44,9 @@ public final class FailedCode {
 
     private FailedCode() {}
 
-    /** Whether a violation of this name says that code under test threw, and not that a property does not hold. */
+    /** Whether a violation of this name says that code under test threw or deadlocked, and not that a property does not hold. */
     public static boolean isNamed(String invariant) {
-        return invariant.equals(NODE) || invariant.equals(OBSERVER);
+        return invariant.equals(NODE) || invariant.equals(OBSERVER) || invariant.equals(DEADLOCK);
     }
 
     /**
@@ -59,14 +66,7 @@ public final class FailedCode {
      */
     @Internal
     public static @Nullable OutOfMemoryError outOfMemory(Throwable failure) {
-        Throwable cause = failure;
-        for (int depth = 0; depth <= MAX_CAUSES && cause != null; depth++) {
-            if (cause instanceof OutOfMemoryError error) {
-                return error;
-            }
-            cause = cause.getCause();
-        }
-        return null;
+        return causeOfType(failure, OutOfMemoryError.class);
     }
 
     /** Throws the {@link #outOfMemory} error of a failure, if it has one. */
@@ -78,13 +78,67 @@ public final class FailedCode {
         }
     }
 
+    /** The rejection of a hosted library that a failure is or was caused by, or null. */
+    @Internal
+    public static @Nullable UnsupportedGuestException unsupportedGuest(Throwable failure) {
+        return causeOfType(failure, UnsupportedGuestException.class);
+    }
+
+    /** Throws what says nothing about the code under test: an {@link #outOfMemory} error or an {@link #unsupportedGuest}. */
+    @Internal
+    public static void rethrowUnlessViolation(Throwable failure) {
+        rethrowOutOfMemory(failure);
+        UnsupportedGuestException rejected = unsupportedGuest(failure);
+        if (rejected != null) {
+            throw rejected;
+        }
+    }
+
+    /** Whether what a node threw is a failure of the node, and not one of the heap size or of the simulator's abilities. */
+    @Internal
+    public static boolean isViolation(Throwable failure) {
+        return outOfMemory(failure) == null && unsupportedGuest(failure) == null;
+    }
+
+    /** Whether what a node threw would end a real process. A deadlock does not, so no supervisor would restart it. */
+    @Internal
+    public static boolean isCrash(Throwable failure) {
+        return isViolation(failure) && !isDeadlock(failure);
+    }
+
+    private static boolean isDeadlock(Throwable failure) {
+        return failure instanceof InvariantViolation violation
+                && violation.invariant().equals(DEADLOCK);
+    }
+
+    private static <T extends Throwable> @Nullable T causeOfType(Throwable failure, Class<T> type) {
+        Throwable cause = failure;
+        for (int depth = 0; depth <= MAX_CAUSES && cause != null; depth++) {
+            if (type.isInstance(cause)) {
+                return type.cast(cause);
+            }
+            cause = cause.getCause();
+        }
+        return null;
+    }
+
     /**
-     * The code of a node threw.
+     * The code of a node threw, exited or reported a deadlock.
      *
      * @param does what the node was doing, such as {@code starting}
      */
     public static InvariantViolation ofNode(int node, String does, Throwable failure) {
-        return thrown(NODE, "node " + node + ", " + does + ",", failure).nodes(node);
+        if (isDeadlock(failure)) {
+            InvariantViolation deadlock = (InvariantViolation) failure;
+            return deadlock.facts().nodes().isEmpty() ? deadlock.nodes(node) : deadlock;
+        }
+        String who = "node " + node + ", " + does + ",";
+        if (failure instanceof ProcessExit exit) {
+            return new InvariantViolation(NODE, who + " exited: " + exit.getMessage(), exit)
+                    .ruleAt("process-exit", ThrowSite.of(framesUnderTest(exit)))
+                    .nodes(node);
+        }
+        return thrown(NODE, who, failure).nodes(node);
     }
 
     /**
@@ -124,13 +178,15 @@ public final class FailedCode {
         for (int depth = 0; depth < MAX_CAUSES && root.getCause() != null; depth++) {
             root = root.getCause();
         }
-        List<StackTraceElement> frames = root instanceof StackOverflowError
-                ? List.of()
-                : Arrays.stream(root.getStackTrace())
-                        .filter(FailedCode::isUnderTest)
-                        .toList();
+        List<StackTraceElement> frames = root instanceof StackOverflowError ? List.of() : framesUnderTest(root);
         return new InvariantViolation(check, who + " threw " + describe(failure), failure)
                 .ruleAt(root.getClass().getName(), ThrowSite.of(frames));
+    }
+
+    private static List<StackTraceElement> framesUnderTest(Throwable failure) {
+        return Arrays.stream(failure.getStackTrace())
+                .filter(FailedCode::isUnderTest)
+                .toList();
     }
 
     /** What was thrown and where, in one line that is the same when the run is repeated. */

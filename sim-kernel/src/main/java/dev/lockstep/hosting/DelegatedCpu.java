@@ -1,6 +1,7 @@
 package dev.lockstep.hosting;
 
 import dev.lockstep.node.Internal;
+import java.lang.management.ManagementFactory;
 
 /** The CPU time that other threads have spent on behalf of the current one, as the carriers of simulated threads do. */
 @Internal
@@ -12,6 +13,11 @@ public final class DelegatedCpu {
     /** Attributes CPU time to the current thread. */
     public static void add(long nanos) {
         NANOS.get()[0] += nanos;
+    }
+
+    /** The CPU time of the current thread plus all that was attributed to it, in nanoseconds. */
+    public static long includingOwnNanos() {
+        return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() + nanos();
     }
 
     /** All that was attributed to the current thread, in nanoseconds. */

@@ -3,6 +3,7 @@ package dev.lockstep.kernel;
 import dev.lockstep.host.TriggerListener;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.machine.DrawKeys;
+import dev.lockstep.machine.ExitActions;
 import dev.lockstep.machine.LocalClock;
 import dev.lockstep.machine.SimulatedStorage;
 import dev.lockstep.machine.StorageHost;
@@ -33,6 +34,8 @@ final class Callback implements NodeContext, StorageHost {
     private final Observers observers;
     private final Outgoing outgoing = new Outgoing();
     private final EnumSlots drawSlots;
+    private final ExitActions exitActions = new ExitActions();
+    private boolean dependsOnJdk;
     private int[] drawCounts = new int[0];
     private @Nullable BiConsumer<String, Boolean> sometimesListener;
     private @Nullable TriggerPoints points;
@@ -244,6 +247,24 @@ final class Callback implements NodeContext, StorageHost {
         if (sometimesListener != null) {
             sometimesListener.accept(name, condition);
         }
+    }
+
+    @Override
+    public void onExit(Runnable release) {
+        exitActions.add(node, release);
+    }
+
+    ExitActions exitActions() {
+        return exitActions;
+    }
+
+    @Override
+    public void dependsOnJdk() {
+        dependsOnJdk = true;
+    }
+
+    boolean isJdkDependent() {
+        return dependsOnJdk;
     }
 
     void onSometimes(BiConsumer<String, Boolean> listener) {

@@ -48,8 +48,15 @@ public final class DivergenceFinder {
         return Optional.empty();
     }
 
-    /** Runs both until they differ, and returns where; empty if they end without having differed. */
+    /** Runs both until they differ, and returns where; empty if they end without having differed. Closes both. */
     public Optional<Divergence> find() {
+        try (left.simulation;
+                right.simulation) {
+            return stepBoth();
+        }
+    }
+
+    private Optional<Divergence> stepBoth() {
         while (true) {
             boolean leftGoesOn = left.step();
             boolean rightGoesOn = right.step();

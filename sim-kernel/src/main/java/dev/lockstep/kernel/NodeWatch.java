@@ -34,11 +34,11 @@ final class NodeWatch {
      */
     void failed(int node, String does, Throwable failure, long nowNanos) {
         observers.breach().surface();
-        if (policy == null || FailedCode.outOfMemory(failure) != null) {
+        if (policy == null || !FailedCode.isViolation(failure)) {
             throw observers.breach().end(failure);
         }
         var violation = FailedCode.ofNode(node, does, failure);
-        if (policy == NodeFailures.VIOLATION) {
+        if (policy == NodeFailures.VIOLATION || !FailedCode.isCrash(failure)) {
             throw observers.breach().end(observers.at(violation, nowNanos, node));
         }
         observers.publish(nowNanos, node, new NodeLifecycle.Failed(violation.detail()));

@@ -222,6 +222,7 @@ final class Processor {
     }
 
     void crash(int node, long nowNanos, DiskFate fate) {
+        callback.exitActions().run(node);
         nodes.setFlags(node, 0);
         nodes.nextIncarnation(node);
         nodes.setNode(node, null);

@@ -35,8 +35,10 @@ import org.jspecify.annotations.Nullable;
  * order of (time, sequence). A broken invariant surfaces from these as an {@link InvariantViolation} that says where in
  * the run it happened, also if a node caught it on its way; the simulation cannot go on after that, nor after any other
  * exception, which leaves an event half done.
+ *
+ * <p>What nodes hold outside the heap is freed when the run ends. A caller that abandons it earlier calls {@link #close}.
  */
-public final class Simulation implements Host {
+public final class Simulation implements Host, AutoCloseable {
 
     private final long seed;
     private final long eventLimit;
@@ -168,8 +170,13 @@ public final class Simulation implements Host {
     @Internal
     public void perform(HostAction action) {
         beginDispatching();
-        control.perform(action);
-        performFollowUps();
+        try {
+            control.perform(action);
+            performFollowUps();
+        } catch (Throwable failure) {
+            close();
+            throw failure;
+        }
         dispatching = false;
     }
 
@@ -195,6 +202,26 @@ public final class Simulation implements Host {
     /** Ends the run after the current event. */
     public void stop() {
         stopReason = StopReason.STOPPED;
+    }
+
+    /** Frees what nodes hold outside the heap, such as threads. The run cannot continue afterwards, but can be inspected. */
+    @Override
+    public void close() {
+        dispatching |= stopReason == null;
+        loop.all().forEach(partition -> partition.callback.exitActions().runAll());
+    }
+
+    /** Whether a running node holds something outside the heap. */
+    @Internal
+    public boolean hasExitActions() {
+        return loop.all().stream()
+                .anyMatch(partition -> !partition.callback.exitActions().isEmpty());
+    }
+
+    /** Whether a node has declared that only the same JDK reproduces the run. */
+    @Internal
+    public boolean dependsOnJdk() {
+        return loop.all().stream().anyMatch(partition -> partition.callback.isJdkDependent());
     }
 
     /** Why the run ended, or null if it has not. */
@@ -515,7 +542,7 @@ public final class Simulation implements Host {
     private void beginDispatching() {
         if (dispatching) {
             throw new IllegalStateException(
-                    "the simulation cannot advance: it is already running, or an exception ended it");
+                    "the simulation cannot advance: it is already running, or an exception ended it, or it is closed");
         }
         dispatching = true;
     }
@@ -526,8 +553,13 @@ public final class Simulation implements Host {
         if (next > untilNanos || stopReason != null || position.events >= eventLimit || isStuck(next)) {
             return false;
         }
-        loop.dispatchNext(next);
-        performFollowUps();
+        try {
+            loop.dispatchNext(next);
+            performFollowUps();
+        } catch (Throwable failure) {
+            close();
+            throw failure;
+        }
         return true;
     }
 
@@ -559,6 +591,7 @@ public final class Simulation implements Host {
             }
             stopReason = reason;
         }
+        close();
         return reason;
     }
 

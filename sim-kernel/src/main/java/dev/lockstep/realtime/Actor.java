@@ -122,6 +122,11 @@ final class Actor implements Runnable {
         order(() -> context.setDrift(partsPerMillion));
     }
 
+    /** Frees what the node holds outside the heap, once its thread has ended. */
+    void exit() {
+        context.exit();
+    }
+
     /** Units of work that the node was charged so far. Any thread may ask. */
     long work(CpuWork kind) {
         return context.work(kind);
@@ -147,7 +152,7 @@ final class Actor implements Runnable {
         try {
             unfinished = steps();
         } catch (Throwable failure) {
-            if (!run.survivesFailures() || FailedCode.outOfMemory(failure) != null) {
+            if (!run.survivesFailures() || !FailedCode.isCrash(failure)) {
                 run.fail(context.id(), failure);
                 return;
             }
@@ -255,6 +260,7 @@ final class Actor implements Runnable {
     }
 
     private void doCrash(DiskFate fate) {
+        context.exit();
         node = null;
         paused = false;
         failed = false;

@@ -3,6 +3,7 @@ package dev.lockstep.realtime;
 import dev.lockstep.host.DiskModel;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.machine.DrawKeys;
+import dev.lockstep.machine.ExitActions;
 import dev.lockstep.machine.LocalClock;
 import dev.lockstep.machine.SimulatedStorage;
 import dev.lockstep.machine.StorageHost;
@@ -44,6 +45,7 @@ final class ActorContext implements NodeContext, StorageHost {
     /** The same on a disk, if there is one. */
     private final @Nullable KeptStorage kept;
 
+    private final ExitActions exitActions = new ExitActions();
     private final OneEnum purposes;
     private final AtomicLongArray work = new AtomicLongArray(CpuWork.values().length);
     private int[] drawCounts = new int[0];
@@ -295,6 +297,16 @@ final class ActorContext implements NodeContext, StorageHost {
     @Override
     public void emit(ProtocolEvent event) {
         batch().add(new Emitted(run.clock().nowNanos(), event));
+    }
+
+    @Override
+    public void onExit(Runnable release) {
+        exitActions.add(node, release);
+    }
+
+    /** Frees what the node's process holds outside the heap. */
+    void exit() {
+        exitActions.runAll();
     }
 
     /** Syncs take the time that the disk takes, and no other. */

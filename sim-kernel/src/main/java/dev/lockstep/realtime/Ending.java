@@ -1,6 +1,7 @@
 package dev.lockstep.realtime;
 
 import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.hosting.UnsupportedGuestException;
 import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,9 @@ final class Ending {
         RuntimeException exception(long seed, boolean asViolation) {
             if (asViolation && cause instanceof InvariantViolation violation) {
                 return violation.at(seed, timeNanos, 0, node);
+            }
+            if (cause instanceof UnsupportedGuestException rejected) {
+                return rejected;
             }
             return new IllegalStateException(
                     who + " failed at " + timeNanos + " ns of real time (seed " + seed + "): " + cause, cause);

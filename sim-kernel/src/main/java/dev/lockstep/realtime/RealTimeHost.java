@@ -360,6 +360,7 @@ public final class RealTimeHost implements Host, AutoCloseable {
             run.ending().end();
             try {
                 threads.stop();
+                members.forEach(member -> member.actor().exit());
             } finally {
                 closeMachinery();
             }

@@ -88,7 +88,7 @@ final class Shared {
 
     /** Ends the run as a callback of a node failed, and wakes who conducts it. */
     void fail(int node, Throwable cause) {
-        boolean isViolation = hasViolations() && FailedCode.outOfMemory(cause) == null;
+        boolean isViolation = hasViolations() && FailedCode.isViolation(cause);
         ending.failNode(node, clock.nowNanos(), isViolation ? violation(node, cause) : cause);
         handover.wake();
     }

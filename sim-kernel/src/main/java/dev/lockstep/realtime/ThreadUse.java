@@ -1,6 +1,7 @@
 package dev.lockstep.realtime;
 
 import com.sun.management.ThreadMXBean;
+import dev.lockstep.hosting.DelegatedCpu;
 import dev.lockstep.node.Internal;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -54,7 +55,7 @@ public record ThreadUse(@Nullable Long cpuNanos, @Nullable Long allocatedBytes) 
     /** CPU time of the calling thread, or -1. */
     static long currentCpuNanos() {
         try {
-            return BEAN == null ? -1 : BEAN.getCurrentThreadCpuTime();
+            return BEAN == null ? -1 : BEAN.getCurrentThreadCpuTime() + DelegatedCpu.nanos();
         } catch (UnsupportedOperationException ofVirtualThread) {
             return -1;
         }

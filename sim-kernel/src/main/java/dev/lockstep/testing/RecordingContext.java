@@ -1,6 +1,8 @@
 package dev.lockstep.testing;
 
+import dev.lockstep.machine.ExitActions;
 import dev.lockstep.node.CpuWork;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.ProtocolEvent;
@@ -30,6 +32,7 @@ public final class RecordingContext implements NodeContext {
     private final Map<String, Long> deadlines = new TreeMap<>();
     private final Map<String, Long> drawCounts = new TreeMap<>();
     private final Deque<Long> plannedDraws = new ArrayDeque<>();
+    private final ExitActions exitActions = new ExitActions();
     private long monotonicNanos;
     private long clockOffsetNanos;
 
@@ -106,6 +109,17 @@ public final class RecordingContext implements NodeContext {
     @Override
     public void emit(ProtocolEvent event) {
         effects.add(new Effect.Emitted(event));
+    }
+
+    @Internal
+    @Override
+    public void onExit(Runnable release) {
+        exitActions.add(id, release);
+    }
+
+    /** Ends the node's process, which frees what it holds outside the heap, such as the threads of a hosted library. */
+    public void exit() {
+        exitActions.runAll();
     }
 
     /** Moves both clocks forward. */

@@ -4,6 +4,7 @@ import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.HeapLimit;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.execution.HeapWatch;
+import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.recording.Recorder;
 import dev.lockstep.report.RunReport;
 import dev.lockstep.scenario.CheckResult;
@@ -155,7 +156,9 @@ final class Job implements ProgressListener {
         if (FailedCode.outOfMemory(e) != null) {
             return HeapLimit.exhausted(HeapWatch.SCENARIO_CAUSES);
         }
-        return e instanceof RunFailedException || e instanceof InvalidInputException
+        return e instanceof RunFailedException
+                        || e instanceof InvalidInputException
+                        || e instanceof UnsupportedGuestException
                 ? String.valueOf(e.getMessage())
                 : e.toString();
     }

@@ -412,8 +412,8 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
         }
         InvariantViolation thrown = run.violation();
         Violation violation = result().violations().get(0);
-        return Optional.of(
-                new AssertionError(violation.text() + "\n" + describe(), thrown == null ? null : thrown.getCause()));
+        return Optional.of(new AssertionError(
+                violation.textWithStacks() + "\n" + describe(), thrown == null ? null : thrown.getCause()));
     }
 
     Recording recording(Violation failure) {

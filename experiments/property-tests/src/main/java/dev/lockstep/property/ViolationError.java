@@ -31,7 +31,7 @@ public final class ViolationError extends AssertionError {
                                 .map(action -> action.action() + " at " + DurationText.format(action.at())))
                 .map(step -> "\n  " + step)
                 .collect(Collectors.joining());
-        return violation.text() + (steps.isEmpty() ? "" : "\nunder" + steps);
+        return violation.textWithStacks() + (steps.isEmpty() ? "" : "\nunder" + steps);
     }
 
     /** The scenario of the run. */

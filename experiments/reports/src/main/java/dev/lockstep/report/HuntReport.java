@@ -98,7 +98,7 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
                         String.format(Locale.ROOT, "%.1f", one.cpuSeconds()),
                         String.valueOf(one.times()),
                         String.valueOf(one.steps()),
-                        shortened(one.violation().detail()));
+                        shortened(one.violation().summary()));
             }
             out.println(table);
             prey.forEach(one -> print(one, out, replay));

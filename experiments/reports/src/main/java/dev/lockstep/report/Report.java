@@ -16,6 +16,7 @@ import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.CheckText;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.Violation;
 import dev.lockstep.threshold.ThresholdOutcome;
 import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
@@ -137,6 +138,14 @@ final class Report {
     Report findings(List<String> lines) {
         lines.forEach(line -> overview(new Prose(line)));
         return textOnly(lines);
+    }
+
+    /** The stacks of a deadlock; nothing for another violation. */
+    Report stacks(Violation violation) {
+        List<String> lines = violation.stacks();
+        return lines.isEmpty()
+                ? this
+                : overview(new Preformatted("", String.join("\n", lines))).textOnly(lines);
     }
 
     /** A block that a page shows before the content of its first section. */

@@ -71,6 +71,7 @@ public final class RunReport {
         report.checks(CheckSummary.of(result.checks()));
         report.cost(RunSentences.cost(result)).textOnly(List.of("fingerprint  " + result.fingerprint()));
         report.findings(result.violations().stream().map(Violation::text).toList());
+        result.violations().forEach(report::stacks);
         if (result.held()) {
             report.prose(RunSentences.safety(result));
             report.findings(result.undecided().stream().map(UndecidedText::of).toList());

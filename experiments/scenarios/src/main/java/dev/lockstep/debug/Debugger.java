@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * <p>To stop in an IDE at the event that matters, let {@link #breakAt} call you right before it, and put a breakpoint there;
  * those in the protocol's code are then best made to depend on this one.
  */
-public final class Debugger {
+public final class Debugger implements AutoCloseable {
 
     private final Scenario scenario;
     private final long seed;
@@ -117,7 +117,7 @@ public final class Debugger {
         Step now = here();
         if (now != null && now.dispatch().timeNanos() > nanos) {
             event = 0;
-            passage = new Passage(scenario, seed, dispatch -> {});
+            rewind(dispatch -> {});
         }
         while (step()) {
             Step reached = here();
@@ -178,7 +178,7 @@ public final class Debugger {
      * breakpoint there stops in time to step into the event.
      */
     public void breakAt(long number, Consumer<Dispatch> breakpoint) {
-        passage = new Passage(scenario, seed, dispatch -> {
+        rewind(dispatch -> {
             if (dispatch.event() == number) {
                 breakpoint.accept(dispatch);
             }
@@ -211,6 +211,12 @@ public final class Debugger {
         return Futures.of(record(scenario, progress), instead);
     }
 
+    /** Frees what the nodes hold outside the heap, such as the threads of a hosted library. */
+    @Override
+    public void close() {
+        passage.close();
+    }
+
     private Recording record(Scenario run, ProgressListener progress) {
         return Recording.of(run, seed, atEnd(), Recording.USUAL_EVENTS, progress);
     }
@@ -231,7 +237,12 @@ public final class Debugger {
     }
 
     private void goAgain() {
-        passage = new Passage(scenario, seed, dispatch -> {});
+        rewind(dispatch -> {});
         toEvent(event);
+    }
+
+    private void rewind(Consumer<Dispatch> before) {
+        passage.close();
+        passage = new Passage(scenario, seed, before);
     }
 }

@@ -109,6 +109,12 @@ final class Passage implements DispatchListener, Observer {
         return event() > previous;
     }
 
+    /** Frees what the nodes hold outside the heap. */
+    void close() {
+        hasEnded = true;
+        run.simulation().close();
+    }
+
     /** Number of the last event that was dispatched. */
     long event() {
         return run.simulation().events();

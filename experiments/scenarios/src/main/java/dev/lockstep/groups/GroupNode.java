@@ -127,5 +127,15 @@ final class GroupNode implements Node {
         public void sometimes(boolean condition, String name) {
             context.sometimes(condition, name);
         }
+
+        @Override
+        public void onExit(Runnable release) {
+            context.onExit(release);
+        }
+
+        @Override
+        public void dependsOnJdk() {
+            context.dependsOnJdk();
+        }
     }
 }

@@ -72,7 +72,10 @@ record CheckLedger(
     /** This ledger with a violation. */
     CheckLedger failing(InvariantViolation failure) {
         List<CheckResult> all = new ArrayList<>(checks);
-        all.add(CheckResult.uncounted(failure.invariant(), CheckStatus.FAILED, failure.detail()));
+        all.add(CheckResult.uncounted(
+                failure.invariant(),
+                CheckStatus.FAILED,
+                Violation.listOf(failure).get(0).summary()));
         return new CheckLedger(merged(all), observing, failure, undecided);
     }
 

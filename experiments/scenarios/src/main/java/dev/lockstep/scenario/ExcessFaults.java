@@ -61,13 +61,7 @@ final class ExcessFaults {
                         .toList();
         String note = note(
                 group -> involved.isEmpty() || involved.contains(group) ? ofSafety(group, untilNanos) : Stream.empty());
-        return new Violation(
-                violation.invariant(),
-                join(violation.detail(), note),
-                violation.event(),
-                violation.timeNanos(),
-                violation.node(),
-                facts);
+        return violation.withSummary(join(violation.summary(), note));
     }
 
     /**

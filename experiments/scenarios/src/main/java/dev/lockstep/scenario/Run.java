@@ -178,6 +178,7 @@ public final class Run {
      * @throws RunFailedException if a model or the kernel failed with an exception of its own. What a node or a check throws
      *     is a violation
      * @throws CancellationException if the listener throws it
+     * @throws dev.lockstep.hosting.UnsupportedGuestException if a hosted library does what cannot be simulated
      * @throws LinkageError if the protocol was compiled for other versions of its libraries than those that are there
      */
     public RunResult execute(ProgressListener progress) {
@@ -247,6 +248,12 @@ public final class Run {
         return Fingerprints.text(kernel().fingerprint());
     }
 
+    /** Whether only the same JDK reproduces the run, as far as it has got. */
+    @Internal
+    public boolean dependsOnJdk() {
+        return kernel().dependsOnJdk();
+    }
+
     /** How the run ended, and what the protocol's measures say. */
     private record Ending(String stopped, CheckLedger ledger, MeasuredFigures measured) {}
 
@@ -267,8 +274,10 @@ public final class Run {
         } catch (CancellationException byListener) {
             throw byListener;
         } catch (RuntimeException e) {
-            FailedCode.rethrowOutOfMemory(e);
+            FailedCode.rethrowUnlessViolation(e);
             throw new RunFailedException(scenario().name(), seed(), kernel().nowNanos(), kernel().events(), e);
+        } finally {
+            driver.close();
         }
         MeasuredFigures measured = MeasuredFigures.of(assembly().measures(), kernel().nowNanos());
         if (measured.failure() != null && ledger.violation() == null) {

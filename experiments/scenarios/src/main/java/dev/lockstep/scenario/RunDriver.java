@@ -144,6 +144,9 @@ final class RunDriver {
     /** Does a bounded amount of work, and returns whether the target was reached. */
     private boolean advanceTowardsTarget(RunThreads workers) {
         Simulation simulation = wiring().simulation();
+        if (whyInOrder == null && ahead == null && simulation.hasExitActions()) {
+            whyInOrder = "its nodes host threads";
+        }
         if (whyInOrder != null || simulation.events() < longRunEvents || !gainsByRunningAhead(workers)) {
             settle();
             return simulation.runSome(targetNanos, POLL_EVENTS);
@@ -182,11 +185,19 @@ final class RunDriver {
         }
     }
 
+    /** Frees what the nodes hold outside the heap. */
+    void close() {
+        if (wiring != null) {
+            wiring.simulation().close();
+        }
+    }
+
     /** Builds the run again after it was aborted. */
     void rewind(RunAhead.Aborted aborted) {
         boolean isFirst = verifiedNanos == 0;
         verifiedNanos = isFirst ? Objects.requireNonNull(ahead).verifiedNanos() : 0;
         ahead = null;
+        close();
         wiring = null; // two large runs may not fit the heap
         wiring = wirings.get();
         Throwable cause = Objects.requireNonNull(aborted.getCause());

@@ -37,13 +37,19 @@ final class StartedThreads extends InheritableThreadLocal<StartedThreads> implem
                 .filter(frame -> !frame.getClassName().equals(StartedThreads.class.getName()))
                 .toList();
         // whoever follows the run may start a thread, too, such as one that shows progress
-        if (frames.stream().anyMatch(frame -> frame.getClassName().equals(CallbackWatch.CALLBACKS))) {
+        if (frames.stream().anyMatch(frame -> frame.getClassName().equals(CallbackWatch.CALLBACKS))
+                && !isOfRuntime(frames)) {
             if (places.isEmpty()) {
                 before = Thread.getAllStackTraces().keySet();
             }
             FailedCode.placeUnderTest(frames).ifPresent(places::add);
         }
         return ofParent;
+    }
+
+    /** Whether the thread runtime makes the thread. Its carriers run one at a time, in an order that follows from the seed. */
+    private static boolean isOfRuntime(List<StackTraceElement> frames) {
+        return frames.stream().anyMatch(frame -> frame.getClassName().startsWith("dev.lockstep.threads."));
     }
 
     /** What is open about a run if its nodes have made threads, or nothing. */

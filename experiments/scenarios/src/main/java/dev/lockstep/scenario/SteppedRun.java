@@ -8,6 +8,7 @@ import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
+import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;
@@ -40,6 +41,7 @@ public final class SteppedRun {
     private final @Nullable Node[] nodes;
 
     private @Nullable InvariantViolation violation;
+    private @Nullable UnsupportedGuestException rejected;
     private boolean isWatched;
     private boolean isDispatching;
 
@@ -200,6 +202,9 @@ public final class SteppedRun {
         } catch (InvariantViolation e) {
             violation = e;
             throw e;
+        } catch (UnsupportedGuestException e) {
+            rejected = e;
+            throw e;
         } catch (RuntimeException | Error e) {
             // the event is half done, so no check can be trusted from here on
             violation = new InvariantViolation("aborted-run", "dispatching an event threw " + e, e)
@@ -212,6 +217,9 @@ public final class SteppedRun {
     }
 
     private void requireIntact() {
+        if (rejected != null) {
+            throw rejected;
+        }
         if (violation != null) {
             throw violation;
         }

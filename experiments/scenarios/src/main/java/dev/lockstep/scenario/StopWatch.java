@@ -1,18 +1,16 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.hosting.DelegatedCpu;
 import dev.lockstep.node.Internal;
-import java.lang.management.ManagementFactory;
-import java.lang.management.ThreadMXBean;
 
 /** Measures what a piece of work costs the calling thread. */
 @Internal
 public final class StopWatch {
 
-    private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final long startNanos = System.nanoTime();
-    private final long startCpuNanos = THREADS.getCurrentThreadCpuTime();
+    private final long startCpuNanos = DelegatedCpu.includingOwnNanos();
 
     private double otherCpuSeconds;
 
@@ -35,6 +33,6 @@ public final class StopWatch {
 
     /** CPU time of the thread that calls it, which must be the one that began it, and what was added. */
     public double cpuSeconds() {
-        return (THREADS.getCurrentThreadCpuTime() - startCpuNanos) / NANOS_PER_SECOND + otherCpuSeconds;
+        return (DelegatedCpu.includingOwnNanos() - startCpuNanos) / NANOS_PER_SECOND + otherCpuSeconds;
     }
 }

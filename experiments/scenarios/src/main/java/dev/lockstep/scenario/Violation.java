@@ -1,9 +1,11 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.data.Default;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.node.Internal;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -49,7 +51,34 @@ public record Violation(
                 event,
                 DurationText.formatNanos(timeNanos),
                 whichTime,
-                detail);
+                summary());
+    }
+
+    /** The detail without the {@link #stacks}. */
+    @Internal
+    public String summary() {
+        return hasStacks() ? detail.lines().findFirst().orElse("") : detail;
+    }
+
+    /** Of a deadlock, the lines of the detail after the first: the threads with their locks and stacks. Otherwise none. */
+    @Internal
+    public List<String> stacks() {
+        return hasStacks() ? detail.lines().skip(1).toList() : List.of();
+    }
+
+    /** The {@link #text} followed by the {@link #stacks}. */
+    @Internal
+    public String textWithStacks() {
+        return text() + detail.substring(summary().length());
+    }
+
+    /** This violation with another {@link #summary}. */
+    Violation withSummary(String summary) {
+        return new Violation(invariant, summary + detail.substring(summary().length()), event, timeNanos, node, facts);
+    }
+
+    private boolean hasStacks() {
+        return invariant.equals(FailedCode.DEADLOCK);
     }
 
     /** The violation as the only item, or nothing. */

@@ -67,7 +67,7 @@ final class Storyteller {
                     violation.node(),
                     violation.invariant().isEmpty()
                             ? violation.detail()
-                            : violation.invariant() + " is violated: " + violation.detail()));
+                            : violation.invariant() + " is violated: " + violation.summary()));
         }
         return new Story(sentences);
     }

@@ -47,7 +47,7 @@ public final class DebugCommand extends Subcommand {
                         + " of virtual time: 'end' jumps to it, 'help' lists the commands");
         DebugConsole console = new DebugConsole(debugger, violation, session);
         BufferedReader lines = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        try {
+        try (debugger) {
             prompt();
             for (String line = lines.readLine(); line != null && console.obey(line); line = lines.readLine()) {
                 prompt();

@@ -1,10 +1,10 @@
 package dev.lockstep.bench;
 
+import dev.lockstep.hosting.DelegatedCpu;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.lang.management.ManagementFactory;
-import java.lang.ref.Reference;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -43,15 +43,15 @@ public record Spawning(int nodes, double seconds, double bytesPerNode) {
         double bytes = 0;
         for (int time = 1; time <= TIMES; time++) {
             long before = time == TIMES ? usedBytes() : 0;
-            long start = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
+            long start = DelegatedCpu.includingOwnNanos();
             Run run = Runner.prepare(scenario, 1);
             try {
                 run.simulation().runUntil(0);
-                long nanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - start;
+                long nanos = DelegatedCpu.includingOwnNanos() - start;
                 least = Math.min(least, nanos / NANOS_PER_SECOND);
                 bytes = time == TIMES ? usedBytes() - before : 0;
             } finally {
-                Reference.reachabilityFence(run);
+                run.simulation().close();
             }
         }
         return new Spawning(scenario.nodes(), least, bytes / scenario.nodes());

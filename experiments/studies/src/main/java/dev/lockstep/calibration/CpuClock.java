@@ -1,5 +1,6 @@
 package dev.lockstep.calibration;
 
+import dev.lockstep.hosting.DelegatedCpu;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 
@@ -11,6 +12,6 @@ final class CpuClock {
     private CpuClock() {}
 
     static long nanos() {
-        return THREADS.getCurrentThreadCpuTime();
+        return THREADS.getCurrentThreadCpuTime() + DelegatedCpu.nanos();
     }
 }

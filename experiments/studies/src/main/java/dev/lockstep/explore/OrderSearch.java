@@ -3,6 +3,7 @@ package dev.lockstep.explore;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.explore.OrderTrace.Arrival;
 import dev.lockstep.explore.OrderTrace.Handled;
+import dev.lockstep.kernel.Simulation;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -139,8 +140,8 @@ final class OrderSearch implements Hunter {
         Run run = Runner.prepare(order.in(plan.scenario()), order.seed());
         OrderTrace trace = new OrderTrace(order.seed(), plan.scenario().cluster(), plan.depth());
         run.simulation().listen(trace);
-        try {
-            while (!trace.isFull() && run.simulation().step()) {
+        try (Simulation simulation = run.simulation()) {
+            while (!trace.isFull() && simulation.step()) {
                 // the trace looks on
             }
         } catch (RuntimeException e) {

@@ -101,7 +101,7 @@ final class Lines {
     private static @Nullable String text(List<Violation> violations) {
         return violations.isEmpty()
                 ? null
-                : violations.get(0).invariant() + ": " + violations.get(0).detail();
+                : violations.get(0).invariant() + ": " + violations.get(0).summary();
     }
 
     private static Map<String, Number> figures(RealResult result) {

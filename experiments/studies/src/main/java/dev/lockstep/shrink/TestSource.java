@@ -90,7 +90,8 @@ record TestSource(String className, String text) {
 
     /** What must not happen, as the name of a method: {@code aCrashDoesNotBreakStoredStays}. */
     private static String sentence(String check, List<String> kinds) {
-        String object = FailedCode.isNamed(check) ? "CauseAnException" : "Break" + camel(check);
+        String failure = check.equals(FailedCode.DEADLOCK) ? "CauseADeadlock" : "CauseAnException";
+        String object = FailedCode.isNamed(check) ? failure : "Break" + camel(check);
         if (kinds.isEmpty()) {
             return "aFaultFreeRunDoesNot" + object;
         } else if (kinds.size() > MOST_KINDS) {

@@ -1,5 +1,6 @@
 package dev.lockstep.sweep;
 
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ProgressListener;
@@ -7,6 +8,7 @@ import dev.lockstep.store.LockstepVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -100,7 +102,16 @@ public final class SweepExecution {
      */
     @Internal
     public SweepRun early(int index) {
-        return early.now(index);
+        try {
+            return early.now(index);
+        } catch (SweepFailedException e) {
+            throw unwrapped(e);
+        }
+    }
+
+    /** A library that cannot be simulated is bad input, not a defect in one run. */
+    private static RuntimeException unwrapped(SweepFailedException failure) {
+        return Objects.requireNonNullElse(FailedCode.unsupportedGuest(failure), failure);
     }
 
     /**
@@ -188,6 +199,8 @@ public final class SweepExecution {
                 next = report(run, summary);
                 pool.discard(next - run.index() - 1);
             }
+        } catch (SweepFailedException e) {
+            throw unwrapped(e);
         } finally {
             stop();
             pool.closeAndWait();

@@ -1,0 +1,51 @@
+package dev.lockstep.machine;
+
+import dev.lockstep.node.Internal;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The actions that running nodes have registered with {@link dev.lockstep.node.NodeContext#onExit}. Each runs once. */
+@Internal
+public final class ExitActions {
+    private final Map<Integer, Deque<Runnable>> byNode = new TreeMap<>();
+
+    /** Registers an action for the current incarnation of a node. */
+    public void add(int node, Runnable action) {
+        byNode.computeIfAbsent(node, id -> new ArrayDeque<>()).push(action);
+    }
+
+    /** Whether no action is registered. */
+    public boolean isEmpty() {
+        return byNode.isEmpty();
+    }
+
+    /** Runs the actions of one node, latest first. */
+    public void run(int node) {
+        if (!byNode.isEmpty() && byNode.containsKey(node)) {
+            runEach(byNode.remove(node));
+        }
+    }
+
+    /** Runs the actions of all nodes. */
+    public void runAll() {
+        Deque<Runnable> all = new ArrayDeque<>();
+        byNode.values().forEach(all::addAll);
+        byNode.clear();
+        runEach(all);
+    }
+
+    /** An action that throws does not keep the others from running. */
+    private static void runEach(Deque<Runnable> actions) {
+        try {
+            while (!actions.isEmpty()) {
+                actions.remove().run();
+            }
+        } finally {
+            if (!actions.isEmpty()) {
+                runEach(actions);
+            }
+        }
+    }
+}
