@@ -1,0 +1,144 @@
+package dev.lockstep.replication;
+
+import dev.lockstep.hosting.Alarm;
+import dev.lockstep.hosting.Guest;
+import dev.lockstep.hosting.Services;
+import dev.lockstep.node.Message;
+import dev.lockstep.protocol.Administer;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.Invoke;
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.replication.ClientMessage.Answer;
+import dev.lockstep.replication.ClientMessage.Refusal;
+import dev.lockstep.replication.ClientMessage.Request;
+import java.time.Duration;
+import java.util.TreeMap;
+
+/** Sends each operation to the presumed leader, and retries with another server after a refusal or a timeout. */
+final class Client implements Guest {
+
+    /** The delay before a retry while no leader is known. */
+    static final Duration BACKOFF = Duration.ofMillis(50);
+
+    /** The values of the hooks of {@link ReplicationProtocol} with the same names. */
+    record Policy(Duration clientTimeout, boolean retriesWrites, boolean readsFromAnyReplica) {}
+
+    private final Services services;
+    private final Policy policy;
+    private final Administrator administrator;
+    private final int servers;
+    private final TreeMap<Long, Pending> pending = new TreeMap<>();
+    private int target;
+
+    Client(Services services, Policy policy, int servers) {
+        this.services = services;
+        this.policy = policy;
+        this.servers = servers;
+        target = services.id() % servers;
+        administrator = new Administrator(services, policy.clientTimeout(), servers);
+    }
+
+    @Override
+    public void receive(int from, Message message) {
+        if (message instanceof Invoke invoke) {
+            onInvoke(invoke);
+        } else if (message instanceof Answer answer) {
+            onAnswer(answer);
+        } else if (message instanceof Refusal refusal) {
+            onRefusal(from, refusal);
+        } else if (message instanceof Administer administer) {
+            administrator.begin(administer);
+        } else {
+            administrator.receive(from, message);
+        }
+    }
+
+    private void onInvoke(Invoke invoke) {
+        if (invoke.operation() instanceof KeyValueOperation operation) {
+            Pending added = new Pending(invoke.operationId(), operation, new Alarm(services));
+            pending.put(added.id, added);
+            send(added);
+        } else {
+            services.emit(new ClientEvent.Failed(
+                    invoke.operationId(), "operation=" + invoke.operation() + " must be a KeyValueOperation"));
+        }
+    }
+
+    private void onAnswer(Answer answer) {
+        Pending answered = pending.remove(answer.operationId());
+        if (answered != null) {
+            answered.alarm.cancel();
+            services.emit(new ClientEvent.Succeeded(answer.operationId(), answer.outcome()));
+        }
+    }
+
+    private void onRefusal(int from, Refusal refusal) {
+        Pending refused = pending.get(refusal.operationId());
+        if (refused == null || refused.attempt != refusal.attempt()) {
+            return;
+        }
+        refused.alarm.cancel();
+        boolean isHint = refusal.leader() >= 0 && refusal.leader() != from;
+        // two servers that name each other must not cause retries without a delay
+        boolean isFirstHint = isHint && !refused.followsHint;
+        refused.followsHint = isFirstHint;
+        if (isHint) {
+            target = refusal.leader();
+        } else if (target == from) {
+            target = (from + 1) % servers;
+        }
+        if (refusal.isUnknown() && !mayRetry(refused)) {
+            abandon(refused, refusal.reason());
+        } else if (isFirstHint) {
+            send(refused);
+        } else {
+            refused.alarm.set(BACKOFF, () -> send(refused));
+        }
+    }
+
+    private void onTimeout(Pending operation) {
+        if (target == operation.target) {
+            target = (target + 1) % servers;
+        }
+        if (mayRetry(operation)) {
+            send(operation);
+        } else {
+            abandon(operation, "no answer in time");
+        }
+    }
+
+    private boolean mayRetry(Pending operation) {
+        return operation.operation.isReadOnly() || policy.retriesWrites();
+    }
+
+    private void send(Pending operation) {
+        boolean toAnyReplica = operation.operation.isReadOnly() && policy.readsFromAnyReplica();
+        operation.target = toAnyReplica ? (services.id() + operation.attempt) % servers : target;
+        operation.attempt++;
+        services.send(
+                operation.target,
+                new Request(operation.id, operation.attempt, pending.firstKey(), operation.operation));
+        operation.alarm.set(policy.clientTimeout(), () -> onTimeout(operation));
+    }
+
+    private void abandon(Pending operation, String reason) {
+        pending.remove(operation.id);
+        services.emit(new ClientEvent.Abandoned(operation.id, reason));
+    }
+
+    private static final class Pending {
+        private final long id;
+        private final KeyValueOperation operation;
+        private final Alarm alarm;
+        private int target;
+        private int attempt;
+        /** Whether the latest attempt followed a leader hint without a delay. */
+        private boolean followsHint;
+
+        Pending(long id, KeyValueOperation operation, Alarm alarm) {
+            this.id = id;
+            this.operation = operation;
+            this.alarm = alarm;
+        }
+    }
+}

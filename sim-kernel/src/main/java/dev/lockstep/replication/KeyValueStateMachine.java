@@ -1,0 +1,100 @@
+package dev.lockstep.replication;
+
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.KeyValueOperation.Append;
+import dev.lockstep.protocol.KeyValueOperation.CompareAndSet;
+import dev.lockstep.protocol.KeyValueOperation.Delete;
+import dev.lockstep.protocol.KeyValueOperation.Put;
+import dev.lockstep.protocol.Outcome;
+import dev.lockstep.protocol.Value;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/** The default state machine: a map that supports every {@link KeyValueOperation}. */
+public final class KeyValueStateMachine implements StateMachine {
+
+    private static final int GET = 0;
+    private static final int PUT = 1;
+    private static final int APPEND = 2;
+    private static final int COMPARE_AND_SET = 3;
+    private static final int DELETE = 4;
+
+    private final TreeMap<String, Value> values = new TreeMap<>();
+
+    /** An empty map. */
+    public KeyValueStateMachine() {}
+
+    @Override
+    public byte[] apply(byte[] command) {
+        ByteBuffer in = ByteBuffer.wrap(command);
+        String key = Bytes.readString(in);
+        int type = in.getInt();
+        switch (type) {
+            case PUT -> values.put(key, Bytes.readValue(in));
+            case APPEND -> values.merge(key, Bytes.readValue(in), Value::append);
+            case DELETE -> values.remove(key);
+            case COMPARE_AND_SET -> {
+                return compareAndSet(key, Bytes.readOptionalValue(in), Bytes.readValue(in));
+            }
+            default -> throw new IllegalArgumentException("corrupted command: type=" + type + " must be a write");
+        }
+        return result(true, null);
+    }
+
+    private byte[] compareAndSet(String key, @Nullable Value expected, Value update) {
+        Value found = values.get(key);
+        boolean matches = Objects.equals(found, expected);
+        if (matches) {
+            values.put(key, update);
+        }
+        return result(matches, found);
+    }
+
+    @Override
+    public byte[] query(byte[] query) {
+        return result(true, values.get(Bytes.readString(ByteBuffer.wrap(query))));
+    }
+
+    @Override
+    public byte[] snapshot() {
+        Bytes out = new Bytes().putInt(values.size());
+        values.forEach((key, value) -> out.putString(key).putValue(value));
+        return out.toArray();
+    }
+
+    @Override
+    public void restore(byte[] snapshot) {
+        ByteBuffer in = ByteBuffer.wrap(snapshot);
+        values.clear();
+        for (int remaining = in.getInt(); remaining > 0; remaining--) {
+            values.put(Bytes.readString(in), Bytes.readValue(in));
+        }
+    }
+
+    @Override
+    public byte[] encode(KeyValueOperation operation) {
+        Bytes out = new Bytes().putString(operation.key());
+        if (operation instanceof Put put) {
+            out.putInt(PUT).putValue(put.value());
+        } else if (operation instanceof Append append) {
+            out.putInt(APPEND).putValue(append.value());
+        } else if (operation instanceof CompareAndSet swap) {
+            out.putInt(COMPARE_AND_SET).putValue(swap.expected()).putValue(swap.update());
+        } else {
+            out.putInt(operation instanceof Delete ? DELETE : GET);
+        }
+        return out.toArray();
+    }
+
+    @Override
+    public Outcome decode(KeyValueOperation operation, byte[] result) {
+        ByteBuffer in = ByteBuffer.wrap(result);
+        return new Outcome(in.getInt() != 0, Bytes.readOptionalValue(in));
+    }
+
+    private static byte[] result(boolean applied, @Nullable Value value) {
+        return new Bytes().putInt(applied ? 1 : 0).putValue(value).toArray();
+    }
+}

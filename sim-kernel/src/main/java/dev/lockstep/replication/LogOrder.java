@@ -1,0 +1,48 @@
+package dev.lockstep.replication;
+
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.ExecutedRequests;
+import dev.lockstep.protocol.ExecutionOrder;
+import dev.lockstep.protocol.Operation;
+import java.util.TreeMap;
+import java.util.function.LongPredicate;
+
+/** Writes in log order, as reported by the first server that applies each. */
+final class LogOrder implements ExecutionOrder {
+
+    private record Write(int client, Operation operation) {}
+
+    private final ExecutedRequests requests = new ExecutedRequests();
+    private final TreeMap<Long, Write> unapplied = new TreeMap<>();
+
+    @Override
+    public void observe(long timeNanos, int node, ProtocolEvent event) {
+        if (event instanceof ReplicaEvent.Applied applied) {
+            Write write = unapplied.remove(applied.operationId());
+            if (write != null) {
+                requests.executed(write.client(), applied.operationId(), 0, write.operation());
+            }
+        } else if (event instanceof ClientEvent.Invoked invoked
+                && !invoked.operation().isReadOnly()) {
+            unapplied.put(invoked.operationId(), new Write(node, invoked.operation()));
+        } else if (event instanceof ClientEvent.Succeeded succeeded) {
+            requests.answered(succeeded.operationId(), node, succeeded.operationId(), 0);
+        }
+    }
+
+    @Override
+    public void tell(Listener listener) {
+        requests.tell(listener);
+    }
+
+    @Override
+    public boolean isIncremental() {
+        return true;
+    }
+
+    @Override
+    public void retainOnly(LongPredicate isNeeded) {
+        requests.retainOnly(isNeeded);
+    }
+}

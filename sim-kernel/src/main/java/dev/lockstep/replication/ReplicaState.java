@@ -1,0 +1,160 @@
+package dev.lockstep.replication;
+
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.random.Mix;
+import dev.lockstep.replication.ClientMessage.Request;
+import dev.lockstep.replication.ReplicaEvent.Applied;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Modifier;
+import java.nio.ByteBuffer;
+import java.util.function.Consumer;
+
+/**
+ * The replicated state of one server: a {@link StateMachine}, and the client sessions that make each write take effect once. The
+ * adapter calls it from the library's state machine interface, and it reports what is applied, saved and restored.
+ *
+ * <pre>{@code
+ * byte[] command = state.command(from, request);
+ * byte[] result = request.isRead() ? library.read(command) : library.write(command);   // these call query and apply
+ * services.send(from, state.reply(request, result));
+ * }</pre>
+ *
+ * <p>It is not thread-safe, except for {@link #command} and {@link #reply}.
+ */
+public final class ReplicaState {
+
+    /** The result of a write that its client no longer awaits. Every other result has a length prefix. */
+    private static final byte[] EXPIRED = {};
+
+    private final StateMachine machine;
+    private final Consumer<? super ProtocolEvent> events;
+    private final Sessions sessions = new Sessions();
+    private long lastIndex = -1;
+
+    /**
+     * An empty state.
+     *
+     * @param events receives the {@link ReplicaEvent}s, usually {@code services::emit}
+     */
+    public ReplicaState(StateMachine machine, Consumer<? super ProtocolEvent> events) {
+        this.machine = machine;
+        this.events = events;
+    }
+
+    /**
+     * An empty state with a new instance of the named {@link StateMachine} class.
+     *
+     * @param loader the adapter's own class loader, so that the class is rewritten if the adapter is
+     * @throws IllegalArgumentException if there is no such class, or it is not a state machine with a public constructor
+     */
+    public static ReplicaState of(String className, ClassLoader loader, Consumer<? super ProtocolEvent> events) {
+        try {
+            return new ReplicaState(constructor(className, loader).newInstance(), events);
+        } catch (InvocationTargetException e) {
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw new IllegalStateException("the constructor of " + className + " threw " + e.getCause(), e.getCause());
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot instantiate " + className, e);
+        }
+    }
+
+    /** Finds the constructor without running any code of the class. */
+    static Constructor<? extends StateMachine> constructor(String className, ClassLoader loader) {
+        String option = "stateMachine=" + className;
+        try {
+            Class<?> type = Class.forName(className, false, loader);
+            if (!StateMachine.class.isAssignableFrom(type)) {
+                throw new IllegalArgumentException(option + " must implement " + StateMachine.class.getName());
+            }
+            if (!Modifier.isPublic(type.getModifiers()) || Modifier.isAbstract(type.getModifiers())) {
+                throw new IllegalArgumentException(option + " must be a public class that is not abstract");
+            }
+            return type.asSubclass(StateMachine.class).getConstructor();
+        } catch (ClassNotFoundException e) {
+            throw new IllegalArgumentException(option + " must be the binary name of a class on the class path", e);
+        } catch (NoSuchMethodException e) {
+            throw new IllegalArgumentException(option + " must have a public constructor without parameters", e);
+        }
+    }
+
+    /** The log entry or query for a request of this client. */
+    public byte[] command(int client, Request request) {
+        return new Bytes()
+                .putInt(request.isRead() ? 1 : 0)
+                .putArray(machine.encode(request.operation()))
+                .putInt(client)
+                .putLong(request.operationId())
+                .putLong(request.firstUnanswered())
+                .toArray();
+    }
+
+    /** Applies a committed {@link #command} and returns its result. It may be a read, if reads go through the log. */
+    public byte[] apply(long index, byte[] command) {
+        ByteBuffer in = ByteBuffer.wrap(command);
+        if (in.getInt() != 0) {
+            return applied(index, command, query(command), Applied.NO_OPERATION);
+        }
+        byte[] write = Bytes.readArray(in);
+        int client = in.getInt();
+        long operationId = in.getLong();
+        Sessions.Session session = sessions.advance(client, in.getLong());
+        byte[] known = session.isExpired(operationId) ? EXPIRED : session.result(operationId);
+        if (known != null) {
+            return applied(index, command, known, Applied.NO_OPERATION);
+        }
+        byte[] result = new Bytes().putArray(machine.apply(write)).toArray();
+        session.save(operationId, result);
+        return applied(index, command, result, operationId);
+    }
+
+    private byte[] applied(long index, byte[] command, byte[] result, long operationId) {
+        lastIndex = index;
+        events.accept(new Applied(index, Mix.mix(Bytes.hash(command), Bytes.hash(result)), operationId));
+        return result.clone();
+    }
+
+    /** Executes the {@link #command} of a read against the current state. The library decides when that is linearizable. */
+    public byte[] query(byte[] command) {
+        ByteBuffer in = ByteBuffer.wrap(command);
+        if (in.getInt() == 0) {
+            throw new IllegalArgumentException("the command is a write, which must be applied through the log");
+        }
+        return new Bytes().putArray(machine.query(Bytes.readArray(in))).toArray();
+    }
+
+    /** The reply to a request for which {@link #apply} or {@link #query} returned this result. */
+    public ClientMessage reply(Request request, byte[] result) {
+        if (result.length == EXPIRED.length) {
+            return request.indeterminate(ClientMessage.NOBODY, "the client no longer awaits this operation");
+        }
+        byte[] ofMachine = Bytes.readArray(ByteBuffer.wrap(result));
+        return new ClientMessage.Answer(request.operationId(), machine.decode(request.operation(), ofMachine));
+    }
+
+    /** Serializes the state machine, the sessions and the index of the last command. */
+    public byte[] snapshot() {
+        byte[] snapshot = new Bytes()
+                .putLong(lastIndex)
+                .putArray(sessions.snapshot())
+                .putArray(machine.snapshot())
+                .toArray();
+        events.accept(new ReplicaEvent.SnapshotTaken(lastIndex, stateHash()));
+        return snapshot;
+    }
+
+    /** Replaces the state with a {@link #snapshot} of any server. */
+    public void restore(byte[] snapshot) {
+        ByteBuffer in = ByteBuffer.wrap(snapshot);
+        lastIndex = in.getLong();
+        sessions.restore(Bytes.readArray(in));
+        machine.restore(Bytes.readArray(in));
+        events.accept(new ReplicaEvent.SnapshotInstalled(lastIndex, stateHash()));
+    }
+
+    private long stateHash() {
+        return Mix.mix(Bytes.hash(sessions.snapshot()), machine.stateHash());
+    }
+}

@@ -1,0 +1,197 @@
+package dev.lockstep.replication;
+
+import dev.lockstep.check.Invariant;
+import dev.lockstep.hosting.Hosting;
+import dev.lockstep.node.Node;
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.protocol.AdministrativeAction;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.ExecutionOrder;
+import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.protocol.Measure;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.protocol.Narrator;
+import dev.lockstep.protocol.OperationKind;
+import dev.lockstep.protocol.OptionChecks;
+import dev.lockstep.protocol.Protocol;
+import dev.lockstep.protocol.Roles;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A leader-based replication library as a protocol. This class supplies the clients, invariants, roles, metrics and administrative
+ * actions. A subclass supplies the name, the options and {@link #replica}, and maps its options to the protected methods.
+ *
+ * @param <O> the options
+ */
+public abstract class ReplicationProtocol<O extends Record> implements Protocol<O> {
+
+    /** The default value for an option that names the {@link StateMachine} class. */
+    public static final String KEY_VALUE = "dev.lockstep.replication.KeyValueStateMachine";
+
+    /** For subclasses. */
+    protected ReplicationProtocol() {}
+
+    /** How long a follower waits for the leader before it starts an election; the upper bound if that is random. */
+    protected abstract Duration electionTimeout(O options);
+
+    /** The number of voters at boot, which are the replicas from 0 up. The rest are spares until they are added. Default: all. */
+    protected int initialVoters(O options, Cluster cluster) {
+        return cluster.replicas();
+    }
+
+    /** How long a client waits for a reply before it tries another server. An action gets four times as long. Default: 1 s. */
+    protected Duration clientTimeout(O options) {
+        return Duration.ofSeconds(1);
+    }
+
+    /** Whether clients retry a write that may have taken effect, which needs sessions, or abandon it. Default: true. */
+    protected boolean retriesWrites(O options) {
+        return true;
+    }
+
+    /** Whether clients spread their reads over all replicas instead of sending them to the leader. Default: false. */
+    protected boolean readsFromAnyReplica(O options) {
+        return false;
+    }
+
+    /** The name of the {@link StateMachine} class that the servers pass to {@link ReplicaState#of}. Default: {@link #KEY_VALUE}. */
+    protected String stateMachine(O options) {
+        return KEY_VALUE;
+    }
+
+    /** The constructors of the actions that the servers handle; random plans pick from them uniformly. Default: all but learners. */
+    protected List<IntFunction<GroupAction>> supportedActions() {
+        return List.of(
+                GroupAction.TransferLeadership::new,
+                GroupAction.AddServer::new,
+                GroupAction.RemoveServer::new,
+                GroupAction.TakeSnapshot::new);
+    }
+
+    /** Checks the values of the protected methods. An override should call this. */
+    @Override
+    public void validate(O options, Cluster cluster) {
+        int voters = initialVoters(options, cluster);
+        if (voters < 1 || voters > cluster.replicas()) {
+            throw new IllegalArgumentException(
+                    "initialVoters=" + voters + " must be from 1 to the number of replicas, " + cluster.replicas());
+        }
+        OptionChecks.requirePositive("clientTimeout", clientTimeout(options));
+        var unused = ReplicaState.constructor(stateMachine(options), getClass().getClassLoader());
+    }
+
+    @Override
+    public Node client(O options, Cluster cluster, NodeContext context) {
+        Client.Policy policy =
+                new Client.Policy(clientTimeout(options), retriesWrites(options), readsFromAnyReplica(options));
+        return Hosting.node(services -> new Client(services, policy, cluster.replicas()));
+    }
+
+    @Override
+    public List<Invariant> invariants(O options, Cluster cluster) {
+        return List.of(
+                new OneLeaderPerTerm(),
+                new SameEntriesEverywhere(),
+                new SameSnapshotsEverywhere(),
+                new NothingGoesBack());
+    }
+
+    @Override
+    public List<Measure> measures(O options, Cluster cluster) {
+        return List.of(new GroupMeasure());
+    }
+
+    @Override
+    public List<Metric> metrics() {
+        return GroupMeasure.METRICS;
+    }
+
+    @Override
+    public ExecutionOrder executionOrder(O options, Cluster cluster) {
+        return new LogOrder();
+    }
+
+    @Override
+    public Roles roles(O options, Cluster cluster) {
+        return new Leaders();
+    }
+
+    @Override
+    public Narrator narrator() {
+        return new ReplicaNarrator();
+    }
+
+    @Override
+    public Set<OperationKind> operations() {
+        return EnumSet.allOf(OperationKind.class);
+    }
+
+    /** Another state machine may support fewer operations, so it gets only those of the scenario's own workload. */
+    @Override
+    public @Nullable Set<OperationKind> operationsWith(O options) {
+        return stateMachine(options).equals(KEY_VALUE) ? operations() : null;
+    }
+
+    @Override
+    public List<Duration> timeouts(O options) {
+        return List.of(electionTimeout(options), clientTimeout(options));
+    }
+
+    /** Any this many replicas include a majority of the initial voters. */
+    @Override
+    public int quorum(O options, Cluster cluster) {
+        int voters = initialVoters(options, cluster);
+        return cluster.replicas() - voters + voters / 2 + 1;
+    }
+
+    @Override
+    public boolean clientsGiveUp(O options, Cluster cluster) {
+        return !retriesWrites(options);
+    }
+
+    /** Sessions identify a write by its operation id, which is unique in the run. */
+    @Override
+    public boolean survivesClientCrashes() {
+        return true;
+    }
+
+    @Override
+    public @Nullable Class<? extends AdministrativeAction> actions() {
+        return supportedActions().isEmpty() ? null : GroupAction.class;
+    }
+
+    @Override
+    public @Nullable AdministrativeAction randomAction(O options, Cluster cluster, KeyedDraw draw) {
+        List<IntFunction<GroupAction>> supported = supportedActions();
+        return supported.isEmpty()
+                ? null
+                : supported.get((int) draw.below("action", supported.size())).apply((int)
+                        draw.below("server", cluster.replicas()));
+    }
+
+    @Override
+    public void validateAction(O options, Cluster cluster, AdministrativeAction action) {
+        List<String> supported = supportedActions().stream()
+                .map(constructor -> nameOf(constructor.apply(0)))
+                .distinct()
+                .toList();
+        if (!(action instanceof GroupAction ofGroup) || !supported.contains(nameOf(action))) {
+            throw new IllegalArgumentException(nameOf(action) + " is not supported by " + name() + " (supported: "
+                    + String.join(", ", supported) + ")");
+        }
+        if (!cluster.isReplica(ofGroup.server())) {
+            throw new IllegalArgumentException(
+                    "server=" + ofGroup.server() + " must be a replica, from 0 to " + (cluster.replicas() - 1));
+        }
+    }
+
+    private static String nameOf(AdministrativeAction action) {
+        String name = action.getClass().getSimpleName();
+        return Character.toLowerCase(name.charAt(0)) + name.substring(1);
+    }
+}

@@ -1,0 +1,38 @@
+package dev.lockstep.replication;
+
+import dev.lockstep.check.Invariant;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.replication.ReplicaEvent.SnapshotInstalled;
+import dev.lockstep.replication.ReplicaEvent.SnapshotTaken;
+import java.util.TreeMap;
+
+/** Snapshots of the same entries are equal, on every server that writes or installs one. */
+final class SameSnapshotsEverywhere implements Invariant {
+
+    private final TreeMap<Long, Long> hashes = new TreeMap<>();
+
+    @Override
+    public String name() {
+        return "same-snapshots-everywhere";
+    }
+
+    @Override
+    public void observe(long timeNanos, int node, ProtocolEvent event) {
+        if (event instanceof SnapshotTaken taken) {
+            check(node, "wrote", taken.index(), taken.stateHash());
+        } else if (event instanceof SnapshotInstalled installed) {
+            check(node, "installed", installed.index(), installed.stateHash());
+        }
+    }
+
+    private void check(int node, String what, long index, long hash) {
+        Long before = hashes.putIfAbsent(index, hash);
+        if (before != null && before != hash) {
+            throw violation("node " + node + " " + what + " a snapshot of index " + index
+                            + " that differs from another one")
+                    .rule("different-snapshot")
+                    .nodes(node)
+                    .index(index);
+        }
+    }
+}
