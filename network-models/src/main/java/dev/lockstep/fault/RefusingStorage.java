@@ -44,7 +44,12 @@ final class RefusingStorage implements Storage {
 
     @Override
     public void append(Object logRecord, int sizeBytes) {
-        requireRoom();
+        if (sizeBytes == 0 && areErrorsExpected) {
+            // a node that journals its files must be able to record a deletion on a full disk
+            requireWorking();
+        } else {
+            requireRoom();
+        }
         host().append(logRecord, sizeBytes);
     }
 

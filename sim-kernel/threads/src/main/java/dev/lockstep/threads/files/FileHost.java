@@ -17,6 +17,11 @@ public interface FileHost {
     /** Whether the disk is full. The result does not change during a callback. */
     boolean isFull();
 
+    /** Whether the calling guest thread is interrupted, which closes the channel that it uses. */
+    default boolean isInterrupted() {
+        return false;
+    }
+
     /** The node's time of day, in milliseconds since 1970. */
     long currentTimeMillis();
 }

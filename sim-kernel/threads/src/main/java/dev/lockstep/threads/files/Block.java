@@ -1,0 +1,46 @@
+package dev.lockstep.threads.files;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Immutable bytes. Trailing zeros are not stored, so preallocating a file takes little memory.
+ *
+ * @param head the bytes up to the last one that is not zero; never modified
+ * @param length the number of bytes, including the trailing zeros
+ */
+@SuppressWarnings("ArrayRecordComponent")
+record Block(byte[] head, int length) {
+    private static final byte[] ZEROS = new byte[4096];
+
+    /** Copies a range of a buffer, whose position does not change. */
+    static Block of(ByteBuffer source, int index, int length) {
+        int end = length;
+        while (end >= ZEROS.length
+                && source.slice(index + end - ZEROS.length, ZEROS.length).mismatch(ByteBuffer.wrap(ZEROS)) < 0) {
+            end -= ZEROS.length;
+        }
+        while (end > 0 && source.get(index + end - 1) == 0) {
+            end--;
+        }
+        byte[] head = new byte[end];
+        source.get(index, head);
+        return new Block(head, length);
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Block block && length == block.length && Arrays.equals(head, block.head);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Arrays.hashCode(head) + length;
+    }
+
+    @Override
+    public String toString() {
+        return length + (head.length == 0 ? " zeros" : " bytes");
+    }
+}

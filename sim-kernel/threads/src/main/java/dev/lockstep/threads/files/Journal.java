@@ -1,0 +1,64 @@
+package dev.lockstep.threads.files;
+
+import dev.lockstep.node.Storage;
+import dev.lockstep.threads.files.FileChange.FileCheckpoint;
+import dev.lockstep.threads.files.FileChange.WriteFile;
+
+/**
+ * Stores the changes of a {@link FileTree} in the log of the node's storage, in the order in which they were made.
+ *
+ * <p>Every prefix of the log describes a state that the files once had. A checkpoint is a record like any other, and the records before it
+ * are discarded only after it, so this holds whichever suffix a crash or a corruption removes.
+ */
+final class Journal {
+    /** A checkpoint is written when {@code retainedBytes > 2 * liveBytes + SLACK_BYTES}, so its cost is constant per byte written. */
+    static final int SLACK_BYTES = 256 * 1024;
+
+    private final FileTree tree = new FileTree();
+    private final FileHost host;
+    /** Roughly the memory of the records in the log. */
+    private long retainedBytes;
+
+    /** Replays the log. A record of another type, which a Byzantine fault may store, is a lost write. */
+    Journal(Storage storage, FileHost host) {
+        this.host = host;
+        for (long position = storage.firstPosition(); position < storage.endPosition(); position++) {
+            if (storage.read(position) instanceof FileChange change) {
+                apply(change);
+            }
+        }
+    }
+
+    FileTree tree() {
+        return tree;
+    }
+
+    /** Applies a change and queues its record. */
+    void record(FileChange change) {
+        apply(change);
+        host.write(storage -> storage.append(change, change.sizeBytes()));
+        if (retainedBytes > 2 * tree.liveBytes() + SLACK_BYTES) {
+            compact();
+        }
+    }
+
+    private void apply(FileChange change) {
+        tree.apply(change);
+        retainedBytes += FileTree.OVERHEAD_BYTES;
+        if (change instanceof WriteFile write) {
+            retainedBytes += write.data().head().length;
+        } else if (change instanceof FileCheckpoint) {
+            retainedBytes += tree.liveBytes();
+        }
+    }
+
+    private void compact() {
+        FileCheckpoint checkpoint = tree.checkpoint();
+        retainedBytes = tree.liveBytes();
+        host.write(storage -> {
+            long position = storage.endPosition();
+            storage.append(checkpoint, checkpoint.sizeBytes());
+            storage.discardBefore(position);
+        });
+    }
+}

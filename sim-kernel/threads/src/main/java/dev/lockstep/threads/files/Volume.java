@@ -1,0 +1,239 @@
+package dev.lockstep.threads.files;
+
+import dev.lockstep.node.Storage;
+import dev.lockstep.threads.files.FileChange.CreateDirectory;
+import dev.lockstep.threads.files.FileChange.CreateFile;
+import dev.lockstep.threads.files.FileChange.DeleteFile;
+import dev.lockstep.threads.files.FileChange.InodeChange;
+import dev.lockstep.threads.files.FileChange.LinkFile;
+import dev.lockstep.threads.files.FileChange.RenameFile;
+import dev.lockstep.threads.files.FileChange.ResizeFile;
+import dev.lockstep.threads.files.FileChange.SetFileAttributes;
+import dev.lockstep.threads.files.FileChange.WriteFile;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import org.jspecify.annotations.Nullable;
+
+/** The system calls of the file system. Each checks its arguments and the disk as Linux does, and then journals its changes. */
+final class Volume {
+    /** The unit that a crash cannot tear. */
+    static final int SECTOR_BYTES = 512;
+
+    static final long CAPACITY_BYTES = 1L << 40;
+
+    /** A large write is split into about this many records, of several sectors each. */
+    private static final int MAX_PIECES = 32;
+
+    private static final int COPY_BYTES = 1 << 20;
+
+    private final FileHost host;
+    private final Journal journal;
+    private final FileTree tree;
+
+    /** An absolute, normalized path whose parent exists, and what it names. */
+    private record Entry(String path, @Nullable Inode inode) {}
+
+    Volume(Storage storage, FileHost host) {
+        this.host = host;
+        this.journal = new Journal(storage, host);
+        this.tree = journal.tree();
+    }
+
+    /** The file or directory, or null if the path names none. */
+    @Nullable
+    Inode find(NodePath path) {
+        try {
+            return resolve(path).inode;
+        } catch (IOException missingParent) {
+            return null;
+        }
+    }
+
+    Inode existing(NodePath path) throws IOException {
+        Inode inode = resolve(path).inode;
+        if (inode == null) {
+            throw new NoSuchFileException(path.toString());
+        }
+        return inode;
+    }
+
+    Inode createFile(NodePath path, int mode) throws IOException {
+        record(path, new CreateFile(vacant(path), tree.unusedId(), mode, host.currentTimeMillis()));
+        return existing(path);
+    }
+
+    void createDirectory(NodePath path, int mode) throws IOException {
+        record(path, new CreateDirectory(vacant(path), tree.unusedId(), mode, host.currentTimeMillis()));
+    }
+
+    void link(NodePath link, NodePath target) throws IOException {
+        Inode inode = existing(target);
+        String path = vacant(link);
+        if (inode.isDirectory) {
+            throw new FileSystemException(link.toString(), target.toString(), "Operation not permitted");
+        }
+        record(link, new LinkFile(path, inode.id, host.currentTimeMillis()));
+    }
+
+    void delete(NodePath path) throws IOException {
+        Inode inode = existing(path);
+        if (!inode.entries.isEmpty()) {
+            throw new DirectoryNotEmptyException(path.toString());
+        }
+        record(path, new DeleteFile(removable(path), host.currentTimeMillis()));
+    }
+
+    /** As {@code rename(2)}: replaces a file by a file, or an empty directory by a directory, in one step. */
+    void rename(NodePath from, NodePath to) throws IOException {
+        resolve(from);
+        Entry target = resolve(to);
+        Inode inode = existing(from);
+        if (target.inode == inode) {
+            return;
+        }
+        String source = removable(from);
+        String obstacle = target.path.startsWith(source + "/") ? "Invalid argument" : obstacle(inode, target.inode);
+        if (obstacle != null) {
+            throw new FileSystemException(from.toString(), to.toString(), obstacle);
+        }
+        record(from, new RenameFile(source, target.path, host.currentTimeMillis()));
+    }
+
+    /** Copies a file, or creates an empty directory for a directory. */
+    Inode copy(Inode source, NodePath to) throws IOException {
+        if (source.isDirectory) {
+            createDirectory(to, source.mode);
+            return existing(to);
+        }
+        Inode copy = createFile(to, source.mode);
+        ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(COPY_BYTES, source.content.size()));
+        while (source.content.read(copy.content.size(), buffer.clear()) > 0) {
+            write(to, copy, copy.content.size(), buffer.flip());
+        }
+        return copy;
+    }
+
+    /** Writes all remaining bytes, in records that end at sector boundaries, so that a crash can tear the write there. */
+    void write(NodePath path, Inode inode, long offset, ByteBuffer source) throws IOException {
+        if (offset > CAPACITY_BYTES - source.remaining()) {
+            throw new IOException("File too large");
+        }
+        long pieceBytes = (source.remaining() / (MAX_PIECES * SECTOR_BYTES) + 1L) * SECTOR_BYTES;
+        for (long next = offset; source.hasRemaining(); ) {
+            int length = (int) Math.min(source.remaining(), pieceBytes - next % SECTOR_BYTES);
+            Block data = Block.of(source, source.position(), length);
+            update(inode, new WriteFile(path.toString(), inode.id, next, data, host.currentTimeMillis()));
+            source.position(source.position() + length);
+            next += length;
+        }
+    }
+
+    void resize(NodePath path, Inode inode, long size) throws IOException {
+        if (size > CAPACITY_BYTES) {
+            throw new IOException("File too large");
+        }
+        update(inode, new ResizeFile(path.toString(), inode.id, size, host.currentTimeMillis()));
+    }
+
+    void setAttributes(NodePath path, int mode, long modifiedMillis) throws IOException {
+        record(path, new SetFileAttributes(path.toString(), existing(path).id, mode, modifiedMillis));
+    }
+
+    /** Makes all changes durable, of every file. Other guest threads run meanwhile, so the caller must hold no real lock. */
+    void sync() throws IOException {
+        requireDisk(false);
+        host.sync();
+    }
+
+    boolean isInterrupted() {
+        return host.isInterrupted();
+    }
+
+    long freeBytes() {
+        return host.isFull() ? 0 : CAPACITY_BYTES - tree.liveBytes();
+    }
+
+    private void update(Inode inode, InodeChange change) throws IOException {
+        requireDisk(change.sizeBytes() > 0);
+        journal.record(change);
+        if (inode.links == 0) {
+            // deleted but still open: the disk does the work, but the tree no longer has the file
+            change.applyTo(inode);
+        }
+    }
+
+    private void record(NodePath path, FileChange change) throws IOException {
+        String error = diskError(change.sizeBytes() > 0);
+        if (error != null) {
+            throw new FileSystemException(path.toString(), null, error);
+        }
+        journal.record(change);
+    }
+
+    private void requireDisk(boolean needsSpace) throws IOException {
+        String error = diskError(needsSpace);
+        if (error != null) {
+            throw new IOException(error);
+        }
+    }
+
+    private @Nullable String diskError(boolean needsSpace) {
+        if (host.isFailing()) {
+            return "Input/output error";
+        }
+        return needsSpace && host.isFull() ? "No space left on device" : null;
+    }
+
+    private static @Nullable String obstacle(Inode source, @Nullable Inode target) {
+        if (target == null) {
+            return null;
+        }
+        if (source.isDirectory != target.isDirectory) {
+            return target.isDirectory ? "Is a directory" : "Not a directory";
+        }
+        return target.entries.isEmpty() ? null : "Directory not empty";
+    }
+
+    private String vacant(NodePath path) throws IOException {
+        Entry entry = resolve(path);
+        if (entry.inode != null) {
+            throw new FileAlreadyExistsException(path.toString());
+        }
+        return entry.path;
+    }
+
+    private String removable(NodePath path) throws IOException {
+        Entry entry = resolve(path);
+        if (entry.inode == tree.root()) {
+            throw new FileSystemException(path.toString(), null, "Device or resource busy");
+        }
+        return entry.path;
+    }
+
+    private Entry resolve(NodePath path) throws IOException {
+        Deque<Entry> parents = new ArrayDeque<>();
+        Entry entry = new Entry("", tree.root());
+        for (String name : path.names()) {
+            Inode directory = entry.inode;
+            if (directory == null) {
+                throw new NoSuchFileException(path.toString());
+            }
+            if (!directory.isDirectory) {
+                throw new FileSystemException(path.toString(), null, "Not a directory");
+            }
+            if (name.equals("..")) {
+                entry = parents.isEmpty() ? entry : parents.pop();
+            } else if (!name.equals(".") && !name.isEmpty()) {
+                parents.push(entry);
+                entry = new Entry(entry.path + "/" + name, directory.entries.get(name));
+            }
+        }
+        return entry;
+    }
+}
