@@ -98,7 +98,6 @@ final class Architecture {
         arrow("realtime", "machine", "check", "hosting", "host", "node", "random");
         arrow("threads", "hosting", "protocol", "check", "host", "node", "random");
         arrow("replication", "hosting", "protocol", "check", "host", "node", "random");
-        arrow("realtime", "machine", "check", "host", "node", "random");
         // network-models never sees a protocol, nor what carries out its decisions
         arrow("data", "node", "random");
         arrow("network", "data", "protocol", "host", "node", "random");

@@ -1,6 +1,7 @@
 package dev.lockstep.protocol;
 
 import dev.lockstep.node.ProtocolEvent;
+import java.util.BitSet;
 
 /**
  * Which replicas can form a quorum at the moment, where their number alone does not decide it. The progress check does not blame
@@ -13,6 +14,14 @@ public interface QuorumRule {
 
     /** Whether a replica counts towards a quorum that the other one leads. The two may be the same. */
     boolean counts(int member, int leader);
+
+    /**
+     * Whether these connected replicas, the leader among them, are a quorum. By default, {@code quorum} of them must {@link #counts
+     * count}. A protocol whose quorum size changes with its members overrides this.
+     */
+    default boolean isQuorum(BitSet connected, int leader, int quorum) {
+        return connected.stream().filter(member -> counts(member, leader)).count() >= quorum;
+    }
 
     /** Why enough connected replicas may still be no quorum, for reports. */
     String obstacle();

@@ -8,12 +8,14 @@ import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExecutionOrder;
 import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.protocol.LivenessRule;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Narrator;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.OptionChecks;
 import dev.lockstep.protocol.Protocol;
+import dev.lockstep.protocol.QuorumRule;
 import dev.lockstep.protocol.Roles;
 import java.time.Duration;
 import java.util.EnumSet;
@@ -147,6 +149,16 @@ public abstract class ReplicationProtocol<O extends Record> implements Protocol<
     public int quorum(O options, Cluster cluster) {
         int voters = initialVoters(options, cluster);
         return cluster.replicas() - voters + voters / 2 + 1;
+    }
+
+    @Override
+    public QuorumRule quorumRule(O options, Cluster cluster) {
+        return new Membership(cluster.replicas(), initialVoters(options, cluster));
+    }
+
+    @Override
+    public LivenessRule livenessRule(O options, Cluster cluster) {
+        return new Membership(cluster.replicas(), initialVoters(options, cluster));
     }
 
     @Override

@@ -237,11 +237,7 @@ public final class CoreLiveness implements Invariant {
         if (rule == null) {
             return null;
         }
-        boolean hasLeader = members.stream()
-                .anyMatch(leader -> members.stream()
-                                .filter(member -> rule.counts(member, leader))
-                                .count()
-                        >= quorum);
+        boolean hasLeader = members.stream().anyMatch(leader -> rule.isQuorum(members, leader, quorum));
         return hasLeader ? null : rule.obstacle();
     }
 

@@ -79,7 +79,7 @@ public final class Reach {
     boolean servesAClient(int quorum, @Nullable QuorumRule rule) {
         for (int node = 0; node < replicas; node++) {
             BitSet heard = heardBy(node);
-            if (replicasAmong(heard) < quorum || (rule != null && supporters(rule, node, heard) < quorum)) {
+            if (!isQuorum(heard, node, quorum, rule)) {
                 continue;
             }
             for (int client = heard.nextSetBit(replicas); client >= 0; client = heard.nextSetBit(client + 1)) {
@@ -101,10 +101,8 @@ public final class Reach {
         return heard.get(node) ? heard : new BitSet();
     }
 
-    private long supporters(QuorumRule rule, int leader, BitSet heard) {
-        return heard.stream()
-                .filter(member -> member < replicas && rule.counts(member, leader))
-                .count();
+    private boolean isQuorum(BitSet heard, int leader, int quorum, @Nullable QuorumRule rule) {
+        return rule == null ? replicasAmong(heard) >= quorum : rule.isQuorum(heard.get(0, replicas), leader, quorum);
     }
 
     private int replicasAmong(BitSet nodes) {

@@ -1,0 +1,124 @@
+package dev.lockstep.replication;
+
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.AdministrationEvent;
+import dev.lockstep.protocol.Core;
+import dev.lockstep.protocol.LivenessRule;
+import dev.lockstep.protocol.QuorumRule;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides when a group owes progress while its members change. Servers report only committed configurations, but act on uncommitted
+ * ones too. So a quorum must be a majority of each server's latest configuration, with or without every unfinished change.
+ */
+final class Membership implements QuorumRule, LivenessRule {
+
+    private final BitSet[] configurations;
+
+    /** By request id. A change that was refused stays here, because it may have timed out and can still take effect. */
+    private final TreeMap<Integer, GroupAction> unfinished = new TreeMap<>();
+
+    private final Leaders leaders = new Leaders();
+    private final long[] positions;
+    private long highestApplied;
+
+    Membership(int replicas, int initialVoters) {
+        BitSet initial = new BitSet();
+        initial.set(0, initialVoters);
+        configurations = new BitSet[replicas];
+        Arrays.fill(configurations, initial);
+        positions = new long[replicas];
+    }
+
+    @Override
+    public void follow(int node, ProtocolEvent event) {
+        if (event instanceof ReplicaEvent.MembersChanged changed) {
+            configurations[node] = new BitSet();
+            changed.voters().forEach(configurations[node]::set);
+        } else if (event instanceof AdministrationEvent.Requested requested
+                && requested.action() instanceof GroupAction action) {
+            unfinished.put(requested.requestId(), action);
+        } else if (event instanceof AdministrationEvent.Done done) {
+            unfinished.remove(done.requestId());
+        }
+    }
+
+    @Override
+    public void follow(long timeNanos, int node, ProtocolEvent event) {
+        follow(node, event);
+        leaders.observe(timeNanos, node, event);
+        if (event instanceof ReplicaEvent.Applied applied) {
+            positions[node] = applied.index();
+            highestApplied = Math.max(highestApplied, applied.index());
+        } else if (event instanceof ReplicaEvent.SnapshotInstalled installed) {
+            // a snapshot may end with entries that no state machine sees
+            positions[node] = Math.max(0, Math.min(installed.index(), highestApplied));
+        } else if ((event instanceof NodeLifecycle.Started || event instanceof ReplicaEvent.Restarted)
+                && node < positions.length) {
+            positions[node] = 0;
+        }
+    }
+
+    @Override
+    public boolean counts(int member, int leader) {
+        return isCertainVoter(member) && isCertainVoter(leader);
+    }
+
+    @Override
+    public boolean isQuorum(BitSet connected, int leader, int quorum) {
+        return connected.cardinality() == configurations.length
+                || (isCertainVoter(leader)
+                        && Arrays.stream(configurations).allMatch(voters -> isMajority(connected, voters)));
+    }
+
+    @Override
+    public String obstacle() {
+        return "the connected replicas are not a majority of every configuration that may be in effect";
+    }
+
+    @Override
+    public @Nullable String obstacle(Core core) {
+        BitSet members = core.members();
+        return members.stream().anyMatch(leader -> isQuorum(members, leader, 0)) ? null : obstacle();
+    }
+
+    /** A leader outside the core may have a majority without reaching every replica of the core. */
+    @Override
+    public long position(int replica, Core core) {
+        int leader = leaders.leader();
+        boolean isOwed = leader != ClientMessage.NOBODY && core.members().get(leader) && isCertainVoter(replica);
+        return isOwed ? positions[replica] : EXEMPT;
+    }
+
+    @Override
+    public String positionName() {
+        return "applied index";
+    }
+
+    /** Assumes the worst: each unfinished change takes effect if it adds an unreachable voter or removes a connected one. */
+    private boolean isMajority(BitSet connected, BitSet committed) {
+        BitSet voters = (BitSet) committed.clone();
+        for (GroupAction action : unfinished.values()) {
+            if (connected.get(action.server()) ? removesVoter(action) : action instanceof GroupAction.AddServer) {
+                voters.set(action.server(), !connected.get(action.server()));
+            }
+        }
+        int size = voters.cardinality();
+        voters.and(connected);
+        return 2 * voters.cardinality() > size;
+    }
+
+    private boolean isCertainVoter(int replica) {
+        return Arrays.stream(configurations).allMatch(voters -> voters.get(replica))
+                && unfinished.values().stream().noneMatch(action -> action.server() == replica && removesVoter(action));
+    }
+
+    /** Some libraries demote a voter that is added as a learner. */
+    private static boolean removesVoter(GroupAction action) {
+        return action instanceof GroupAction.RemoveServer || action instanceof GroupAction.AddLearner;
+    }
+}
