@@ -3,6 +3,7 @@ package dev.lockstep.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.byzantine.ForwardingContext;
 import dev.lockstep.hosting.Hosting;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
@@ -79,6 +80,22 @@ class HinderedNodeTest {
 
         assertThat(context.storage().cells()).isEmpty();
         assertThat(hindrance.ending).isNull();
+    }
+
+    @Test
+    void aFullDiskTakesARecordWithoutSizeOnlyFromANodeThatExpectsErrors() {
+        hindrance.isDiskFull = true;
+        ForwardingContext forwarding = new ForwardingContext() {};
+        forwarding.use(context);
+        RefusingStorage storage = new RefusingStorage(forwarding, hindrance);
+        storage.begin();
+        assertThatThrownBy(() -> storage.append("deleted", 0)).isInstanceOf(RefusingStorage.Refused.class);
+
+        storage.expectErrors();
+        storage.append("deleted", 0);
+
+        assertThatThrownBy(() -> storage.append("written", 1)).isInstanceOf(RefusingStorage.Refused.class);
+        assertThat(context.storage().endPosition()).isEqualTo(1);
     }
 
     private void endStall() {

@@ -84,7 +84,8 @@ public class GuestRandomAccessFile implements DataInput, DataOutput, Closeable {
 
     @Override
     public int skipBytes(int count) throws IOException {
-        int skipped = (int) Math.max(0, Math.min(count, file.size() - file.position()));
+        // negative if the position is beyond the end, as in the JDK
+        int skipped = count <= 0 ? 0 : (int) Math.min(count, file.size() - file.position());
         file.seek(file.position() + skipped);
         return skipped;
     }
