@@ -25,7 +25,7 @@ public final class PictureOption {
             paramLabel = "FILE",
             converter = PicturePath.class,
             description = "Write a space-time diagram as .html (self-contained, with the causal trace of a failure),"
-                    + " .json (Perfetto) or .shiviz (ShiViz). Repeatable.")
+                    + " .json (Perfetto) or .shiviz (ShiViz), or the log of a hosted library as .log. Repeatable.")
     private List<Path> files = new ArrayList<>();
 
     @Option(

@@ -55,6 +55,7 @@ public final class ShrinkSession {
             return session.isInterrupted() ? ExitCode.INTERRUPTED : ExitCode.FAILED;
         } catch (NotReproducedException e) {
             session.messages().println("nothing to shrink: " + e.getMessage());
+            capsule.jdkDifference().ifPresent(session.messages()::println);
             return e.isAnotherFailure() ? ExitCode.FAILED : ExitCode.HELD;
         }
     }

@@ -85,7 +85,7 @@ final class Architecture {
         // sim-kernel sees nobody
         arrow("random");
         arrow("node", "random");
-        arrow("host", "node", "random");
+        arrow("host", "hosting", "node", "random");
         arrow("check", "hosting", "host", "node", "random");
         arrow("protocol", "check", "host", "node", "random");
         arrow("model", "check", "protocol", "node");
@@ -93,7 +93,7 @@ final class Architecture {
         arrow("testing", "machine", "protocol", "host", "node", "random");
         arrow("trace", "check", "host", "node", "random");
         arrow("machine", "host", "node", "random");
-        arrow("kernel", "machine", "protocol", "check", "trace", "host", "node", "random");
+        arrow("kernel", "machine", "hosting", "protocol", "check", "trace", "host", "node", "random");
         arrow("hosting", "node", "random");
         arrow("realtime", "machine", "check", "hosting", "host", "node", "random");
         arrow("threads", "hosting", "protocol", "check", "host", "node", "random");

@@ -104,7 +104,7 @@ class ExaminationTest {
         @Override
         public Testimony tell(long event) {
             String text = event == 0 || event > events ? null : "event " + event + " of " + events;
-            return new Testimony(text, 0, null, List.of(), List.of());
+            return new Testimony(text, 0, null, List.of(), List.of(), false);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package dev.lockstep.host;
 
+import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import java.util.ArrayList;
@@ -58,13 +59,14 @@ public final class Audiences {
 
     /**
      * The number of events delivered to an observer. Lifecycle events occur in every run, so they count only if the observer
-     * wants nothing else.
+     * wants nothing else. Log lines count only if it names them.
      */
     public long deliveredTo(Observer observer) {
         boolean wantsOnlyLifecycle = observer.interests().stream().allMatch(NodeLifecycle.class::isAssignableFrom);
         long events = 0;
         for (Audience audience : all) {
             if ((wantsOnlyLifecycle || !NodeLifecycle.class.isAssignableFrom(audience.kind))
+                    && (audience.kind != LogLine.class || observer.interests().contains(LogLine.class))
                     && Arrays.asList(audience.all).contains(observer)) {
                 events += audience.events;
             }

@@ -2,6 +2,7 @@ package dev.lockstep.kernel;
 
 import dev.lockstep.host.TriggerListener;
 import dev.lockstep.host.TriggerPoint;
+import dev.lockstep.hosting.LogLine;
 import dev.lockstep.machine.DrawKeys;
 import dev.lockstep.machine.ExitActions;
 import dev.lockstep.machine.LocalClock;
@@ -237,7 +238,7 @@ final class Callback implements NodeContext, StorageHost {
     @Override
     public void emit(ProtocolEvent event) {
         observers.publish(startNanos, node, event);
-        if (points != null) {
+        if (points != null && !(event instanceof LogLine)) {
             points.reach(TriggerPoint.EMIT, event, node, startNanos);
         }
     }

@@ -10,6 +10,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalInt;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A run in a JVM of its own. */
 public final class JvmSide implements Side {
@@ -17,6 +20,7 @@ public final class JvmSide implements Side {
     /** Each start of a JVM draws one of two orders. So many in a row that are the same are a defect. */
     private static final int MOST_STARTS = 40;
 
+    private static final Pattern RELEASE = Pattern.compile("(?m)^JAVA_VERSION=\"(\\d{1,3})");
     private static final long BYTES_PER_MEGABYTE = 1 << 20;
     private static final long LEAST_MEGABYTES = 512;
 
@@ -81,6 +85,16 @@ public final class JvmSide implements Side {
     /** The folder of the JDK that runs this process. */
     public static Path ownJdk() {
         return Path.of(System.getProperty("java.home"));
+    }
+
+    /** The feature version of the JDK in a directory, such as 17; empty if it has no {@code release} file that states it. */
+    public static OptionalInt featureVersion(Path jdk) {
+        try {
+            Matcher version = RELEASE.matcher(Files.readString(jdk.resolve("release"), StandardCharsets.ISO_8859_1));
+            return version.find() ? OptionalInt.of(Integer.parseInt(version.group(1))) : OptionalInt.empty();
+        } catch (IOException missing) {
+            return OptionalInt.empty();
+        }
     }
 
     private static List<String> command(

@@ -12,9 +12,15 @@ import org.jspecify.annotations.Nullable;
  * @param cause the event that brought it about, in words, or null if that came from outside
  * @param story what led to it, a sentence an item
  * @param calls suspicious calls that were made so far
+ * @param hostsThreads whether the run has a library with its own threads, whose classes the thread runtime rewrites
  */
 public record Testimony(
-        @Nullable String event, long timeNanos, @Nullable String cause, List<String> story, List<Call> calls) {
+        @Nullable String event,
+        long timeNanos,
+        @Nullable String cause,
+        List<String> story,
+        List<Call> calls,
+        boolean hostsThreads) {
 
     /** Copies the lists. */
     public Testimony {

@@ -97,7 +97,8 @@ public final class Witness {
     private Testimony tell(Recording recording, long number) {
         Optional<Dispatch> event = number == 0 ? Optional.empty() : recording.event(number);
         if (event.isEmpty()) {
-            return new Testimony(null, timeNanos, null, List.of(), calls(Long.MAX_VALUE, 0, -1));
+            return new Testimony(
+                    null, timeNanos, null, List.of(), calls(Long.MAX_VALUE, 0, -1), recording.dependsOnJdk());
         }
         Dispatch told = event.get();
         Optional<Dispatch> cause = told.cause() > 0 ? recording.event(told.cause()) : Optional.empty();
@@ -109,7 +110,8 @@ public final class Witness {
                 story.subList(0, story.size() - 1).stream()
                         .map(sentence -> sentence.seconds() + "  " + sentence.text())
                         .toList(),
-                calls(number, told.cause(), cause.map(Dispatch::node).orElse(-1)));
+                calls(number, told.cause(), cause.map(Dispatch::node).orElse(-1)),
+                recording.dependsOnJdk());
     }
 
     private List<Testimony.Call> calls(long until, long cause, int node) {

@@ -43,6 +43,7 @@ public final class Debugger implements AutoCloseable {
 
     /** Stands at the beginning of the run of a capsule. */
     public static Debugger of(Capsule capsule) {
+        capsule.requireCompatibleJdk();
         return new Debugger(capsule.resolvedScenario(), capsule.seed(), capsule.violation());
     }
 

@@ -1,6 +1,9 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.host.Observer;
+import dev.lockstep.kernel.Simulation;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;
 import java.time.Duration;
 import java.util.List;
@@ -23,6 +26,20 @@ public final class Runner {
     /** Sets up a run, for those who want to drive it, follow it, or keep more of it than its result. */
     public static Run prepare(Scenario scenario, long seed) {
         return prepare(scenario, seed, List.of());
+    }
+
+    /** Whether only the same JDK reproduces the runs of a scenario. It starts the first replica to find out. */
+    @Internal
+    public static boolean dependsOnJdk(Scenario scenario) {
+        Run run = prepare(scenario, 0);
+        try (Simulation simulation = run.simulation()) {
+            while (simulation.node(0) == null && simulation.nowNanos() == 0 && run.watched(simulation::step)) {
+                // actions of the first instant may precede it
+            }
+        } catch (InvariantViolation reportedByTheRunsThemselves) {
+            // a node declares the dependency before it runs a library
+        }
+        return run.dependsOnJdk();
     }
 
     /** Sets up a run of which others are told, too: everything that happens in it, in order. */

@@ -16,6 +16,7 @@ import dev.lockstep.scenario.Violation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param format {@code lockstep-capsule}
  * @param formatVersion version of the format, counted from 1
- * @param lockstepVersion version that wrote the file
+ * @param lockstepVersion version that wrote the file, followed by the JDK if the run depends on it
  * @param scenario the scenario
  * @param seed the seed
  * @param faults the faults of the run, those drawn from the seed included
@@ -112,7 +113,7 @@ public record Capsule(
         return new Capsule(
                 FORMAT.name(),
                 FORMAT.version(),
-                LockstepVersion.current(),
+                Jdk.lockstepVersion(run.dependsOnJdk()),
                 LockstepMapper.json().toTree(run.scenario()),
                 run.seed(),
                 run.resolvedFaults(),
@@ -217,8 +218,32 @@ public record Capsule(
         return Resolved.scenario(scenario, faults, administration);
     }
 
-    /** Runs the failed run again. */
+    /**
+     * Checks that this JDK can repeat the run.
+     *
+     * @throws InvalidInputException if the run depends on a JDK of another feature version
+     */
+    @Internal
+    public void requireCompatibleJdk() {
+        Jdk.in(lockstepVersion)
+                .ifPresent(jdk -> jdk.requireSameFeature("the capsule", "search for the failure again on this one"));
+    }
+
+    /** Names both JDKs if the run depends on another one than this. */
+    @Internal
+    public Optional<String> jdkDifference() {
+        return Jdk.in(lockstepVersion)
+                .filter(jdk -> !jdk.equals(Jdk.current()))
+                .map(jdk -> jdk.difference("the capsule"));
+    }
+
+    /**
+     * Runs the failed run again.
+     *
+     * @throws InvalidInputException if the run depends on a JDK of another feature version
+     */
     public Replay replay(ProgressListener progress) {
+        requireCompatibleJdk();
         Run run = Runner.prepare(resolvedScenario(), seed);
         RunResult result = run.execute(progress);
         return Replay.compare(this, result, run.checkpoints());

@@ -36,9 +36,12 @@ public record Replay(RunResult result, List<String> differences) {
             differences.add("fingerprint: " + capsule.fingerprint() + " in the capsule, " + result.fingerprint()
                     + " in the new run");
         }
-        if (!differences.isEmpty() && !capsule.lockstepVersion().equals(LockstepVersion.current())) {
-            differences.add("the capsule was written by lockstep " + capsule.lockstepVersion() + "; this is "
-                    + LockstepVersion.current());
+        if (!differences.isEmpty()) {
+            capsule.jdkDifference().ifPresent(differences::add);
+        }
+        if (!differences.isEmpty() && isOfAnotherRelease(capsule)) {
+            differences.add("the capsule was written by lockstep " + Jdk.release(capsule.lockstepVersion())
+                    + "; this is " + LockstepVersion.current());
             if (capsule.scenario().path("groups").asInt(1) > 1) {
                 differences.add(
                         "the run has groups, whose fingerprints and operation ids differ from those of releases that"
@@ -46,6 +49,10 @@ public record Replay(RunResult result, List<String> differences) {
             }
         }
         return new Replay(result, List.copyOf(differences));
+    }
+
+    private static boolean isOfAnotherRelease(Capsule capsule) {
+        return !Jdk.release(capsule.lockstepVersion()).equals(LockstepVersion.current());
     }
 
     private static void compareCheckpoints(
@@ -69,8 +76,7 @@ public record Replay(RunResult result, List<String> differences) {
         compare("timeNanos", before.timeNanos(), now.timeNanos(), differences);
         compare("node", before.node(), now.node(), differences);
         // which of several unexplained operations is named depends on how a version divides a long history into batches
-        boolean mayNameAnother = before.invariant().equals(LinearizableClients.NAME)
-                && !capsule.lockstepVersion().equals(LockstepVersion.current());
+        boolean mayNameAnother = before.invariant().equals(LinearizableClients.NAME) && isOfAnotherRelease(capsule);
         // messages and throw sites change with the source; older capsules have no rule
         if (!mayNameAnother
                 && !before.facts().rule().isEmpty()

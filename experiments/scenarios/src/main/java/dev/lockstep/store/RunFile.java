@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param format {@code lockstep-run}
  * @param formatVersion version of the format, counted from 1
- * @param lockstepVersion version that wrote the file
+ * @param lockstepVersion version that wrote the file, followed by the JDK if the run depends on it
  * @param scenario the scenario
  * @param seed the seed
  * @param faults the faults of the run, those drawn from the seed included
@@ -47,7 +47,7 @@ public record RunFile(
         return new RunFile(
                 FORMAT.name(),
                 FORMAT.version(),
-                LockstepVersion.current(),
+                Jdk.lockstepVersion(run.dependsOnJdk()),
                 LockstepMapper.json().toTree(run.scenario()),
                 run.seed(),
                 run.resolvedFaults(),

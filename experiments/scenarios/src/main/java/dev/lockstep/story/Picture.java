@@ -47,7 +47,7 @@ final class Picture {
                 .replace("{heading}", recording.violation() == null ? "Main events" : "Causal trace")
                 .replace("{style}", resource("picture.css"))
                 .replace("{script}", script)
-                .replace("{conflict}", details(recording.details()))
+                .replace("{conflict}", details(recording.details()) + log(recording.diagramLog()))
                 .replace("{story}", story(story, recording.violation() != null))
                 .replace("{data}", data);
     }
@@ -81,6 +81,13 @@ final class Picture {
         return lines.isEmpty()
                 ? ""
                 : "<pre id=\"conflict\" tabindex=\"0\">" + escaped(String.join("\n", lines)) + "</pre>\n";
+    }
+
+    private static String log(List<String> lines) {
+        return lines.isEmpty()
+                ? ""
+                : "<details><summary>" + escaped(lines.get(0)) + "</summary><pre id=\"log\" tabindex=\"0\">"
+                        + escaped(String.join("\n", lines.subList(1, lines.size()))) + "</pre></details>\n";
     }
 
     private static String verdict(Recording recording) {

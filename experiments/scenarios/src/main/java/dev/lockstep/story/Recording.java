@@ -29,6 +29,9 @@ public final class Recording {
     /** So many events are drawn if nobody says otherwise: the page opens at once. */
     public static final int USUAL_EVENTS = 100_000;
 
+    /** How many log lines a space-time diagram has by default. */
+    private static final int DIAGRAM_LOG_LINES = 1_000;
+
     private static final int FEW = 3;
     private static final long NOTHING = 0;
 
@@ -36,6 +39,7 @@ public final class Recording {
     private final RunResult result;
     private final Tape tape;
     private final @Nullable Violation violation;
+    private int diagramLogLines = DIAGRAM_LOG_LINES;
     private final Supplier<Optional<Conflict>> conflict = Suppliers.memoize(this::findConflict);
     private final Supplier<Optional<Stall>> stall = Suppliers.memoize(this::findStall);
 
@@ -60,6 +64,7 @@ public final class Recording {
 
     /** Runs the failed run of a capsule again, and keeps what happens. */
     public static Recording of(Capsule capsule, ProgressListener progress) {
+        capsule.requireCompatibleJdk();
         return of(capsule.resolvedScenario(), capsule.seed(), capsule.violation(), USUAL_EVENTS, progress);
     }
 
@@ -170,12 +175,34 @@ public final class Recording {
         return details.isEmpty() ? story : story.followedBy(details);
     }
 
-    /** The lines that follow the causal trace: conflicting operations, or who waits for what. Empty for other violations. */
+    /** The lines that follow the causal trace: conflicting operations, who waits for what, or the stacks of a deadlock. Empty for other violations. */
     List<String> details() {
         return conflict()
                 .map(Conflict::timeline)
                 .or(() -> stall().map(found -> StallReport.lines(found, run, tape.waits(), wording())))
-                .orElse(List.of());
+                .orElseGet(() -> violation == null ? List.of() : violation.stacks());
+    }
+
+    /** A heading and at most {@code limit} lines that hosted libraries logged around the violation, or at the end; or nothing. */
+    @Internal
+    public List<String> log(int limit) {
+        return tape.log().around(violation == null ? Long.MAX_VALUE : violatedNanos(violation), limit, wording());
+    }
+
+    /** Sets how many log lines a space-time diagram has at most. */
+    @Internal
+    public void limitDiagramLog(int lines) {
+        diagramLogLines = lines;
+    }
+
+    List<String> diagramLog() {
+        return log(diagramLogLines);
+    }
+
+    /** Whether only the same JDK reproduces the run. */
+    @Internal
+    public boolean dependsOnJdk() {
+        return run.dependsOnJdk();
     }
 
     /** The lack of progress, if that is the violation. */

@@ -3,6 +3,7 @@ package dev.lockstep.story;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.store.AtomicFiles;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 
 /** What a run can be written as. */
@@ -27,6 +28,14 @@ public enum RunFormat {
         String text(Recording recording, int events) {
             return ShivizLog.text(recording, recording.latest(events));
         }
+    },
+    /** The lines that hosted libraries have logged, as plain text. */
+    LOG(".log") {
+        @Override
+        String text(Recording recording, int events) {
+            List<String> lines = recording.log(events);
+            return (lines.isEmpty() ? "no library has logged a line" : String.join("\n", lines)) + "\n";
+        }
     };
 
     private final String ending;
@@ -47,8 +56,8 @@ public enum RunFormat {
                 return format;
             }
         }
-        throw new InvalidInputException(
-                "file=" + file + " must end in .html (space-time diagram), .json (Perfetto) or .shiviz (ShiViz)");
+        throw new InvalidInputException("file=" + file
+                + " must end in .html (space-time diagram), .json (Perfetto), .shiviz (ShiViz) or .log (library log)");
     }
 
     abstract String text(Recording recording, int events);

@@ -3,6 +3,7 @@ package dev.lockstep.story;
 import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Observer;
+import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Roles;
@@ -30,6 +31,7 @@ final class Tape implements DispatchListener, Observer {
     private final LatestItems<Dispatch> dispatches;
     private final LatestItems<Happening> happenings;
     private final LatestItems<Loss> losses = new LatestItems<>(MOST_LOSSES);
+    private final LibraryLog log;
     private final Notables notables;
     private final WaitLog waits = new WaitLog();
     private final List<RoleHeld> roleChanges = new ArrayList<>();
@@ -62,6 +64,7 @@ final class Tape implements DispatchListener, Observer {
         this.capacity = capacity;
         this.dispatches = new LatestItems<>(capacity);
         this.happenings = new LatestItems<>(capacity);
+        this.log = new LibraryLog(capacity);
         this.notables = notables;
     }
 
@@ -100,6 +103,10 @@ final class Tape implements DispatchListener, Observer {
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent what) {
+        if (what instanceof LogLine line) {
+            log.add(timeNanos, node, line, !isStopped);
+            return;
+        }
         Happening happening = new Happening(++told, event, timeNanos, node, what);
         waits.add(happening);
         if (operations != null) {
@@ -147,6 +154,11 @@ final class Tape implements DispatchListener, Observer {
     void clear() {
         dispatches.clear();
         happenings.clear();
+        log.clear();
+    }
+
+    LibraryLog log() {
+        return log;
     }
 
     /** Messages that did not arrive lately, oldest first. */

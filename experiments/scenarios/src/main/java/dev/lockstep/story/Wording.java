@@ -6,6 +6,7 @@ import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.Trigger;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.AdministrationEvent;
 import dev.lockstep.protocol.ClientEvent;
@@ -47,6 +48,9 @@ final class Wording {
             return new Told(Weight.STEP, client(client), true);
         } else if (event instanceof AdministrationEvent administration) {
             return new Told(Weight.TURN, administration(administration), true);
+        }
+        if (event instanceof LogLine line) {
+            return Told.of(Telling.step("logs " + LibraryLog.text(line)));
         }
         Telling telling = narrator.tell(happening.node(), event);
         return telling == null ? new Told(null, generic(event), true) : Told.of(telling);

@@ -63,7 +63,7 @@ public final class DiffCommand extends Subcommand {
         divergence.ifPresentOrElse(
                 this::print,
                 () -> out.println(
-                        "the runs do not differ when replayed by this version: a different version wrote the files"));
+                        "the runs do not differ when replayed by this version: a different version or JDK wrote the files"));
         return ExitCode.FAILED;
     }
 

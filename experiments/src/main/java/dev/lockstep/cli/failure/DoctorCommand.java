@@ -20,6 +20,7 @@ import dev.lockstep.probe.Place;
 import dev.lockstep.probe.Probes;
 import dev.lockstep.probe.Suspects;
 import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.Installation;
 import java.io.File;
@@ -85,20 +86,40 @@ public final class DoctorCommand extends Subcommand {
         if (jdk != null && !Files.isDirectory(jdk.resolve("bin"))) {
             throw new InvalidInputException("--jdk " + jdk + " must be a JDK home directory, but has no bin directory");
         }
+        if (jdk != null) {
+            requireComparable(jdk, changed);
+        }
         session.out().println("seed " + seed.value() + "   scenario " + changed.name());
         session.notes(List.of(changed));
         session.out().flush();
         List<Path> foreign = foreign(changed);
-        List<Place> suspects = Suspects.in(foreign);
         try {
             Examination.Finding finding = examine(changed);
+            List<Place> suspects = finding.first().hostsThreads() ? List.of() : Suspects.in(foreign);
             new DoctorReport(session.out(), !foreign.isEmpty(), suspects, all).print(finding);
+            if (jdk != null && !finding.agrees() && finding.first().hostsThreads()) {
+                session.out()
+                        .println(
+                                "A threaded guest runs the JDK's java.util.concurrent, which may differ between updates: repeat this without --jdk.");
+            }
             return finding.agrees() ? ExitCode.HELD : ExitCode.FAILED;
         } catch (WitnessFailedException e) {
             session.out().flush();
             boolean isBadInput = e.exitCode() == ExitCode.BAD_INPUT;
             session.err().println(isBadInput ? e.errors() : "lockstep: " + e.getMessage());
             return isBadInput ? ExitCode.BAD_INPUT : ExitCode.DEFECT;
+        }
+    }
+
+    /** Runs that depend on the JDK differ between feature versions, which is no nondeterminism. */
+    private static void requireComparable(Path jdk, Scenario scenario) {
+        int own = Runtime.version().feature();
+        int other = JvmSide.featureVersion(jdk).orElse(own);
+        if (other != own && Runner.dependsOnJdk(scenario)) {
+            throw new InvalidInputException("--jdk " + jdk + " must be a JDK " + own + ", but is a JDK " + other
+                    + ": a library"
+                    + " with its own threads runs differently on each feature version. To check it on JDK " + other
+                    + ", set JAVA_HOME to that and omit --jdk");
         }
     }
 

@@ -141,7 +141,10 @@ final class DoctorReport {
                 .toList();
         out.println();
         if (calls.isEmpty()) {
-            out.println("The protocol and its libraries made no suspicious call.");
+            out.println(
+                    finding.first().hostsThreads()
+                            ? "The code outside the threaded guest made no suspicious call."
+                            : "The protocol and its libraries made no suspicious call.");
         } else {
             out.println("Suspicious calls that the protocol and its libraries made in JVM 1"
                     + (finding.agrees() ? ", harmless in this run:" : ":"));
@@ -152,7 +155,12 @@ final class DoctorReport {
             }
             printRemedies(listed);
         }
-        printOthers(calls);
+        if (finding.first().hostsThreads()) {
+            out.println(
+                    "Calls of the threaded guest are not listed: its threads, clocks and randomness are simulated.");
+        } else {
+            printOthers(calls);
+        }
     }
 
     private static TextTable table(List<Call> calls, boolean agrees) {

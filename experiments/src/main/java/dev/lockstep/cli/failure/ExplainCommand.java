@@ -1,5 +1,6 @@
 package dev.lockstep.cli.failure;
 
+import com.google.common.primitives.Ints;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.OptionValues;
@@ -7,11 +8,14 @@ import dev.lockstep.cli.PictureOption;
 import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.cli.Subcommand;
 import dev.lockstep.cli.Terminal;
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.story.Recording;
 import dev.lockstep.story.Story;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -24,11 +28,20 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Exit codes: 0 the failure was explained, 1 it did not recur, 2 bad input."})
 public final class ExplainCommand extends Subcommand {
 
+    private static final int DEFAULT_LOG_LINES = 30;
+
     @Parameters(paramLabel = "CAPSULE", description = "The capsule (reproduction file) written by a failed run.")
     private Path file = Path.of("");
 
     @Option(names = "--sentences", paramLabel = "N", description = "Maximum number of sentences. Default: 16.")
     private int sentences = Story.USUAL_SENTENCES;
+
+    @Option(
+            names = "--log-lines",
+            paramLabel = "N|all|none",
+            description =
+                    "How many log lines of a hosted library to show around the failure. Default: 30, and 1000 in a diagram.")
+    private @Nullable String logLines;
 
     @Mixin
     private final PictureOption picture = new PictureOption();
@@ -41,7 +54,9 @@ public final class ExplainCommand extends Subcommand {
     protected int execute() {
         OptionValues.requirePositive("--sentences", sentences);
         picture.requireRoom();
+        int logLimit = logLimit();
         Capsule capsule = Capsule.read(file);
+        capsule.requireCompatibleJdk();
         PrintStream out = session.out();
         Recording recording;
         try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
@@ -54,13 +69,38 @@ public final class ExplainCommand extends Subcommand {
         }
         out.println(
                 "seed " + capsule.seed() + "   scenario " + recording.result().scenario());
+        if (!recording.result().fingerprint().equals(capsule.fingerprint())) {
+            capsule.jdkDifference()
+                    .ifPresent(difference -> out.println("this run differs from the recorded one: " + difference));
+        }
         if (recording.result().held() && !capsule.showsAssertion()) {
             out.println("no check failed this time: the failure did not recur (" + CommandLines.mention("replay")
                     + " shows how the runs differ)");
             return ExitCode.FAILED;
         }
         out.print(recording.story(sentences).text());
+        List<String> log = recording.log(logLimit);
+        if (!log.isEmpty()) {
+            out.println();
+            log.forEach(out::println);
+        }
+        if (logLines != null) {
+            recording.limitDiagramLog(logLimit);
+        }
         picture.write(recording, out);
         return ExitCode.HELD;
+    }
+
+    private int logLimit() {
+        if (logLines == null) {
+            return DEFAULT_LOG_LINES;
+        }
+        Integer limit = Ints.tryParse(logLines.equals("none") ? "0" : logLines);
+        if (logLines.equals("all")) {
+            return Integer.MAX_VALUE;
+        } else if (limit == null || limit < 0) {
+            throw new InvalidInputException("--log-lines " + logLines + " must be a number of lines, all or none");
+        }
+        return limit;
     }
 }

@@ -68,6 +68,7 @@ public final class ReplayCommand extends Subcommand {
         }
         Path file = what.file == null ? Path.of("") : what.file;
         Capsule capsule = Capsule.read(file);
+        capsule.requireCompatibleJdk();
         int exitCode = session.isJson() ? new ReplaySuite(session).printJson(file) : replay(file, capsule);
         picture.write(capsule.resolvedScenario(), capsule.seed(), capsule.violation(), session);
         return exitCode;

@@ -67,6 +67,7 @@ public final class ShrinkCommand extends Subcommand {
         OptionValues.requirePositive("--runs", runs);
         ShrinkLimits limits = new ShrinkLimits(runs, budget(), workers.count());
         Capsule capsule = Capsule.read(file);
+        capsule.requireCompatibleJdk();
         if (capsule.showsAssertion()) {
             throw new InvalidInputException("file=" + file
                     + " must record a failed check, but records a test assertion, which only that test can evaluate");

@@ -7,7 +7,7 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.FileFormat;
-import dev.lockstep.store.LockstepVersion;
+import dev.lockstep.store.Jdk;
 import dev.lockstep.sweep.Arms;
 import dev.lockstep.sweep.Seeds;
 import java.nio.file.Path;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param format {@code lockstep-baseline}
  * @param formatVersion version of the format, counted from 1
- * @param lockstepVersion version that wrote the file
+ * @param lockstepVersion version that wrote the file, followed by the JDK if a case depends on it
  * @param seeds the seeds of each case, as {@link Seeds#parse} reads them
  * @param cases what was run, and what it gave
  * @param costs what simulating the cases cost the machine; null if that was not measured
@@ -52,8 +52,9 @@ public record Baseline(
     }
 
     /** A baseline of this version. */
-    static Baseline of(Seeds seeds, List<BaselineCase> cases, @Nullable Costs costs) {
-        return new Baseline(FORMAT.name(), FORMAT.version(), LockstepVersion.current(), seeds.text(), cases, costs);
+    static Baseline of(Seeds seeds, List<BaselineCase> cases, @Nullable Costs costs, boolean dependsOnJdk) {
+        return new Baseline(
+                FORMAT.name(), FORMAT.version(), Jdk.lockstepVersion(dependsOnJdk), seeds.text(), cases, costs);
     }
 
     /**

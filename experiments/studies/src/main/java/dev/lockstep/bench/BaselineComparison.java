@@ -2,6 +2,7 @@ package dev.lockstep.bench;
 
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.store.Jdk;
 import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
@@ -32,6 +33,8 @@ public final class BaselineComparison implements SweepSink {
         if (!(threshold >= 0 && threshold < 1)) {
             throw new InvalidInputException("threshold=" + threshold + " must be at least 0% and below 100%");
         }
+        Jdk.in(baseline.lockstepVersion())
+                .ifPresent(jdk -> jdk.requireSameFeature("the baseline", "save a baseline on this one"));
         this.baseline = baseline;
         this.threshold = threshold;
         baseline.cases().forEach(one -> runs.add(new TreeMap<>()));

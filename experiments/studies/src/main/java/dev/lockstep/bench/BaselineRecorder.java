@@ -3,13 +3,18 @@ package dev.lockstep.bench;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.Cell;
 import dev.lockstep.sweep.RunFigures;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +49,14 @@ public final class BaselineRecorder implements SweepSink {
                         LockstepMapper.json().toTree(cell.scenario()),
                         runs.get(cell.index()),
                         revisions(cell.scenario()))));
-        return Baseline.of(plan.seeds(), cases, costs);
+        // the smallest case of each protocol is the cheapest to start
+        Set<String> protocols = new HashSet<>();
+        boolean dependsOnJdk = plan.cells().stream()
+                .map(Cell::scenario)
+                .sorted(Comparator.comparingInt(Scenario::nodes))
+                .filter(scenario -> protocols.add(scenario.protocol()))
+                .anyMatch(Runner::dependsOnJdk);
+        return Baseline.of(plan.seeds(), cases, costs, dependsOnJdk);
     }
 
     private static SortedMap<String, Integer> revisions(Scenario scenario) {

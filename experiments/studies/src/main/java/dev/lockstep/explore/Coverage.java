@@ -2,6 +2,7 @@ package dev.lockstep.explore;
 
 import dev.lockstep.host.ClassTable;
 import dev.lockstep.host.Observer;
+import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
@@ -49,7 +50,7 @@ public final class Coverage implements Observer {
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        if (!cluster.isReplica(node)) {
+        if (!cluster.isReplica(node) || event instanceof LogLine) {
             return;
         }
         Kind kind = kinds.get(event.getClass());

@@ -16,7 +16,7 @@ class BaselineTest {
         BaselineRun run = new BaselineRun(1, "0123456789abcdef", true, new TreeMap<>());
         BaselineCase damaged =
                 new BaselineCase("raft-replication", JsonNodeFactory.instance.objectNode(), List.of(run));
-        assertThatThrownBy(() -> Baseline.of(Seeds.parse("1..2"), List.of(damaged), null))
+        assertThatThrownBy(() -> Baseline.of(Seeds.parse("1..2"), List.of(damaged), null, false))
                 .isInstanceOf(InvalidInputException.class)
                 .hasMessage("case raft-replication must have a run for each of the seeds 1..2, but has 1");
     }

@@ -1,0 +1,62 @@
+package dev.lockstep.story;
+
+import dev.lockstep.hosting.LogLine;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
+/** The latest lines that hosted libraries have logged. They are stored apart from other events, which they would displace. */
+final class LibraryLog {
+    /** One in this many of the lines shown follows the failure, if the run continued after it. */
+    private static final int AFTER_ONE_IN = 4;
+
+    private final LatestItems<Entry> entries;
+    private long count;
+
+    private record Entry(long timeNanos, int node, LogLine line) {}
+
+    LibraryLog(int capacity) {
+        entries = new LatestItems<>(capacity);
+    }
+
+    /** Counts a line, and stores it if asked to. */
+    void add(long timeNanos, int node, LogLine line, boolean isStored) {
+        count++;
+        if (isStored) {
+            entries.add(new Entry(timeNanos, node, line));
+        }
+    }
+
+    void clear() {
+        entries.clear();
+    }
+
+    /** A heading and at most {@code limit} entries around a time; nothing if there is none to show. */
+    List<String> around(long focusNanos, int limit, Wording wording) {
+        List<Entry> all = entries.inOrder();
+        long upToFocus =
+                all.stream().filter(entry -> entry.timeNanos <= focusNanos).count();
+        int end = (int) Math.min(all.size(), Math.max(limit, upToFocus + limit / AFTER_ONE_IN));
+        List<Entry> shown = all.subList(Math.max(0, end - limit), end);
+        if (shown.isEmpty()) {
+            return List.of();
+        }
+        List<String> lines = new ArrayList<>();
+        lines.add(String.format(Locale.ROOT, "library log, %,d of %,d lines:", shown.size(), count));
+        for (Entry entry : shown) {
+            lines.add(String.format(
+                    Locale.ROOT,
+                    "%10.6f s  %s  %s",
+                    entry.timeNanos / 1e9,
+                    wording.name(entry.node),
+                    text(entry.line)));
+        }
+        return lines;
+    }
+
+    /** Further lines of the message, such as a stack trace, are indented. */
+    static String text(LogLine line) {
+        String message = line.text().stripTrailing().replaceAll("\\R\\t?", "\n    ");
+        return String.format(Locale.ROOT, "%-5s [%s] %s: %s", line.level(), line.thread(), line.logger(), message);
+    }
+}
