@@ -13,6 +13,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaModifier;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.lockstep.threads.substitution.Replaces;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -188,6 +189,9 @@ final class Architecture {
                 .areNotEnums()
                 .and()
                 .doNotHaveModifier(JavaModifier.ABSTRACT)
+                .and()
+                // libraries extend the JDK classes that these replace
+                .areNotAnnotatedWith(Replaces.class)
                 .should()
                 .haveModifier(JavaModifier.FINAL);
     }
