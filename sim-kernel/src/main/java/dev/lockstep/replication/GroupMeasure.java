@@ -29,6 +29,11 @@ final class GroupMeasure implements Measure {
     private long snapshotsInstalled;
 
     @Override
+    public List<Class<? extends ProtocolEvent>> interests() {
+        return leaders.interests();
+    }
+
+    @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         int before = leaders.leader();
         leaders.observe(timeNanos, node, event);

@@ -33,6 +33,11 @@ final class Leaders implements Roles {
     }
 
     @Override
+    public List<Class<? extends ProtocolEvent>> interests() {
+        return List.of(ReplicaEvent.class, NodeLifecycle.class);
+    }
+
+    @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof ReplicaEvent.BecameLeader elected && elected.term() >= term) {
             leader = node;

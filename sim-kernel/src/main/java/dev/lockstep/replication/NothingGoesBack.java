@@ -8,6 +8,7 @@ import java.util.TreeMap;
 /** A member's term never decreases while it has its disk, and its commit index never decreases within an incarnation. */
 final class NothingGoesBack implements Invariant {
 
+    private final TreeMap<Integer, Integer> members = new TreeMap<>();
     private final TreeMap<Integer, Long> terms = new TreeMap<>();
     private final TreeMap<Integer, Long> ledTerms = new TreeMap<>();
     private final TreeMap<Integer, Long> commitIndexes = new TreeMap<>();
@@ -20,6 +21,10 @@ final class NothingGoesBack implements Invariant {
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof ReplicaEvent.Status status) {
+            Integer member = members.put(node, status.member());
+            if (member != null && member != status.member()) {
+                forgetTerms(node);
+            }
             checkTerm(terms, node, status.term());
             checkCommitIndex(node, status.commitIndex());
         } else if (event instanceof ReplicaEvent.BecameLeader elected) {
@@ -30,9 +35,13 @@ final class NothingGoesBack implements Invariant {
         }
         if (NodeLifecycle.losesSyncedData(event)
                 || (event instanceof ReplicaEvent.Restarted restarted && restarted.isNewMember())) {
-            terms.remove(node);
-            ledTerms.remove(node);
+            forgetTerms(node);
         }
+    }
+
+    private void forgetTerms(int node) {
+        terms.remove(node);
+        ledTerms.remove(node);
     }
 
     private void checkTerm(TreeMap<Integer, Long> latest, int node, long term) {

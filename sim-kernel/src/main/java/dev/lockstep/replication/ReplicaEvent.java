@@ -20,8 +20,15 @@ public sealed interface ReplicaEvent extends ProtocolEvent {
      *
      * @param term a term that is durable, so that it must survive a crash
      * @param commitIndex may start again from 0 after a restart
+     * @param member identifies the member, if a server can rejoin under a new identity whose term starts again from 0
      */
-    record Status(long term, long commitIndex) implements ReplicaEvent {}
+    record Status(long term, long commitIndex, int member) implements ReplicaEvent {
+
+        /** The position of a server that always has the same identity. */
+        public Status(long term, long commitIndex) {
+            this(term, commitIndex, 0);
+        }
+    }
 
     /**
      * The state machine applied a committed entry. Indexes may have gaps, since a library need not pass its own entries to the state

@@ -14,8 +14,8 @@ final class ReplicaNarrator implements Narrator {
             return Telling.turn("becomes leader of term " + elected.term());
         } else if (event instanceof ReplicaEvent.SteppedDown) {
             return Telling.turn("steps down");
-        } else if (event instanceof ReplicaEvent.Status status) {
-            return Telling.step("is in term " + status.term() + " with commit index " + status.commitIndex());
+        } else if (event instanceof ReplicaEvent.Status) {
+            return Telling.DETAIL;
         } else if (event instanceof ReplicaEvent.Applied applied) {
             boolean isWrite = applied.operationId() != ReplicaEvent.Applied.NO_OPERATION;
             return Telling.step(

@@ -47,7 +47,7 @@ final class SameEntriesEverywhere implements Invariant {
         Entry first = entries.putIfAbsent(index, new Entry(applied, node, previous));
         if (first != null && first.applied().hash() != applied.hash()) {
             throw violation("node " + node + " applied " + describe(applied) + " at index " + index + ", where node "
-                            + first.node() + " applied " + describe(first.applied()))
+                            + first.node() + " had applied " + describe(first.applied()))
                     .rule("different-entry")
                     .nodes(node)
                     .index(index);

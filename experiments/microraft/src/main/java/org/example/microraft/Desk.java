@@ -4,6 +4,13 @@ import dev.lockstep.hosting.Services;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.KeyValueOperation.Get;
 import dev.lockstep.protocol.Outcome;
+import dev.lockstep.replication.ClientMessage;
+import dev.lockstep.replication.ClientMessage.Answer;
+import dev.lockstep.replication.ClientMessage.Order;
+import dev.lockstep.replication.ClientMessage.OrderRefused;
+import dev.lockstep.replication.ClientMessage.Refusal;
+import dev.lockstep.replication.ClientMessage.Request;
+import dev.lockstep.replication.GroupAction;
 import io.microraft.MembershipChangeMode;
 import io.microraft.Ordered;
 import io.microraft.RaftEndpoint;
@@ -17,12 +24,6 @@ import io.microraft.report.RaftGroupMembers;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import org.example.microraft.ClientMessage.Answer;
-import org.example.microraft.ClientMessage.Order;
-import org.example.microraft.ClientMessage.OrderDone;
-import org.example.microraft.ClientMessage.OrderRefused;
-import org.example.microraft.ClientMessage.Refusal;
-import org.example.microraft.ClientMessage.Request;
 
 /** Where a server takes what clients and administrators ask for, and answers them. */
 final class Desk {
@@ -97,9 +98,7 @@ final class Desk {
         }
         var unused = result.whenComplete((done, failure) -> services.send(
                 administrator,
-                failure == null || isSo(action, endpoint)
-                        ? new OrderDone(order.requestId())
-                        : refusal(order, cause(failure))));
+                failure == null || isSo(action, endpoint) ? order.done() : refusal(order, cause(failure))));
     }
 
     /** Whether the group is as an action wants it, which may have been asked for before, and was not answered. */

@@ -1,25 +1,22 @@
 package org.example.microraft;
 
-import dev.lockstep.check.Invariant;
 import dev.lockstep.hosting.Hosting;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
-import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.Cluster;
-import dev.lockstep.protocol.ExecutionOrder;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Metric;
-import dev.lockstep.protocol.OperationKind;
-import dev.lockstep.protocol.Protocol;
-import dev.lockstep.protocol.Roles;
+import dev.lockstep.replication.GroupAction;
+import dev.lockstep.replication.ReplicationProtocol;
+import io.microraft.QueryPolicy;
 import java.time.Duration;
-import java.util.EnumSet;
 import java.util.List;
-import java.util.Set;
+import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /** MicroRaft, as it is published, as a plug-in. */
-public final class MicroRaftProtocol implements Protocol<MicroRaftOptions> {
+public final class MicroRaftProtocol extends ReplicationProtocol<MicroRaftOptions> {
 
     /** For {@link java.util.ServiceLoader}. Has the library check its own assertions. */
     public MicroRaftProtocol() {
@@ -37,18 +34,8 @@ public final class MicroRaftProtocol implements Protocol<MicroRaftOptions> {
     }
 
     @Override
-    public int fewestReplicas() {
-        return 1;
-    }
-
-    @Override
     public MicroRaftOptions defaultOptions() {
         return MicroRaftOptions.DEFAULTS;
-    }
-
-    @Override
-    public Set<OperationKind> operations() {
-        return EnumSet.allOf(OperationKind.class);
     }
 
     @Override
@@ -60,6 +47,7 @@ public final class MicroRaftProtocol implements Protocol<MicroRaftOptions> {
                             : "initialVoters=" + options.initialVoters())
                     + " must leave room for " + voters + " voters among " + cluster.replicas() + " replicas");
         }
+        super.validate(options, cluster);
     }
 
     @Override
@@ -68,43 +56,13 @@ public final class MicroRaftProtocol implements Protocol<MicroRaftOptions> {
     }
 
     @Override
-    public Node client(MicroRaftOptions options, Cluster cluster, NodeContext context) {
-        return Hosting.node(services -> new Client(services, options, cluster));
-    }
-
-    @Override
-    public List<Invariant> invariants(MicroRaftOptions options, Cluster cluster) {
-        return List.of(
-                new OneLeaderPerTerm(),
-                new SameEntriesEverywhere(),
-                new SameSnapshotsEverywhere(),
-                new NothingGoesBack());
-    }
-
-    @Override
     public List<Measure> measures(MicroRaftOptions options, Cluster cluster) {
-        return List.of(new GroupMeasure());
+        return with(super.measures(options, cluster), new CaughtFailureCount());
     }
 
     @Override
     public List<Metric> metrics() {
-        return List.of(
-                Metric.count("elections", "Times that a server became the leader.")
-                        .lowerIsBetter(),
-                Metric.seconds("leaderlessSeconds", "Total time without a leader.")
-                        .lowerIsBetter(),
-                Metric.seconds("longestLeaderlessSeconds", "Longest period without a leader.")
-                        .lowerIsBetter()
-                        .acrossGroups(Metric.Aggregation.MAX),
-                Metric.count("snapshotsInstalled", "Snapshots that servers installed.")
-                        .neutral(),
-                Metric.count("caughtFailures", "Exceptions that the library caught and logged.")
-                        .lowerIsBetter());
-    }
-
-    @Override
-    public ExecutionOrder executionOrder(MicroRaftOptions options, Cluster cluster) {
-        return new LogOrder();
+        return with(super.metrics(), CaughtFailureCount.METRIC);
     }
 
     @Override
@@ -127,43 +85,47 @@ public final class MicroRaftProtocol implements Protocol<MicroRaftOptions> {
     }
 
     @Override
-    public Roles roles(MicroRaftOptions options, Cluster cluster) {
-        return new Leaders();
-    }
-
-    /** So many that a majority of the voters is among them, whoever they are. */
-    @Override
-    public int quorum(MicroRaftOptions options, Cluster cluster) {
-        int voters = options.votersAmong(cluster.replicas());
-        return cluster.replicas() - voters + voters / 2 + 1;
-    }
-
-    @Override
     public List<Duration> timeouts(MicroRaftOptions options) {
         return List.of(options.leaderHeartbeatTimeout(), options.leaderElectionTimeout());
     }
 
     @Override
-    public Class<? extends AdministrativeAction> actions() {
-        return GroupAction.class;
+    protected Duration electionTimeout(MicroRaftOptions options) {
+        return options.leaderHeartbeatTimeout();
     }
 
     @Override
-    public AdministrativeAction randomAction(MicroRaftOptions options, Cluster cluster, KeyedDraw draw) {
-        int server = (int) draw.below("server", cluster.replicas());
-        return switch ((int) draw.below("action", 5)) {
-            case 0 -> new GroupAction.TransferLeadership(server);
-            case 1, 2 -> new GroupAction.AddServer(server);
-            case 3 -> new GroupAction.AddLearner(server);
-            default -> new GroupAction.RemoveServer(server);
-        };
+    protected int initialVoters(MicroRaftOptions options, Cluster cluster) {
+        return options.votersAmong(cluster.replicas());
     }
 
     @Override
-    public void validateAction(MicroRaftOptions options, Cluster cluster, AdministrativeAction action) {
-        if (action instanceof GroupAction ofGroup && !cluster.isReplica(ofGroup.server())) {
-            throw new IllegalArgumentException(
-                    "server=" + ofGroup.server() + " must be a replica, from 0 to " + (cluster.replicas() - 1));
-        }
+    protected Duration clientTimeout(MicroRaftOptions options) {
+        return options.clientTimeout();
+    }
+
+    @Override
+    protected boolean retriesWrites(MicroRaftOptions options) {
+        return options.writeRetries() != MicroRaftOptions.WriteRetries.NONE;
+    }
+
+    @Override
+    protected boolean readsFromAnyReplica(MicroRaftOptions options) {
+        return options.reads() == QueryPolicy.EVENTUAL_CONSISTENCY;
+    }
+
+    /** Random plans add a voter twice as often as they remove one, so that groups rarely shrink to a single server. */
+    @Override
+    protected List<IntFunction<GroupAction>> supportedActions() {
+        return List.of(
+                GroupAction.TransferLeadership::new,
+                GroupAction.AddServer::new,
+                GroupAction.AddServer::new,
+                GroupAction.AddLearner::new,
+                GroupAction.RemoveServer::new);
+    }
+
+    private static <T> List<T> with(List<T> list, T added) {
+        return Stream.concat(list.stream(), Stream.of(added)).toList();
     }
 }

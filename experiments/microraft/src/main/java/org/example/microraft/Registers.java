@@ -11,6 +11,8 @@ import dev.lockstep.protocol.KeyValueOperation.Get;
 import dev.lockstep.protocol.KeyValueOperation.Put;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
+import dev.lockstep.replication.ReplicaEvent;
+import dev.lockstep.replication.ReplicaEvent.Applied;
 import io.microraft.statemachine.StateMachine;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,8 +22,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * The state machine of a server: what keys hold. What it tells of waits until the server has written what led to it, as a crash may
- * undo that.
+ * The key-value store of a server. It is not a {@link dev.lockstep.replication.ReplicaState}, because the library replicates objects
+ * and transfers snapshots in chunks. Its events wait until the server's writes are durable, since a crash may undo those.
  */
 final class Registers implements StateMachine {
 
@@ -52,8 +54,12 @@ final class Registers implements StateMachine {
         }
         Command command = (Command) operation;
         Outcome before = command instanceof Command.Write write && remembers ? remembered(write) : null;
-        services.emitWhenDurable(new MicroRaftEvent.Applied(index, command, before != null));
-        return before == null && command instanceof Command.Write write ? carryOut(write) : before;
+        if (before == null && command instanceof Command.Write write) {
+            services.emitWhenDurable(new Applied(index, command.contentHash(), write.operationId()));
+            return carryOut(write);
+        }
+        services.emitWhenDurable(new Applied(index, command.contentHash(), Applied.NO_OPERATION));
+        return before;
     }
 
     /** What the write gave when it came before, or null. */
@@ -93,7 +99,7 @@ final class Registers implements StateMachine {
         answers.forEach((client, outcomes) ->
                 outcomes.forEach((id, outcome) -> kept.add(new StatePart.Answer(client, id, outcome))));
         chunks.accept(new StatePart(List.copyOf(part), kept));
-        services.emitWhenDurable(new MicroRaftEvent.SnapshotTaken(index, contentHash()));
+        services.emitWhenDurable(new ReplicaEvent.SnapshotTaken(index, contentHash()));
     }
 
     @Override
@@ -107,7 +113,7 @@ final class Registers implements StateMachine {
                     .forEach(answer -> answers.computeIfAbsent(answer.client(), unseen -> new TreeMap<>())
                             .put(answer.operationId(), answer.outcome()));
         }
-        services.emitWhenDurable(new MicroRaftEvent.SnapshotInstalled(index, contentHash()));
+        services.emitWhenDurable(new ReplicaEvent.SnapshotInstalled(index, contentHash()));
     }
 
     private Outcome carryOut(KeyValueOperation operation) {

@@ -5,6 +5,7 @@ import dev.lockstep.hosting.Guest;
 import dev.lockstep.hosting.Services;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.replication.ReplicaEvent;
 import io.microraft.RaftEndpoint;
 import io.microraft.RaftNode;
 import io.microraft.RaftNode.RaftNodeBuilder;
@@ -34,6 +35,7 @@ final class Server implements Guest, Transport {
     private Endpoint self;
     private RaftNode raft;
     private Desk desk;
+    private Reports reports;
     /** Whether the library has ended its node. It may say so several times. */
     private boolean hasEnded;
     /** The member that begins when that has happened; the same one if the server is not wanted as another. */
@@ -114,7 +116,10 @@ final class Server implements Guest, Transport {
         }
         next = self;
         hasEnded = false;
-        services.emitWhenDurable(new MicroRaftEvent.Began(self.life()));
+        if (raft != null) {
+            services.emitWhenDurable(new ReplicaEvent.Restarted(restored == null));
+        }
+        reports = new Reports(services, self);
         raft = builder.build();
         desk = new Desk(services, options, raft, self);
         var unused = raft.start();
@@ -131,11 +136,7 @@ final class Server implements Guest, Transport {
     }
 
     private void onReport(RaftNodeReport report) {
-        services.emitWhenDurable(new MicroRaftEvent.Reported(
-                self.life(),
-                report.getRole().name(),
-                report.getTerm().getTerm(),
-                report.getLog().getCommitIndex()));
+        reports.accept(report);
         if (report.getStatus() == RaftNodeStatus.TERMINATED && !hasEnded) {
             hasEnded = true;
             boolean isFailure = report.getReason() != RaftNodeReportReason.STATUS_CHANGE;

@@ -1,6 +1,7 @@
 /**
  * Runs MicroRaft, a published Raft library, unmodified as a Lockstep protocol. The interfaces that the library expects
- * its host to implement are backed by {@link dev.lockstep.hosting.Services}.
+ * its host to implement are backed by {@link dev.lockstep.hosting.Services}. Clients, invariants and metrics come from
+ * {@link dev.lockstep.replication.ReplicationProtocol}.
  *
  * <table>
  *   <caption>Library interfaces and their implementations</caption>

@@ -3,6 +3,7 @@ package org.example.microraft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.measure.ActionOutcome;
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
@@ -137,6 +138,9 @@ class MicroRaftTest {
         List<String> registered =
                 new MicroRaftProtocol().metrics().stream().map(Metric::name).toList();
 
-        new GroupMeasure().report(0, (name, value) -> assertThat(registered).contains(name));
+        new MicroRaftProtocol()
+                .measures(MicroRaftOptions.DEFAULTS, new Cluster(3, 1))
+                .forEach(measure -> measure.report(
+                        0, (name, value) -> assertThat(registered).contains(name)));
     }
 }

@@ -1,0 +1,210 @@
+package dev.lockstep.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.measure.ActionOutcome;
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.Outcome;
+import dev.lockstep.protocol.Protocol;
+import dev.lockstep.replication.KeyValueStateMachine;
+import dev.lockstep.replication.StateMachine;
+import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The clients, checks and rules of {@link dev.lockstep.replication.ReplicationProtocol} in whole runs. */
+class ReplicationKitTest {
+
+    private static final String SCENARIO = """
+        protocol: fixed-leader
+        nodes: 5
+        clients: 2
+        duration: 20s
+        workload:
+          closedLoop: {outstanding: 2, thinkTime: 50ms, operations: {keys: {count: 3}, writes: {put: 1, append: 3, compareAndSet: 1, delete: 1}}}
+        """;
+    private static final String LINEARIZABILITY = "checks: {linearizability: true}";
+    private static final String LIVENESS = "checks: {liveness: {from: 2s, within: 8s}}";
+    private static final String LOST_ANSWERS = "faults: [{dropMessages: {type: Answer, at: 2s, lasts: 3s}}]";
+    private static final String SNAPSHOT = "administration: [{at: 5s, action: {takeSnapshot: {server: 2}}}]";
+
+    private final ClassLoader original = Thread.currentThread().getContextClassLoader();
+    private URLClassLoader withProtocol;
+
+    @BeforeEach
+    void register(@TempDir Path directory) throws IOException {
+        Path services = Files.createDirectories(directory.resolve("META-INF/services"));
+        Files.writeString(services.resolve(Protocol.class.getName()), FixedLeaderProtocol.class.getName());
+        withProtocol = new URLClassLoader(new URL[] {directory.toUri().toURL()}, original);
+        Thread.currentThread().setContextClassLoader(withProtocol);
+    }
+
+    @AfterEach
+    void unregister() throws IOException {
+        Thread.currentThread().setContextClassLoader(original);
+        withProtocol.close();
+    }
+
+    private static RunResult run(String... fields) {
+        return Runner.run(Scenario.fromYaml(SCENARIO + String.join("\n", fields)), 1);
+    }
+
+    private static RunResult passes(String... fields) {
+        RunResult result = run(fields);
+        assertThat(result.violations()).extracting(Violation::text).isEmpty();
+        assertThat(result.isDecided()).isTrue();
+        assertThat(result.operations().succeeded()).isGreaterThan(500);
+        return result;
+    }
+
+    private static void fails(String check, String... fields) {
+        assertThat(run(fields).violations()).extracting(Violation::invariant).containsExactly(check);
+    }
+
+    private static String stateMachine(Class<? extends StateMachine> type) {
+        return "options: {stateMachine: '" + type.getName() + "'}";
+    }
+
+    @Test
+    void retriedWritesTakeEffectOnce() {
+        assertThat(passes(LINEARIZABILITY, LOST_ANSWERS).operations().abandoned())
+                .isZero();
+    }
+
+    @Test
+    void withoutRetriesAWriteThatTimesOutIsAbandoned() {
+        RunResult result = passes(LINEARIZABILITY, LOST_ANSWERS, "options: {retriesWrites: false}");
+
+        assertThat(result.operations().abandoned()).isPositive();
+    }
+
+    @Test
+    void aRestartedClientContinuesItsSession() {
+        passes(LINEARIZABILITY, "faults: [{crash: {node: 5, at: 3s, restartAfter: 1s}}]");
+    }
+
+    @Test
+    void aSnapshotIsTakenByTheNamedServerAndOtherActionsGoToTheLeader() {
+        RunResult result = passes("""
+            administration:
+              - {at: 3s, action: {takeSnapshot: {server: 2}}}
+              - {at: 4s, action: {addServer: {server: 3}}}
+            """);
+
+        assertThat(result.administration())
+                .extracting(ActionOutcome::outcome)
+                .containsExactly(ActionOutcome.Kind.DONE, ActionOutcome.Kind.REFUSED);
+        assertThat(result.administration().get(1).toString()).contains("the members are fixed");
+        assertThat(result.measures().get("snapshotsInstalled").longValue()).isEqualTo(1);
+        assertThat(result.measures().get("elections").longValue()).isEqualTo(1);
+    }
+
+    @Test
+    void aMajorityOfTheVotersOwesProgressWithoutTheSpares() {
+        String crashes = "faults: [{crash: {node: 0, at: 1s}}, {crash: {node: 3, at: 1s}}, {crash: {node: 4, at: 1s}}]";
+        String bug = "options: {bug: WAITS_FOR_ALL_VOTERS}";
+
+        passes(crashes, LIVENESS);
+        fails("liveness", crashes, bug, LIVENESS);
+        fails("progress", crashes, bug, "checks: {watchdog: 8s}");
+    }
+
+    @Test
+    void aMinorityOfTheVotersOwesNothingWithTheSpares() {
+        RunResult result = run(
+                "faults: [{crash: {node: 0, at: 1s}}, {crash: {node: 2, at: 1s}}]",
+                "checks: {watchdog: 8s, liveness: {from: 2s, within: 8s}}");
+
+        assertThat(result.violations()).isEmpty();
+        assertThat(result.isDecided()).isFalse();
+    }
+
+    @Test
+    void aVoterMustCatchUp() {
+        fails("liveness", "options: {bug: FOLLOWER_STOPS_APPLYING}", LIVENESS);
+    }
+
+    @Test
+    void aStateMachineThatLosesWritesIsNotLinearizable() {
+        passes(stateMachine(Correct.class), LINEARIZABILITY, SNAPSHOT);
+        fails("linearizability", stateMachine(LosesWrites.class), LINEARIZABILITY);
+    }
+
+    @Test
+    void aStateMachineThatRestoresAnotherStateIsFound() {
+        fails("same-snapshots-everywhere", stateMachine(RestoresNothing.class), SNAPSHOT);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        options: {initialVoters: 6}                                   | options.initialVoters=6 must be from 1 to
+        options: {stateMachine: no.Such}                              | options.stateMachine=no.Such must be
+        administration: [{at: 1s, action: {addLearner: {server: 3}}}] | addLearner is not supported by fixed-leader
+        administration: [{at: 1s, action: {addServer: {server: 5}}}]  | server=5 must be a replica
+        """)
+    void badInputIsRejected(String field, String message) {
+        assertThatThrownBy(() -> run(field)).hasMessageContaining(message);
+    }
+
+    /** A user's own state machine. */
+    public static class Correct implements StateMachine {
+        private final StateMachine map = new KeyValueStateMachine();
+
+        @Override
+        public byte[] apply(byte[] command) {
+            return map.apply(command);
+        }
+
+        @Override
+        public byte[] query(byte[] query) {
+            return map.query(query);
+        }
+
+        @Override
+        public byte[] snapshot() {
+            return map.snapshot();
+        }
+
+        @Override
+        public void restore(byte[] snapshot) {
+            map.restore(snapshot);
+        }
+
+        @Override
+        public byte[] encode(KeyValueOperation operation) {
+            return map.encode(operation);
+        }
+
+        @Override
+        public Outcome decode(KeyValueOperation operation, byte[] result) {
+            return map.decode(operation, result);
+        }
+    }
+
+    /** Applies every tenth write to another map. */
+    public static final class LosesWrites extends Correct {
+        private int writes;
+
+        @Override
+        public byte[] apply(byte[] command) {
+            return ++writes % 10 == 0 ? new Correct().apply(command) : super.apply(command);
+        }
+    }
+
+    /** Becomes empty when it should restore a snapshot. */
+    public static final class RestoresNothing extends Correct {
+        @Override
+        public void restore(byte[] snapshot) {
+            super.restore(new Correct().snapshot());
+        }
+    }
+}
