@@ -5,6 +5,7 @@ import static dev.lockstep.replication.ClientMessage.NOBODY;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Metric;
+import java.util.ArrayList;
 import java.util.List;
 
 /** Measures leader changes, the time without a leader, and snapshot installations. */
@@ -30,7 +31,9 @@ final class GroupMeasure implements Measure {
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
-        return leaders.interests();
+        List<Class<? extends ProtocolEvent>> interests = new ArrayList<>(leaders.interests());
+        interests.add(ReplicaEvent.SnapshotInstalled.class);
+        return interests;
     }
 
     @Override

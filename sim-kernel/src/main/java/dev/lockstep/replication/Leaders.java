@@ -34,7 +34,11 @@ final class Leaders implements Roles {
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
-        return List.of(ReplicaEvent.class, NodeLifecycle.class);
+        return List.of(
+                ReplicaEvent.BecameLeader.class,
+                ReplicaEvent.SteppedDown.class,
+                ReplicaEvent.Restarted.class,
+                NodeLifecycle.Crashed.class);
     }
 
     @Override
