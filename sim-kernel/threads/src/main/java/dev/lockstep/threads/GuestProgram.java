@@ -1,34 +1,138 @@
 package dev.lockstep.threads;
 
+import com.google.common.base.Throwables;
+import com.google.common.primitives.Primitives;
 import dev.lockstep.node.Node;
+import dev.lockstep.threads.scheduler.Incarnation;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
 import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/** Skeleton. */
+/** An immutable description of a program that uses threads: its entry point, arguments and settings. */
 public final class GuestProgram {
-    private GuestProgram() {}
+    private static final Duration DEFAULT_SPIN_LIMIT = Duration.ofSeconds(1);
 
-    /** A program whose entry point is constructed with these arguments (records such as the options, and the Cluster). */
+    private final Class<? extends ThreadedGuest> main;
+    private final List<Object> arguments;
+    private final SortedMap<String, String> properties;
+    private final int preemptOneIn;
+    private final Duration spinLimit;
+
+    private GuestProgram(
+            Class<? extends ThreadedGuest> main,
+            List<Object> arguments,
+            SortedMap<String, String> properties,
+            int preemptOneIn,
+            Duration spinLimit) {
+        this.main = main;
+        this.arguments = arguments;
+        this.properties = properties;
+        this.preemptOneIn = preemptOneIn;
+        this.spinLimit = spinLimit;
+    }
+
+    /**
+     * A program without preemption.
+     *
+     * @param arguments for the constructor of {@code main}: values as described in {@link GuestServices}, such as the options and the cluster
+     * @throws IllegalArgumentException if {@code main} has no constructor for them, or is in a package of Lockstep
+     */
     public static GuestProgram of(Class<? extends ThreadedGuest> main, Object... arguments) {
-        return new GuestProgram();
+        if (main.getName().startsWith("dev.lockstep.")) {
+            throw new IllegalArgumentException(
+                    "main=" + main.getName() + " must be outside dev.lockstep, whose classes are not rewritten");
+        }
+        var unused = constructorFor(main, arguments);
+        return new GuestProgram(main, List.of(arguments), new TreeMap<>(), 0, DEFAULT_SPIN_LIMIT);
     }
 
-    /** Lets a thread give way before one in this many lock acquisitions; 0, the default, switches that off. */
+    /**
+     * Lets a thread be preempted before it takes a lock or enters a monitor. This explores races that need no thread to wait.
+     *
+     * @param oneIn the inverse of the probability at each acquisition; 0 for never
+     */
     public GuestProgram withPreemption(int oneIn) {
-        return this;
+        if (oneIn < 0) {
+            throw new IllegalArgumentException("preemption=" + oneIn + " must be at least 0");
+        }
+        return new GuestProgram(main, arguments, properties, oneIn, spinLimit);
     }
 
-    /** Sets a system property of the node. */
+    /** Sets a system property of the node. Guests do not see those of the JVM. */
     public GuestProgram withProperty(String name, String value) {
-        return this;
+        SortedMap<String, String> extended = new TreeMap<>(properties);
+        extended.put(name, Objects.requireNonNull(value));
+        return new GuestProgram(main, arguments, extended, preemptOneIn, spinLimit);
     }
 
-    /** How long a thread may spin without waiting. */
+    /**
+     * Sets how much virtual time a thread may spend computing or polling without waiting, after which the run is rejected. The default is
+     * one second; 500,000 loop iterations or 1,000 polls count as a millisecond.
+     */
     public GuestProgram withSpinLimit(Duration limit) {
-        return this;
+        if (limit.isNegative() || limit.isZero()) {
+            throw new IllegalArgumentException("spinLimit=" + limit + " must be positive");
+        }
+        return new GuestProgram(main, arguments, properties, preemptOneIn, limit);
     }
 
-    /** A new incarnation of a node that runs this program. */
+    /** A new node that runs this program, for one boot. */
     public Node node() {
-        throw new UnsupportedOperationException();
+        return new ThreadedNode(this);
+    }
+
+    ClassLoader hostLoader() {
+        return main.getClassLoader();
+    }
+
+    Map<String, String> properties() {
+        return properties;
+    }
+
+    Incarnation.Settings settings(int node, long seed) {
+        return new Incarnation.Settings(node, seed, preemptOneIn, TimeUnit.NANOSECONDS.convert(spinLimit));
+    }
+
+    /** Creates the entry point, on a guest thread. */
+    ThreadedGuest instantiate(Boundary toGuest) throws Exception {
+        Object[] copies = arguments.stream().map(toGuest::copy).toArray();
+        Constructor<?> constructor = constructorFor((Class<?>) toGuest.copy(main, Object.class), copies);
+        constructor.setAccessible(true);
+        try {
+            return (ThreadedGuest) constructor.newInstance(copies);
+        } catch (InvocationTargetException e) {
+            Throwables.throwIfInstanceOf(e.getCause(), Error.class);
+            throw (Exception) e.getCause();
+        }
+    }
+
+    private static Constructor<?> constructorFor(Class<?> type, Object[] arguments) {
+        List<Constructor<?>> fitting = Arrays.stream(type.getDeclaredConstructors())
+                .filter(constructor -> accepts(constructor.getParameterTypes(), arguments))
+                .toList();
+        if (fitting.size() != 1) {
+            throw new IllegalArgumentException(
+                    "main=" + type.getName() + " must have exactly one constructor that takes ("
+                            + Arrays.stream(arguments)
+                                    .map(argument -> argument.getClass().getSimpleName())
+                                    .collect(Collectors.joining(", "))
+                            + ")");
+        }
+        return fitting.get(0);
+    }
+
+    private static boolean accepts(Class<?>[] parameters, Object[] arguments) {
+        return parameters.length == arguments.length
+                && IntStream.range(0, parameters.length)
+                        .allMatch(i -> Primitives.wrap(parameters[i]).isInstance(arguments[i]));
     }
 }

@@ -6,7 +6,7 @@ import dev.lockstep.node.Message;
  * The entry point of a program that uses threads, locks, clocks and files. Each call runs on a new simulated thread and may block. An
  * exception that escapes a call ends the run with the violation {@code node-failed}.
  *
- * <p>The class must be public, with a public constructor that takes the arguments given to {@link GuestProgram#of}.
+ * <p>The class needs a constructor that takes the arguments given to {@link GuestProgram#of}.
  */
 public interface ThreadedGuest {
     /** Starts the program, at boot and after each crash. Messages that arrive before this returns are delivered afterwards. */

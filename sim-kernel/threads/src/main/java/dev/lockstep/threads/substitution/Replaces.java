@@ -19,4 +19,7 @@ import java.lang.annotation.Target;
 public @interface Replaces {
     /** The JDK class. */
     Class<?> value();
+
+    /** Whether the method calls the original on its receiver. A {@code super} call is then left as it is, or it would never return. */
+    boolean delegates() default false;
 }

@@ -1,0 +1,180 @@
+package dev.lockstep.threads;
+
+import dev.lockstep.threads.loader.GuestLoader;
+import dev.lockstep.threads.loader.Reflection;
+import dev.lockstep.threads.scheduler.Incarnation;
+import java.lang.reflect.Array;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.RecordComponent;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies values between the host's classes and the guest's. A record or enum of the user exists in both class loaders, and to the
+ * other side an instance would be of an unrelated type.
+ */
+final class Boundary {
+    private static final ClassValue<Shape> SHAPES = new ClassValue<>() {
+        @Override
+        protected Shape computeValue(Class<?> type) {
+            return Shape.of(type);
+        }
+    };
+
+    private final ClassLoader target;
+    private final boolean isToGuest;
+
+    private Boundary(ClassLoader target, boolean isToGuest) {
+        this.target = target;
+        this.isToGuest = isToGuest;
+    }
+
+    static Boundary toGuest(ClassLoader guestLoader) {
+        return new Boundary(guestLoader, true);
+    }
+
+    static Boundary toHost(ClassLoader hostLoader) {
+        return new Boundary(hostLoader, false);
+    }
+
+    /** The same value in the classes of the other side. It must be called on a guest thread. */
+    <T> T copy(T value, Class<T> type) {
+        return type.cast(Objects.requireNonNull(copy(value)));
+    }
+
+    @Nullable
+    Object copy(@Nullable Object value) {
+        if (value == null
+                || value instanceof String
+                || value instanceof byte[]
+                || (value instanceof Number && value.getClass().getClassLoader() == null)) {
+            return value;
+        }
+        try {
+            return copyObject(value);
+        } catch (ReflectiveOperationException e) {
+            throw fail(new IllegalArgumentException(
+                    "cannot copy a " + value.getClass().getName() + " between guest and host",
+                    e instanceof InvocationTargetException ? e.getCause() : e));
+        }
+    }
+
+    /** A library could swallow an exception, and the observers would miss an event. */
+    private static Error fail(IllegalArgumentException cause) {
+        return Incarnation.current().fail(cause);
+    }
+
+    private Object copyObject(Object value) throws ReflectiveOperationException {
+        Class<?> type = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
+        if (value instanceof Class<?> named) {
+            return counterpart(named);
+        }
+        if (type.isArray()) {
+            return copyArray(value);
+        }
+        if (value instanceof Optional<?> optional) {
+            return optional.map(this::copy);
+        }
+        if (value instanceof Collection<?> || value instanceof Map<?, ?>) {
+            return copyContainer(value);
+        }
+        boolean isShared = type.getModule().isNamed()
+                || (isToGuest
+                        ? type.getName().startsWith("dev.lockstep.")
+                        : !(type.getClassLoader() instanceof GuestLoader));
+        if (type.isRecord()) {
+            return copyRecord(value, isShared ? type : counterpart(type));
+        }
+        if (isShared) {
+            return value;
+        }
+        if (value instanceof Enum<?> constant) {
+            return constantOf(counterpart(type), constant);
+        }
+        throw fail(new IllegalArgumentException("a " + type.getName()
+                + " cannot pass between guest and host: use a record of primitives, strings, enums, arrays and lists"));
+    }
+
+    private Class<?> counterpart(Class<?> type) throws ClassNotFoundException {
+        return type.isPrimitive() ? type : Class.forName(type.getName(), false, target);
+    }
+
+    private Object constantOf(Class<?> type, Enum<?> constant) {
+        return Reflection.valueOf(type, constant.name());
+    }
+
+    /** Lockstep's own records are copied only if they contain something that is. */
+    @SuppressWarnings("ReferenceEquality")
+    private Object copyRecord(Object value, Class<?> type) throws ReflectiveOperationException {
+        List<Field> fields = SHAPES.get(value.getClass()).fields;
+        @Nullable Object[] components = new Object[fields.size()];
+        boolean isSame = type == value.getClass();
+        for (int i = 0; i < components.length; i++) {
+            Object component = fields.get(i).get(value);
+            components[i] = copy(component);
+            isSame &= components[i] == component || fields.get(i).getType().isPrimitive();
+        }
+        return isSame ? value : SHAPES.get(type).constructor.newInstance(components);
+    }
+
+    private Object copyArray(Object array) throws ClassNotFoundException {
+        if (!(array instanceof Object[] elements)) {
+            return array;
+        }
+        @Nullable
+        Object[] copies =
+                (Object[]) Array.newInstance(counterpart(array.getClass().getComponentType()), elements.length);
+        Arrays.setAll(copies, i -> copy(elements[i]));
+        return copies;
+    }
+
+    /** Keeps the order of iteration, so a hash table of either side does not leak its hashes. */
+    private Object copyContainer(Object container) {
+        if (container instanceof Map<?, ?> map) {
+            Map<@Nullable Object, @Nullable Object> copies =
+                    map instanceof SortedMap<?, ?> sorted && sorted.comparator() == null
+                            ? new TreeMap<>()
+                            : new LinkedHashMap<>();
+            map.forEach((key, value) -> copies.put(copy(key), copy(value)));
+            return copies;
+        }
+        Collection<@Nullable Object> copies = container instanceof SortedSet<?> sorted && sorted.comparator() == null
+                ? new TreeSet<>()
+                : container instanceof Set<?> ? new LinkedHashSet<>() : new ArrayList<>();
+        ((Collection<?>) container).forEach(element -> copies.add(copy(element)));
+        return copies;
+    }
+
+    private record Shape(List<Field> fields, Constructor<?> constructor) {
+        static Shape of(Class<?> type) {
+            try {
+                List<Field> fields = new ArrayList<>();
+                for (RecordComponent component : type.getRecordComponents()) {
+                    fields.add(type.getDeclaredField(component.getName()));
+                }
+                Constructor<?> constructor = type.getDeclaredConstructor(
+                        fields.stream().map(Field::getType).toArray(Class<?>[]::new));
+                fields.forEach(field -> field.setAccessible(true));
+                constructor.setAccessible(true);
+                return new Shape(fields, constructor);
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+    }
+}

@@ -1,0 +1,147 @@
+package dev.lockstep.threads;
+
+import dev.lockstep.node.CpuWork;
+import dev.lockstep.node.Message;
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.Storage;
+import dev.lockstep.threads.files.FileHost;
+import dev.lockstep.threads.scheduler.GuestThread;
+import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.Scheduler;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Connects the threads of a guest to their node. What they send, report and write is queued, and applied in that order by the host's
+ * thread when all of them are waiting.
+ */
+final class NodePort implements GuestServices, FileHost {
+    private final int id;
+    private final Boundary toHost;
+    private final List<Consumer<NodeContext>> effects = new ArrayList<>();
+    private final Queue<Waiter> waiters = new ArrayDeque<>();
+    private @Nullable Storage storage;
+    private long writes;
+    private long durableWrites;
+
+    /** The completion of a sync that covers this many writes. */
+    record Synced(long writes) implements Message {
+        @Override
+        public int sizeBytes() {
+            return 0;
+        }
+    }
+
+    private record Waiter(long writes, Runnable action) {}
+
+    NodePort(NodeContext context, ClassLoader hostLoader) {
+        id = context.id();
+        toHost = Boundary.toHost(hostLoader);
+        // an earlier incarnation may have left writes that are not durable
+        writes = context.storage().endPosition() > 0
+                        || !context.storage().cells().isEmpty()
+                ? 1
+                : 0;
+    }
+
+    void beginCallback(NodeContext context) {
+        storage = context.storage();
+    }
+
+    void endCallback(NodeContext context) {
+        try {
+            effects.forEach(effect -> effect.accept(context));
+        } finally {
+            effects.clear();
+        }
+    }
+
+    void synced(Synced completion) {
+        durableWrites = Math.max(durableWrites, completion.writes);
+        while (!waiters.isEmpty() && waiters.element().writes <= durableWrites) {
+            waiters.remove().action.run();
+        }
+    }
+
+    /** Reports an event that is already in the host's classes. */
+    void report(ProtocolEvent event) {
+        effects.add(context -> context.emit(event));
+    }
+
+    @Override
+    public int id() {
+        return id;
+    }
+
+    @Override
+    public void send(int to, Message message) {
+        Message copy = toHost.copy(message, Message.class);
+        effects.add(context -> context.send(to, copy));
+    }
+
+    @Override
+    public void emit(ProtocolEvent event) {
+        report(toHost.copy(event, ProtocolEvent.class));
+    }
+
+    @Override
+    public void emitWhenDurable(ProtocolEvent event) {
+        ProtocolEvent copy = toHost.copy(event, ProtocolEvent.class);
+        if (durableWrites == writes) {
+            report(copy);
+        } else {
+            waiters.add(new Waiter(writes, () -> report(copy)));
+        }
+    }
+
+    @Override
+    public void charge(CpuWork work, int times) {
+        effects.add(context -> context.charge(work, times));
+    }
+
+    @Override
+    public void sometimes(boolean condition, String name) {
+        effects.add(context -> context.sometimes(condition, name));
+    }
+
+    @Override
+    public void write(Consumer<Storage> write) {
+        writes++;
+        effects.add(context -> write.accept(context.storage()));
+    }
+
+    @Override
+    public void sync() {
+        // counted as a write, so that it takes its time even if everything is durable
+        long needed = ++writes;
+        effects.add(context -> context.storage().sync(new Synced(needed)));
+        Scheduler scheduler = Incarnation.current().scheduler();
+        GuestThread thread = scheduler.running();
+        waiters.add(new Waiter(needed, () -> scheduler.wake(thread)));
+        while (durableWrites < needed) {
+            scheduler.block();
+        }
+    }
+
+    @Override
+    public boolean isFailing() {
+        return Objects.requireNonNull(storage).isFailing();
+    }
+
+    @Override
+    public boolean isFull() {
+        return Objects.requireNonNull(storage).isFull();
+    }
+
+    @Override
+    public long currentTimeMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(Incarnation.current().epochNanos());
+    }
+}

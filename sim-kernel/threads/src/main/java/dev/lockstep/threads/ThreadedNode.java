@@ -1,0 +1,140 @@
+package dev.lockstep.threads;
+
+import dev.lockstep.node.Damaged;
+import dev.lockstep.node.Message;
+import dev.lockstep.node.Node;
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.Purpose;
+import dev.lockstep.node.Timer;
+import dev.lockstep.threads.files.NodeFiles;
+import dev.lockstep.threads.jdk.SystemProperties;
+import dev.lockstep.threads.scheduler.Incarnation;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A node that runs one incarnation of a guest. Each callback runs the guest's threads until all of them wait. */
+final class ThreadedNode implements Node {
+    private final GuestProgram program;
+    private @Nullable Process process;
+
+    private enum Wakeup implements Timer {
+        /** The first sleeping thread is due. */
+        SLEEPER
+    }
+
+    private enum Seeds implements Purpose {
+        INCARNATION
+    }
+
+    ThreadedNode(GuestProgram program) {
+        this.program = program;
+    }
+
+    @Override
+    public void start(NodeContext context) {
+        context.dependsOnJdk();
+        context.storage().expectErrors();
+        process = new Process(program, context);
+        process.run(context);
+    }
+
+    @Override
+    public void receive(NodeContext context, int from, Message message) {
+        if (process != null && !(message instanceof Damaged)) {
+            process.accept(from, message);
+            process.run(context);
+        }
+    }
+
+    @Override
+    public void timeout(NodeContext context, Timer timer) {
+        if (process != null) {
+            process.timerNanos = Incarnation.NEVER;
+            process.run(context);
+        }
+    }
+
+    private static final class Process {
+        private final NodePort port;
+        private final Incarnation incarnation;
+        private final Boundary toGuest;
+        private final List<Runnable> earlyDeliveries = new ArrayList<>();
+        private @Nullable ThreadedGuest guest;
+        private long timerNanos = Incarnation.NEVER;
+
+        Process(GuestProgram program, NodeContext context) {
+            RuntimePool.Lease lease = RuntimePool.acquire(program.hostLoader());
+            port = new NodePort(context, program.hostLoader());
+            incarnation = new Incarnation(
+                    lease.runtime, program.settings(context.id(), context.draw(Seeds.INCARNATION)), port::report);
+            toGuest = Boundary.toGuest(incarnation.loader());
+            context.onExit(() -> {
+                incarnation.kill();
+                lease.release();
+            });
+            incarnation.provide(SystemProperties.class, new SystemProperties(program.properties()));
+            port.beginCallback(context);
+            incarnation.provide(NodeFiles.class, new NodeFiles(context.storage(), port));
+            spawn("main", () -> boot(program));
+        }
+
+        void accept(int from, Message message) {
+            ThreadedGuest receiver = guest;
+            if (message instanceof NodePort.Synced completion) {
+                port.synced(completion);
+            } else if (receiver == null) {
+                earlyDeliveries.add(() -> accept(from, message));
+            } else {
+                spawn("receiver", () -> receiver.receive(from, toGuest.copy(message, Message.class)));
+            }
+        }
+
+        void run(NodeContext context) {
+            port.beginCallback(context);
+            long nowNanos = context.monotonicNanos();
+            long nextNanos = incarnation.run(nowNanos, context.clockNanos());
+            port.endCallback(context);
+            Throwable failure = incarnation.failure();
+            if (failure != null) {
+                throw ThreadedNode.<RuntimeException>rethrow(failure);
+            }
+            if (nextNanos == Incarnation.NEVER) {
+                context.cancelTimer(Wakeup.SLEEPER);
+            } else if (nextNanos != timerNanos) {
+                context.setTimer(Wakeup.SLEEPER, nextNanos - nowNanos);
+            }
+            timerNanos = nextNanos;
+        }
+
+        private void boot(GuestProgram program) throws Exception {
+            ThreadedGuest starting = program.instantiate(toGuest);
+            starting.start(port);
+            guest = starting;
+            earlyDeliveries.forEach(Runnable::run);
+            earlyDeliveries.clear();
+        }
+
+        /** An exception of the adapter ends the run, whatever handlers the library has installed. */
+        private void spawn(String name, Body body) {
+            incarnation.spawn(name, () -> {
+                try {
+                    body.run();
+                } catch (Throwable thrown) {
+                    incarnation.caught(thrown);
+                    throw incarnation.fail(thrown);
+                }
+            });
+        }
+    }
+
+    private interface Body {
+        void run() throws Exception;
+    }
+
+    /** Throws a checked exception as it is, so that the violation names it and not a wrapper. */
+    @SuppressWarnings("unchecked")
+    private static <T extends Throwable> T rethrow(Throwable failure) throws T {
+        throw (T) failure;
+    }
+}

@@ -1,0 +1,112 @@
+package dev.lockstep.threads.jdk;
+
+import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.substitution.Replaces;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.Calendar;
+import java.util.Locale;
+import java.util.TimeZone;
+import java.util.concurrent.TimeUnit;
+
+/** The node's clocks, with their offset, drift and steps. The time zone is UTC. */
+public final class Clocks {
+    /** The origin of {@code nanoTime} is arbitrary, and libraries use 0 for "not set". */
+    private static final long NANO_TIME_ORIGIN = 1_000_000_000_000L;
+
+    private Clocks() {}
+
+    @Replaces(System.class)
+    public static long nanoTime() {
+        return polled().scheduler().nowNanos() + NANO_TIME_ORIGIN;
+    }
+
+    @Replaces(System.class)
+    public static long currentTimeMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(polled().epochNanos());
+    }
+
+    @Replaces(Instant.class)
+    public static Instant now() {
+        return Instant.ofEpochSecond(0, polled().epochNanos());
+    }
+
+    @Replaces(Clock.class)
+    public static Clock systemUTC() {
+        return new NodeClock(ZoneOffset.UTC);
+    }
+
+    @Replaces(Clock.class)
+    public static Clock systemDefaultZone() {
+        return systemUTC();
+    }
+
+    @Replaces(Clock.class)
+    public static Clock system(ZoneId zone) {
+        return new NodeClock(zone);
+    }
+
+    @Replaces(InstantSource.class)
+    public static InstantSource system() {
+        return systemUTC();
+    }
+
+    @Replaces(ZoneId.class)
+    public static ZoneId systemDefault() {
+        return ZoneOffset.UTC;
+    }
+
+    @Replaces(TimeZone.class)
+    public static TimeZone getDefault() {
+        return TimeZone.getTimeZone(ZoneOffset.UTC);
+    }
+
+    @Replaces(Calendar.class)
+    public static Calendar getInstance() {
+        return getInstance(getDefault());
+    }
+
+    @Replaces(Calendar.class)
+    public static Calendar getInstance(TimeZone zone) {
+        return getInstance(zone, Locale.US);
+    }
+
+    @Replaces(Calendar.class)
+    public static Calendar getInstance(TimeZone zone, Locale locale) {
+        Calendar calendar = Calendar.getInstance(zone, locale);
+        calendar.setTimeInMillis(currentTimeMillis());
+        return calendar;
+    }
+
+    private static Incarnation polled() {
+        Incarnation incarnation = Incarnation.current();
+        incarnation.scheduler().poll();
+        return incarnation;
+    }
+
+    private static final class NodeClock extends Clock {
+        private final ZoneId zone;
+
+        NodeClock(ZoneId zone) {
+            this.zone = zone;
+        }
+
+        @Override
+        public ZoneId getZone() {
+            return zone;
+        }
+
+        @Override
+        public Clock withZone(ZoneId other) {
+            return new NodeClock(other);
+        }
+
+        @Override
+        public Instant instant() {
+            return now();
+        }
+    }
+}

@@ -1,0 +1,133 @@
+package dev.lockstep.threads.jdk;
+
+import dev.lockstep.hosting.LogLine;
+import dev.lockstep.threads.scheduler.CallSites;
+import dev.lockstep.threads.scheduler.GuestThread;
+import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.substitution.Replaces;
+import java.io.ByteArrayOutputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.logging.Level;
+import java.util.logging.LogRecord;
+import java.util.logging.Logger;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns what a guest logs or prints into {@link LogLine} events. Formatting calls guest code, which may take locks, so the level is not
+ * configurable: INFO and above is always formatted, and anything lower never is.
+ */
+public final class Logging {
+    private static final int MAX_LENGTH = 2_000;
+    private static final int MAX_CAUSES = 5;
+
+    private Logging() {}
+
+    /** Replaces the field {@code System.out}. */
+    public static PrintStream out() {
+        return console().out;
+    }
+
+    /** Replaces the field {@code System.err}. */
+    public static PrintStream err() {
+        return console().err;
+    }
+
+    @Replaces(System.class)
+    public static void setOut(PrintStream stream) {
+        console().out = stream;
+    }
+
+    @Replaces(System.class)
+    public static void setErr(PrintStream stream) {
+        console().err = stream;
+    }
+
+    @Replaces(value = Throwable.class, delegates = true)
+    public static void printStackTrace(Throwable thrown) {
+        log(LogLine.Level.WARN, "stderr", "", thrown);
+    }
+
+    @Replaces(Logger.class)
+    public static Logger getLogger(String name) {
+        return new JulLogger(name);
+    }
+
+    static void log(LogLine.Level level, String logger, String message, @Nullable Throwable thrown) {
+        StringBuilder text = new StringBuilder(message);
+        Throwable cause = thrown;
+        for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
+            text.append(depth > 0 ? ", caused by " : message.isEmpty() ? "" : ": ")
+                    .append(cause);
+            if (cause.getCause() == null && level == LogLine.Level.ERROR) {
+                Arrays.stream(CallSites.ofGuest(cause.getStackTrace()))
+                        .limit(3)
+                        .forEach(frame -> text.append(" at ").append(frame));
+            }
+            cause = cause.getCause();
+        }
+        String line = text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "..." : text.toString();
+        Incarnation.current()
+                .emit(new LogLine(level, logger, GuestThread.currentThread().getName(), line));
+    }
+
+    private static Console console() {
+        return Incarnation.current().service(Console.class, Console::new);
+    }
+
+    private static final class Console {
+        private PrintStream out =
+                new PrintStream(new Lines(LogLine.Level.INFO, "stdout"), true, StandardCharsets.UTF_8);
+        private PrintStream err =
+                new PrintStream(new Lines(LogLine.Level.WARN, "stderr"), true, StandardCharsets.UTF_8);
+    }
+
+    private static final class Lines extends OutputStream {
+        private final ByteArrayOutputStream line = new ByteArrayOutputStream();
+        private final LogLine.Level level;
+        private final String name;
+
+        Lines(LogLine.Level level, String name) {
+            this.level = level;
+            this.name = name;
+        }
+
+        @Override
+        public void write(int next) {
+            if (next == '\n') {
+                log(level, name, line.toString(StandardCharsets.UTF_8).stripTrailing(), null);
+                line.reset();
+            } else if (line.size() <= MAX_LENGTH) {
+                line.write(next);
+            }
+        }
+    }
+
+    private static final class JulLogger extends Logger {
+        JulLogger(String name) {
+            super(name, null);
+        }
+
+        @Override
+        public boolean isLoggable(Level level) {
+            return level.intValue() >= Level.INFO.intValue();
+        }
+
+        @Override
+        public void log(LogRecord record) {
+            int value = record.getLevel().intValue();
+            if (isLoggable(record.getLevel())) {
+                LogLine.Level level = value >= Level.SEVERE.intValue()
+                        ? LogLine.Level.ERROR
+                        : value >= Level.WARNING.intValue() ? LogLine.Level.WARN : LogLine.Level.INFO;
+                Logging.log(
+                        level,
+                        getName(),
+                        String.valueOf(new java.util.logging.SimpleFormatter().formatMessage(record)),
+                        record.getThrown());
+            }
+        }
+    }
+}

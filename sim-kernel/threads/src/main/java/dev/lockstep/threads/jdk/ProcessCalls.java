@@ -1,0 +1,88 @@
+package dev.lockstep.threads.jdk;
+
+import dev.lockstep.node.ProcessExit;
+import dev.lockstep.threads.scheduler.CallSites;
+import dev.lockstep.threads.scheduler.GuestThread;
+import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.substitution.Replaces;
+import dev.lockstep.threads.substitution.ReplacesInternal;
+import java.util.ServiceLoader;
+import org.jspecify.annotations.Nullable;
+
+/** The process and the machine as a guest sees them: the same everywhere, and separate from the JVM that hosts it. */
+public final class ProcessCalls {
+    private static final int PROCESSORS = 2;
+    private static final long HEAP_BYTES = 4L << 30;
+
+    private ProcessCalls() {}
+
+    @Replaces(System.class)
+    public static void exit(int status) {
+        throw Incarnation.current().fail(new ProcessExit("it exits with status " + status));
+    }
+
+    @Replaces(Runtime.class)
+    public static void exit(Runtime runtime, int status) {
+        exit(status);
+    }
+
+    @Replaces(Runtime.class)
+    public static void halt(Runtime runtime, int status) {
+        exit(status);
+    }
+
+    /** A process ends only as if killed, so hooks never run. */
+    @Replaces(Runtime.class)
+    public static void addShutdownHook(Runtime runtime, GuestThread hook) {}
+
+    @Replaces(Runtime.class)
+    public static boolean removeShutdownHook(Runtime runtime, GuestThread hook) {
+        return true;
+    }
+
+    @ReplacesInternal("sun/misc/Signal")
+    public static @Nullable Object handle(Object signal, Object handler) {
+        return null;
+    }
+
+    @Replaces(Runtime.class)
+    public static int availableProcessors(Runtime runtime) {
+        return PROCESSORS;
+    }
+
+    @Replaces(Runtime.class)
+    public static long maxMemory(Runtime runtime) {
+        return HEAP_BYTES;
+    }
+
+    @Replaces(Runtime.class)
+    public static long totalMemory(Runtime runtime) {
+        return HEAP_BYTES;
+    }
+
+    @Replaces(Runtime.class)
+    public static long freeMemory(Runtime runtime) {
+        return HEAP_BYTES / 2;
+    }
+
+    @Replaces(ProcessHandle.class)
+    public static long pid(ProcessHandle process) {
+        return 1;
+    }
+
+    @Replaces(ClassLoader.class)
+    public static ClassLoader getSystemClassLoader() {
+        return Incarnation.current().loader();
+    }
+
+    @Replaces(ServiceLoader.class)
+    public static <S> ServiceLoader<S> load(Class<S> service) {
+        return ServiceLoader.load(service, getSystemClassLoader());
+    }
+
+    /** Traces can end up in messages. */
+    @Replaces(value = Throwable.class, delegates = true)
+    public static StackTraceElement[] getStackTrace(Throwable thrown) {
+        return CallSites.ofGuest(thrown.getStackTrace());
+    }
+}

@@ -1,0 +1,146 @@
+package dev.lockstep.threads.jdk;
+
+import dev.lockstep.threads.scheduler.GuestThread;
+import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.substitution.Replaces;
+import java.security.SecureRandom;
+import java.security.SecureRandomSpi;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+
+/** Random numbers that follow from the seed of the run. */
+public final class Randomness {
+    private Randomness() {}
+
+    /** The seed of a generator that the guest has not seeded. */
+    public static long seed() {
+        return Incarnation.current().nextRandom();
+    }
+
+    @Replaces(Math.class)
+    public static double random() {
+        return GuestThreadLocalRandom.current().nextDouble();
+    }
+
+    @Replaces(UUID.class)
+    public static UUID randomUUID() {
+        long version4 = (seed() & ~0xF000L) | 0x4000L;
+        long variant2 = (seed() >>> 2) | Long.MIN_VALUE;
+        return new UUID(version4, variant2);
+    }
+
+    @Replaces(Collections.class)
+    public static void shuffle(List<?> list) {
+        Collections.shuffle(list, GuestThreadLocalRandom.current());
+    }
+
+    @Replaces(SecureRandom.class)
+    public static SecureRandom getInstance(String algorithm) {
+        return new GuestSecureRandom();
+    }
+
+    @Replaces(SecureRandom.class)
+    public static SecureRandom getInstanceStrong() {
+        return new GuestSecureRandom();
+    }
+
+    /** Seeds itself from the run. */
+    @Replaces(Random.class)
+    public static class GuestRandom extends Random {
+        private static final long serialVersionUID = 1L;
+
+        public GuestRandom() {
+            super(seed());
+        }
+
+        public GuestRandom(long seed) {
+            super(seed);
+        }
+    }
+
+    /** Has no state: all numbers come from the running incarnation. */
+    @Replaces(ThreadLocalRandom.class)
+    public static final class GuestThreadLocalRandom extends Random {
+        private static final long serialVersionUID = 1L;
+        private static final GuestThreadLocalRandom INSTANCE = new GuestThreadLocalRandom();
+
+        private GuestThreadLocalRandom() {
+            super(0);
+        }
+
+        public static GuestThreadLocalRandom current() {
+            return INSTANCE;
+        }
+
+        @Override
+        protected int next(int bits) {
+            return (int) (seed() >>> (Long.SIZE - bits));
+        }
+
+        /** The inherited method keeps every second result for the next caller, who may be another node. */
+        @Override
+        @SuppressWarnings("UnsynchronizedOverridesSynchronized")
+        public double nextGaussian() {
+            return new SplittableRandom(seed()).nextGaussian();
+        }
+
+        // The JDK's concurrent classes use the remaining methods, to spread contention.
+
+        public static int getProbe() {
+            return (int) GuestThread.currentThread().threadId() * 0x9e3779b9 | 1;
+        }
+
+        public static int advanceProbe(int probe) {
+            return (int) seed() | 1;
+        }
+
+        public static void localInit() {}
+
+        public static int nextSecondarySeed() {
+            return (int) seed() | (1 << 16);
+        }
+
+        public static void eraseThreadLocals(GuestThread thread) {}
+
+        @SuppressWarnings("removal") // JDK 17 passes it
+        public static void setInheritedAccessControlContext(
+                GuestThread thread, java.security.AccessControlContext context) {}
+    }
+
+    /** Not secure, but repeatable. */
+    @Replaces(SecureRandom.class)
+    public static class GuestSecureRandom extends SecureRandom {
+        private static final long serialVersionUID = 1L;
+
+        public GuestSecureRandom() {
+            super(new SeededSpi(), null);
+        }
+
+        public GuestSecureRandom(byte[] seed) {
+            this();
+        }
+    }
+
+    private static final class SeededSpi extends SecureRandomSpi {
+        private static final long serialVersionUID = 1L;
+
+        @Override
+        protected void engineSetSeed(byte[] seed) {}
+
+        @Override
+        protected void engineNextBytes(byte[] bytes) {
+            GuestThreadLocalRandom.current().nextBytes(bytes);
+        }
+
+        @Override
+        protected byte[] engineGenerateSeed(int length) {
+            byte[] bytes = new byte[length];
+            engineNextBytes(bytes);
+            return bytes;
+        }
+    }
+}

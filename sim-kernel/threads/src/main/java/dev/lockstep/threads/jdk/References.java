@@ -1,0 +1,100 @@
+package dev.lockstep.threads.jdk;
+
+import com.google.common.base.Suppliers;
+import dev.lockstep.threads.scheduler.GuestThread;
+import dev.lockstep.threads.substitution.Replaces;
+import java.lang.ref.Cleaner;
+import java.lang.ref.PhantomReference;
+import java.lang.ref.Reference;
+import java.lang.ref.ReferenceQueue;
+import java.lang.ref.SoftReference;
+import java.lang.ref.WeakReference;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Hides the garbage collector: references keep their referents alive, and cleaning actions run only when the guest calls them. */
+public final class References {
+    private static final Supplier<Cleaner> UNUSED_CLEANER = Suppliers.memoize(Cleaner::create);
+
+    private References() {}
+
+    @Replaces(System.class)
+    public static void gc() {}
+
+    @Replaces(Runtime.class)
+    public static void gc(Runtime runtime) {}
+
+    @Replaces(Cleaner.class)
+    public static Cleaner create() {
+        return UNUSED_CLEANER.get();
+    }
+
+    @Replaces(Cleaner.class)
+    public static Cleaner create(Object threadFactory) {
+        return create();
+    }
+
+    @Replaces(Cleaner.class)
+    public static Cleaner.Cleanable register(Cleaner cleaner, Object object, Runnable action) {
+        AtomicBoolean hasRun = new AtomicBoolean();
+        return () -> {
+            if (!hasRun.getAndSet(true)) {
+                action.run();
+            }
+        };
+    }
+
+    @Replaces(ReferenceQueue.class)
+    public static @Nullable Reference<?> remove(ReferenceQueue<?> queue) throws InterruptedException {
+        return remove(queue, 0);
+    }
+
+    @Replaces(ReferenceQueue.class)
+    public static @Nullable Reference<?> remove(ReferenceQueue<?> queue, long millis) throws InterruptedException {
+        Reference<?> enqueued = queue.poll();
+        if (enqueued != null) {
+            return enqueued;
+        }
+        GuestThread.sleep(millis == 0 ? Long.MAX_VALUE : millis);
+        return queue.poll();
+    }
+
+    /** A weak reference that is not. */
+    @Replaces(WeakReference.class)
+    public static class Weak<T> extends WeakReference<T> {
+        final @Nullable T kept;
+
+        public Weak(@Nullable T referent) {
+            this(referent, null);
+        }
+
+        public Weak(@Nullable T referent, @Nullable ReferenceQueue<? super T> queue) {
+            super(referent, queue);
+            kept = referent;
+        }
+    }
+
+    /** A soft reference that is not. */
+    @Replaces(SoftReference.class)
+    public static class Soft<T> extends SoftReference<T> {
+        final @Nullable T kept;
+
+        public Soft(@Nullable T referent) {
+            this(referent, null);
+        }
+
+        public Soft(@Nullable T referent, @Nullable ReferenceQueue<? super T> queue) {
+            super(referent, queue);
+            kept = referent;
+        }
+    }
+
+    /** A phantom reference that the collector never enqueues. */
+    @Replaces(PhantomReference.class)
+    public static class Phantom<T> extends PhantomReference<T> {
+        public Phantom(@Nullable T referent, @Nullable ReferenceQueue<? super T> queue) {
+            super(null, queue);
+        }
+    }
+}

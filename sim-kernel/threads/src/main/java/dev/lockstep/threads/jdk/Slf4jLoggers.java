@@ -1,0 +1,95 @@
+package dev.lockstep.threads.jdk;
+
+import dev.lockstep.hosting.LogLine;
+import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.substitution.ReplacesInternal;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/** SLF4J loggers that write to {@link Logging}. They are proxies, so they fit whichever version of SLF4J the guest brings. */
+public final class Slf4jLoggers implements InvocationHandler {
+    private static final String FACTORY = "org/slf4j/LoggerFactory";
+
+    private final String name;
+
+    private Slf4jLoggers(String name) {
+        this.name = name;
+    }
+
+    @ReplacesInternal(FACTORY)
+    public static Object getLogger(Object nameOrClass) throws ClassNotFoundException {
+        return proxy(
+                "org.slf4j.Logger",
+                new Slf4jLoggers(nameOrClass instanceof Class<?> type ? type.getName() : (String) nameOrClass));
+    }
+
+    @ReplacesInternal(FACTORY)
+    public static Object getILoggerFactory() throws ClassNotFoundException {
+        return proxy(
+                "org.slf4j.ILoggerFactory",
+                (proxy, method, arguments) -> method.getName().equals("getLogger")
+                        ? getLogger(arguments[0])
+                        : new Slf4jLoggers("factory").invoke(proxy, method, arguments));
+    }
+
+    private static Object proxy(String type, InvocationHandler handler) throws ClassNotFoundException {
+        ClassLoader loader = Incarnation.current().loader();
+        return Proxy.newProxyInstance(loader, new Class<?>[] {loader.loadClass(type)}, handler);
+    }
+
+    @Override
+    public @Nullable Object invoke(Object proxy, Method method, Object[] arguments) throws Throwable {
+        return switch (method.getName()) {
+            case "debug", "trace" -> null;
+            case "isDebugEnabled", "isTraceEnabled" -> false;
+            case "isInfoEnabled", "isWarnEnabled", "isErrorEnabled" -> true;
+            case "info" -> log(LogLine.Level.INFO, method.getParameterTypes(), arguments);
+            case "warn" -> log(LogLine.Level.WARN, method.getParameterTypes(), arguments);
+            case "error" -> log(LogLine.Level.ERROR, method.getParameterTypes(), arguments);
+            case "getName", "toString" -> name;
+            case "hashCode" -> name.hashCode();
+            case "equals" -> proxy == arguments[0];
+            default -> InvocationHandler.invokeDefault(proxy, method, arguments);
+        };
+    }
+
+    /** The parameters are an optional marker, the pattern, and its values, of which the last may be an exception. */
+    private @Nullable Void log(LogLine.Level level, Class<?>[] types, Object[] arguments) {
+        int first = types[0] == String.class ? 0 : 1;
+        Object[] values = types[types.length - 1] == Object[].class && arguments[types.length - 1] != null
+                ? (Object[]) arguments[types.length - 1]
+                : Arrays.copyOfRange(arguments, first + 1, arguments.length);
+        Throwable thrown = values.length > 0 && values[values.length - 1] instanceof Throwable last ? last : null;
+        Logging.log(
+                level,
+                name,
+                format(String.valueOf(arguments[first]), values, values.length - (thrown == null ? 0 : 1)),
+                thrown);
+        return null;
+    }
+
+    private static String format(String pattern, Object[] values, int count) {
+        StringBuilder text = new StringBuilder();
+        int from = 0;
+        for (int i = 0, at = pattern.indexOf("{}"); i < count && at >= 0; i++, at = pattern.indexOf("{}", from)) {
+            text.append(pattern, from, at).append(describe(values[i]));
+            from = at + 2;
+        }
+        return text.append(pattern, from, pattern.length()).toString();
+    }
+
+    private static String describe(@Nullable Object value) {
+        try {
+            if (value != null && value.getClass().isArray()) {
+                String nested = Arrays.deepToString(new Object[] {value});
+                return nested.substring(1, nested.length() - 1);
+            }
+            return String.valueOf(value);
+        } catch (RuntimeException e) {
+            return "[toString() threw " + e + "]";
+        }
+    }
+}

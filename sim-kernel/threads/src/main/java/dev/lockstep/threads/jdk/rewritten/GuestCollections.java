@@ -1,0 +1,182 @@
+package dev.lockstep.threads.jdk.rewritten;
+
+import dev.lockstep.threads.scheduler.CallSites;
+import dev.lockstep.threads.substitution.Replaces;
+import java.lang.reflect.Constructor;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.RandomAccess;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
+import java.util.stream.Collector;
+import java.util.stream.Collectors;
+
+/** The JDK's collection factories whose results would have an order that differs between JVMs, or a real monitor. */
+public final class GuestCollections {
+    private GuestCollections() {}
+
+    /** All arities come here. The order is that of the arguments; the JDK's changes at each start. */
+    @Replaces(Set.class)
+    public static <E> Set<E> of(E[] elements) {
+        Set<E> set = copyOf(Arrays.asList(elements));
+        if (set.size() < elements.length) {
+            throw new IllegalArgumentException("duplicate element");
+        }
+        return set;
+    }
+
+    @Replaces(Set.class)
+    public static <E> Set<E> copyOf(Collection<? extends E> elements) {
+        return Collections.unmodifiableSet(new LinkedHashSet<>(List.copyOf(elements)));
+    }
+
+    /** All arities of {@code Map.of} come here. */
+    public static Map<Object, Object> ofKeysAndValues(Object[] keysAndValues) {
+        Map.Entry<?, ?>[] entries = new Map.Entry<?, ?>[keysAndValues.length / 2];
+        Arrays.setAll(entries, i -> Map.entry(keysAndValues[2 * i], keysAndValues[2 * i + 1]));
+        return ofEntries(entries);
+    }
+
+    @Replaces(Map.class)
+    public static <K, V> Map<K, V> ofEntries(Map.Entry<? extends K, ? extends V>[] entries) {
+        Map<K, V> map = new LinkedHashMap<>();
+        for (Map.Entry<? extends K, ? extends V> entry : entries) {
+            if (map.put(Objects.requireNonNull(entry.getKey()), Objects.requireNonNull(entry.getValue())) != null) {
+                throw new IllegalArgumentException("duplicate key: " + entry.getKey());
+            }
+        }
+        return Collections.unmodifiableMap(map);
+    }
+
+    @Replaces(Map.class)
+    public static Map<Object, Object> copyOf(Map<?, ?> map) {
+        return ofEntries(map.entrySet().toArray(new Map.Entry<?, ?>[0]));
+    }
+
+    @Replaces(Collectors.class)
+    public static <T> Collector<T, ?, ? extends Set<T>> toSet() {
+        return Collectors.toCollection(HashSet::new);
+    }
+
+    @Replaces(Collectors.class)
+    public static <T> Collector<T, ?, Set<T>> toUnmodifiableSet() {
+        return Collectors.collectingAndThen(Collectors.<T>toList(), GuestCollections::copyOf);
+    }
+
+    @Replaces(Collectors.class)
+    public static <T, K, V> Collector<T, ?, Map<K, V>> toMap(Function<T, K> key, Function<T, V> value) {
+        return toMap(key, value, GuestCollections::duplicate);
+    }
+
+    @Replaces(Collectors.class)
+    public static <T, K, V> Collector<T, ?, Map<K, V>> toMap(
+            Function<T, K> key, Function<T, V> value, BinaryOperator<V> merge) {
+        return Collectors.toMap(key, value, merge, HashMap::new);
+    }
+
+    @Replaces(Collectors.class)
+    public static <T, K, V> Collector<T, ?, Map<Object, Object>> toUnmodifiableMap(
+            Function<T, K> key, Function<T, V> value) {
+        return toUnmodifiableMap(key, value, GuestCollections::duplicate);
+    }
+
+    @Replaces(Collectors.class)
+    public static <T, K, V> Collector<T, ?, Map<Object, Object>> toUnmodifiableMap(
+            Function<T, K> key, Function<T, V> value, BinaryOperator<V> merge) {
+        return Collectors.collectingAndThen(toMap(key, value, merge), GuestCollections::copyOf);
+    }
+
+    @Replaces(Collectors.class)
+    public static <T, K, V> Collector<T, ?, ConcurrentMap<K, V>> toConcurrentMap(
+            Function<T, K> key, Function<T, V> value) {
+        return toConcurrentMap(key, value, GuestCollections::duplicate);
+    }
+
+    @Replaces(Collectors.class)
+    public static <T, K, V> Collector<T, ?, ConcurrentMap<K, V>> toConcurrentMap(
+            Function<T, K> key, Function<T, V> value, BinaryOperator<V> merge) {
+        return Collectors.toConcurrentMap(key, value, merge, ConcurrentHashMap::new);
+    }
+
+    @Replaces(Collectors.class)
+    public static <T, K> Collector<T, ?, Map<K, List<T>>> groupingBy(Function<T, K> key) {
+        return groupingBy(key, Collectors.toList());
+    }
+
+    @Replaces(Collectors.class)
+    public static <T, K, V> Collector<T, ?, Map<K, V>> groupingBy(Function<T, K> key, Collector<T, ?, V> values) {
+        return Collectors.groupingBy(key, HashMap::new, values);
+    }
+
+    @Replaces(Collections.class)
+    public static Object synchronizedCollection(Collection<?> collection) {
+        return wrap("Collection", Collection.class, collection);
+    }
+
+    @Replaces(Collections.class)
+    public static Object synchronizedList(List<?> list) {
+        return wrap(list instanceof RandomAccess ? "RandomAccessList" : "List", List.class, list);
+    }
+
+    @Replaces(Collections.class)
+    public static Object synchronizedSet(Set<?> set) {
+        return wrap("Set", Set.class, set);
+    }
+
+    @Replaces(Collections.class)
+    public static Object synchronizedSortedSet(SortedSet<?> set) {
+        return wrap("SortedSet", SortedSet.class, set);
+    }
+
+    @Replaces(Collections.class)
+    public static Object synchronizedNavigableSet(NavigableSet<?> set) {
+        return wrap("NavigableSet", NavigableSet.class, set);
+    }
+
+    @Replaces(Collections.class)
+    public static Object synchronizedMap(Map<?, ?> map) {
+        return wrap("Map", Map.class, map);
+    }
+
+    @Replaces(Collections.class)
+    public static Object synchronizedSortedMap(SortedMap<?, ?> map) {
+        return wrap("SortedMap", SortedMap.class, map);
+    }
+
+    @Replaces(Collections.class)
+    public static Object synchronizedNavigableMap(NavigableMap<?, ?> map) {
+        return wrap("NavigableMap", NavigableMap.class, map);
+    }
+
+    /** Creates the guests' copy of one of the JDK's wrappers. */
+    private static Object wrap(String kind, Class<?> parameter, Object wrapped) {
+        try {
+            Constructor<?> constructor = Class.forName(
+                            CallSites.COPY_PREFIX + "java.util.Collections$Synchronized" + kind)
+                    .getDeclaredConstructor(parameter);
+            constructor.setAccessible(true);
+            return constructor.newInstance(Objects.requireNonNull(wrapped));
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this JDK has no synchronized " + kind, e);
+        }
+    }
+
+    private static <V> V duplicate(V first, V second) {
+        throw new IllegalStateException("Duplicate key (attempted merging values " + first + " and " + second + ")");
+    }
+}

@@ -1,0 +1,101 @@
+package dev.lockstep.threads.loader;
+
+import static org.objectweb.asm.Opcodes.ACC_STATIC;
+import static org.objectweb.asm.Opcodes.ATHROW;
+import static org.objectweb.asm.Opcodes.F_NEW;
+import static org.objectweb.asm.Opcodes.ILOAD;
+import static org.objectweb.asm.Opcodes.INVOKESTATIC;
+import static org.objectweb.asm.Opcodes.IRETURN;
+import static org.objectweb.asm.Opcodes.ISTORE;
+import static org.objectweb.asm.Opcodes.RETURN;
+
+import com.google.common.collect.MoreCollectors;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FrameNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InsnNode;
+import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TryCatchBlockNode;
+import org.objectweb.asm.tree.VarInsnNode;
+
+/** Builds instructions. */
+final class Bytecode {
+    private Bytecode() {}
+
+    static InsnList list(AbstractInsnNode... instructions) {
+        InsnList list = new InsnList();
+        Arrays.stream(instructions).forEach(list::add);
+        return list;
+    }
+
+    static InsnNode op(int opcode) {
+        return new InsnNode(opcode);
+    }
+
+    /** Calls the only public static method of that name. */
+    static MethodInsnNode call(Class<?> owner, String name) {
+        Method method = Arrays.stream(owner.getDeclaredMethods())
+                .filter(candidate -> candidate.getName().equals(name) && Modifier.isStatic(candidate.getModifiers()))
+                .collect(MoreCollectors.onlyElement());
+        return new MethodInsnNode(
+                INVOKESTATIC, Type.getInternalName(owner), name, Type.getMethodDescriptor(method), owner.isInterface());
+    }
+
+    /** Pushes the running incarnation's statics of a class, initializing the class if necessary. */
+    static MethodInsnNode staticsOf(String name) {
+        String statics = ClassNames.staticsOf(name);
+        return new MethodInsnNode(INVOKESTATIC, statics, StaticsGenerator.GETTER, "()L" + statics + ";");
+    }
+
+    /** Moves operands from the stack to unused local variables, and returns for each the instruction that loads it again. */
+    static List<VarInsnNode> spill(MethodNode method, InsnList code, Type... operands) {
+        List<VarInsnNode> loads = new ArrayList<>();
+        InsnList stores = new InsnList();
+        int local = method.maxLocals;
+        for (Type operand : operands) {
+            loads.add(new VarInsnNode(operand.getOpcode(ILOAD), local));
+            stores.insert(new VarInsnNode(operand.getOpcode(ISTORE), local));
+            local += operand.getSize();
+        }
+        code.add(stores);
+        return loads;
+    }
+
+    static AbstractInsnNode copy(AbstractInsnNode instruction) {
+        return instruction.clone(Map.of());
+    }
+
+    static boolean isReturn(AbstractInsnNode instruction) {
+        return instruction.getOpcode() >= IRETURN && instruction.getOpcode() <= RETURN;
+    }
+
+    /** Runs code before a method's body, and other code however it ends. */
+    static void surround(ClassNode type, MethodNode method, InsnList before, Supplier<InsnList> after) {
+        InsnList code = method.instructions;
+        for (AbstractInsnNode instruction : code.toArray()) {
+            if (isReturn(instruction)) {
+                code.insertBefore(instruction, after.get());
+            }
+        }
+        LabelNode start = new LabelNode();
+        LabelNode handler = new LabelNode();
+        before.add(start);
+        code.insert(before);
+        Object[] locals = (method.access & ACC_STATIC) != 0 ? new Object[0] : new Object[] {type.name};
+        code.add(list(handler, new FrameNode(F_NEW, locals.length, locals, 1, new Object[] {"java/lang/Throwable"})));
+        code.add(after.get());
+        code.add(op(ATHROW));
+        method.tryCatchBlocks.add(new TryCatchBlockNode(start, handler, handler, null));
+    }
+}

@@ -1,0 +1,148 @@
+package dev.lockstep.threads.loader;
+
+import static org.objectweb.asm.Opcodes.AASTORE;
+import static org.objectweb.asm.Opcodes.ANEWARRAY;
+import static org.objectweb.asm.Opcodes.DUP;
+import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
+import static org.objectweb.asm.Opcodes.INVOKESTATIC;
+import static org.objectweb.asm.Opcodes.SWAP;
+
+import dev.lockstep.threads.jdk.Clocks;
+import dev.lockstep.threads.jdk.HostNames;
+import dev.lockstep.threads.jdk.Randomness;
+import dev.lockstep.threads.jdk.SystemProperties;
+import dev.lockstep.threads.jdk.rewritten.GuestCollections;
+import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TypeInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
+
+/** Rewrites the calls of the JDK that a static substitute cannot replace: constructors, variable arities and caller-sensitive methods. */
+final class CallAdapters {
+    private static final Type OBJECT = Type.getType(Object.class);
+
+    /** Calls that get one more argument instead of a default of the machine, each with the method that supplies it. */
+    private static final Map<Pattern, MethodInsnNode> DEFAULT_ARGUMENTS = Map.of(
+            Pattern.compile("java/util/Date\\.<init>\\(\\)V"), Bytecode.call(Clocks.class, "currentTimeMillis"),
+            Pattern.compile("java/time/(Local|Zoned|Offset|Year|Month)\\w*\\.now\\(\\).*"),
+                    Bytecode.call(Clocks.class, "systemUTC"),
+            Pattern.compile("java/util/SplittableRandom\\.<init>\\(\\)V"), Bytecode.call(Randomness.class, "seed"),
+            Pattern.compile("java/lang/String\\.to(Lower|Upper)Case\\(\\).*"),
+                    new MethodInsnNode(
+                            INVOKESTATIC,
+                            Type.getInternalName(SystemProperties.class),
+                            "getDefault",
+                            "()Ljava/util/Locale;"),
+            Pattern.compile(
+                            "java/lang/String\\.(getBytes\\(\\)\\[B|<init>\\(\\[B(II)?\\)V)|java/io/\\w+putStream(Reader|Writer)\\.<init>\\(L[\\w/]+;\\)V"),
+                    Bytecode.call(SystemProperties.class, "defaultCharset"));
+
+    private CallAdapters() {}
+
+    /** The code that replaces a call, or null if the call stays as it is. */
+    static @Nullable InsnList adapt(MethodNode method, String owner, MethodInsnNode call) {
+        Type[] arguments = Type.getArgumentTypes(call.desc);
+        return switch (owner + "." + call.name) {
+            case "java/util/Set.of" -> arguments.length < 2 ? null : packed(method, arguments, "of");
+            case "java/util/Map.of" -> arguments.length < 4 ? null : packed(method, arguments, "ofKeysAndValues");
+            case "java/util/HashMap.newHashMap",
+                    "java/util/HashSet.newHashSet",
+                    "java/util/WeakHashMap.newWeakHashMap" ->
+                Bytecode.list(new MethodInsnNode(
+                        INVOKESTATIC,
+                        ClassNames.COPY_PREFIX + owner,
+                        call.name,
+                        "(I)L" + ClassNames.COPY_PREFIX + owner + ";"));
+            case "java/net/InetSocketAddress.<init>" ->
+                call.desc.contains("String") ? socketAddress(method, call, arguments) : null;
+            case "java/lang/reflect/Method.invoke" -> invocation(method, call);
+            case "java/lang/reflect/Constructor.newInstance" ->
+                Bytecode.list(
+                        Bytecode.op(SWAP),
+                        Bytecode.call(Reflection.class, "constructorFor"),
+                        Bytecode.op(SWAP),
+                        Bytecode.copy(call));
+            default -> adaptByPattern(method, owner, call);
+        };
+    }
+
+    private static @Nullable InsnList adaptByPattern(MethodNode method, String owner, MethodInsnNode call) {
+        if (owner.equals("java/lang/reflect/Field")
+                && call.desc.startsWith("(Ljava/lang/Object;")
+                && call.name.matches("[gs]et\\w*")) {
+            return fieldAccess(method, call);
+        }
+        if (owner.equals("java/lang/invoke/MethodHandles$Lookup")
+                && call.name.matches("find(Static|Virtual|Constructor)|unreflect(Constructor)?")) {
+            return Bytecode.list(Bytecode.copy(call), Bytecode.call(Reflection.class, "handleFor"));
+        }
+        String member = owner + "." + call.name + call.desc;
+        for (Map.Entry<Pattern, MethodInsnNode> entry : DEFAULT_ARGUMENTS.entrySet()) {
+            if (entry.getKey().matcher(member).matches()) {
+                String descriptor = call.desc.replace(")", Type.getReturnType(entry.getValue().desc) + ")");
+                return Bytecode.list(
+                        Bytecode.copy(entry.getValue()),
+                        new MethodInsnNode(call.getOpcode(), call.owner, call.name, descriptor));
+            }
+        }
+        return null;
+    }
+
+    /** Passes the arguments as one array. */
+    private static InsnList packed(MethodNode method, Type[] arguments, String factory) {
+        InsnList code = new InsnList();
+        List<VarInsnNode> loads = Bytecode.spill(method, code, arguments);
+        code.add(Bytecode.list(new LdcInsnNode(loads.size()), new TypeInsnNode(ANEWARRAY, ClassNames.OBJECT)));
+        for (int i = 0; i < loads.size(); i++) {
+            code.add(Bytecode.list(Bytecode.op(DUP), new LdcInsnNode(i), loads.get(i), Bytecode.op(AASTORE)));
+        }
+        code.add(Bytecode.call(GuestCollections.class, factory));
+        return code;
+    }
+
+    /** The constructor would ask the name service, so it gets the address instead of the name. */
+    private static InsnList socketAddress(MethodNode method, MethodInsnNode call, Type[] arguments) {
+        InsnList code = new InsnList();
+        VarInsnNode port = Bytecode.spill(method, code, arguments[1]).get(0);
+        code.add(Bytecode.list(
+                Bytecode.call(HostNames.class, "resolve"),
+                port,
+                new MethodInsnNode(INVOKESPECIAL, call.owner, call.name, "(Ljava/net/InetAddress;I)V")));
+        return code;
+    }
+
+    /** Operands: method, receiver, arguments. */
+    private static InsnList invocation(MethodNode method, MethodInsnNode call) {
+        InsnList code = new InsnList();
+        List<VarInsnNode> loads = Bytecode.spill(method, code, OBJECT, OBJECT, OBJECT);
+        code.add(Bytecode.list(
+                Bytecode.copy(loads.get(0)),
+                Bytecode.call(Reflection.class, "methodFor"),
+                Bytecode.copy(loads.get(1))));
+        loads.forEach(code::add);
+        code.add(Bytecode.list(Bytecode.call(Reflection.class, "argumentsFor"), Bytecode.copy(call)));
+        return code;
+    }
+
+    /** Operands: field, receiver, and for a setter the value. */
+    private static InsnList fieldAccess(MethodNode method, MethodInsnNode call) {
+        InsnList code = new InsnList();
+        List<VarInsnNode> loads = Bytecode.spill(method, code, Type.getArgumentTypes(call.desc));
+        code.add(Bytecode.list(
+                Bytecode.op(DUP),
+                Bytecode.call(Reflection.class, "fieldFor"),
+                Bytecode.op(SWAP),
+                loads.get(0),
+                Bytecode.call(Reflection.class, "receiverFor")));
+        loads.stream().skip(1).forEach(code::add);
+        code.add(Bytecode.copy(call));
+        return code;
+    }
+}

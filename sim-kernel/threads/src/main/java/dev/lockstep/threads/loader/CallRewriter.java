@@ -1,0 +1,268 @@
+package dev.lockstep.threads.loader;
+
+import static org.objectweb.asm.Opcodes.ACC_INTERFACE;
+import static org.objectweb.asm.Opcodes.ACC_PRIVATE;
+import static org.objectweb.asm.Opcodes.ACC_STATIC;
+import static org.objectweb.asm.Opcodes.ACC_SYNTHETIC;
+import static org.objectweb.asm.Opcodes.CHECKCAST;
+import static org.objectweb.asm.Opcodes.DUP;
+import static org.objectweb.asm.Opcodes.DUP_X1;
+import static org.objectweb.asm.Opcodes.GETFIELD;
+import static org.objectweb.asm.Opcodes.H_INVOKEINTERFACE;
+import static org.objectweb.asm.Opcodes.H_INVOKESPECIAL;
+import static org.objectweb.asm.Opcodes.H_INVOKESTATIC;
+import static org.objectweb.asm.Opcodes.H_INVOKEVIRTUAL;
+import static org.objectweb.asm.Opcodes.H_NEWINVOKESPECIAL;
+import static org.objectweb.asm.Opcodes.ICONST_0;
+import static org.objectweb.asm.Opcodes.ILOAD;
+import static org.objectweb.asm.Opcodes.INVOKEINTERFACE;
+import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
+import static org.objectweb.asm.Opcodes.INVOKESTATIC;
+import static org.objectweb.asm.Opcodes.INVOKEVIRTUAL;
+import static org.objectweb.asm.Opcodes.IRETURN;
+import static org.objectweb.asm.Opcodes.NEW;
+import static org.objectweb.asm.Opcodes.POP;
+import static org.objectweb.asm.Opcodes.SWAP;
+
+import dev.lockstep.threads.jdk.IdentityHashes;
+import dev.lockstep.threads.jdk.Logging;
+import dev.lockstep.threads.scheduler.CallSites;
+import java.lang.invoke.MethodType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Handle;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.TypeInsnNode;
+import org.objectweb.asm.tree.VarInsnNode;
+
+/** Sends the calls of one class to their substitutes, and rejects those that cannot be simulated. */
+final class CallRewriter {
+    private static final Substitutions SUBSTITUTIONS = Substitutions.INSTANCE;
+
+    private final ClassNode type;
+    private final ClassPath path;
+
+    CallRewriter(ClassNode type, ClassPath path) {
+        this.type = type;
+        this.path = path;
+    }
+
+    void rewrite(MethodNode method) {
+        for (AbstractInsnNode instruction : method.instructions.toArray()) {
+            InsnList replacement = null;
+            if (instruction instanceof MethodInsnNode call) {
+                replacement = replacementOf(method, call);
+            } else if (instruction instanceof InvokeDynamicInsnNode dynamic) {
+                replacement = replacementOf(dynamic);
+            } else if (instruction instanceof TypeInsnNode creation && creation.getOpcode() == NEW) {
+                creation.desc = SUBSTITUTIONS.subclassFor(creation.desc);
+            } else if (instruction instanceof FieldInsnNode field
+                    && field.owner.equals("java/lang/System")
+                    && !field.name.equals("in")) {
+                replacement = Bytecode.list(Bytecode.call(Logging.class, field.name));
+            }
+            if (replacement != null) {
+                method.instructions.insertBefore(instruction, replacement);
+                method.instructions.remove(instruction);
+            }
+        }
+    }
+
+    /** Null if the call stays as it is. */
+    private @Nullable InsnList replacementOf(MethodNode method, MethodInsnNode call) {
+        InsnList substituted = call.name.equals("<init>") ? construction(call) : redirection(call);
+        if (substituted != null) {
+            return substituted;
+        }
+        Class<?> declarer = path.inheritedFrom(call.owner, call.name, call.desc);
+        while (declarer != null && ClassNames.isLockstep(Type.getInternalName(declarer))) {
+            declarer = call.name.equals("<init>") || overrides(declarer, call) ? null : declarer.getSuperclass();
+        }
+        if (declarer == null) {
+            return null;
+        }
+        String owner = Type.getInternalName(declarer);
+        InsnList adapted = CallAdapters.adapt(method, owner, call);
+        String rejection = adapted == null ? rejectionOf(owner, call) : null;
+        return rejection == null
+                ? adapted
+                : Bytecode.list(new LdcInsnNode(rejection), Bytecode.call(Hooks.class, "reject"), Bytecode.copy(call));
+    }
+
+    private static boolean overrides(Class<?> substitute, MethodInsnNode call) {
+        return Arrays.stream(substitute.getDeclaredMethods())
+                .anyMatch(method -> method.getName().equals(call.name));
+    }
+
+    private @Nullable String rejectionOf(String owner, MethodInsnNode call) {
+        if (ClassNames.isSubclassed(owner) && call.name.equals("<init>")) {
+            return null;
+        }
+        String rejection = RejectedCalls.describe(owner, call.name, call.desc);
+        boolean isDeclaredByJdk = owner.equals(call.owner)
+                && !owner.equals(ClassNames.OBJECT)
+                && !owner.matches("java/lang/invoke/(Var|Method)Handle");
+        if (rejection == null
+                && isDeclaredByJdk
+                && (call.desc.contains("L" + ClassNames.COPY_PREFIX) || call.desc.contains("Ldev/lockstep/threads/"))) {
+            return RejectedCalls.phrase("passes a thread, lock, future or file to the JDK", owner, call.name);
+        }
+        return rejection;
+    }
+
+    private @Nullable InsnList construction(MethodInsnNode call) {
+        String subclass = SUBSTITUTIONS.subclassFor(call.owner);
+        // a copy that extends its original calls the real constructor
+        return subclass.equals(call.owner) || subclass.equals(type.name)
+                ? null
+                : Bytecode.list(new MethodInsnNode(INVOKESPECIAL, subclass, call.name, call.desc));
+    }
+
+    private @Nullable InsnList redirection(MethodInsnNode call) {
+        boolean isStatic = call.getOpcode() == INVOKESTATIC;
+        boolean isSuperCall = call.getOpcode() == INVOKESPECIAL;
+        if (isSuperCall && call.name.equals("hashCode") && call.desc.equals("()I")) {
+            return superHashCode(call);
+        }
+        Substitutions.Redirect redirect = SUBSTITUTIONS.redirectFor(
+                call.name,
+                call.desc,
+                isStatic,
+                owner -> call.owner.equals(owner) || (path.isSubtype(call.owner, owner) && inherits(call, owner)));
+        if (redirect == null || (isSuperCall && redirect.delegates())) {
+            return null;
+        }
+        String descriptor = redirect.descriptor();
+        InsnList code = Bytecode.list(new MethodInsnNode(
+                INVOKESTATIC, Type.getInternalName(redirect.target().getDeclaringClass()), call.name, descriptor));
+        Type expected = Type.getReturnType(call.desc);
+        if (!expected.equals(Type.getReturnType(descriptor))) {
+            code.add(new TypeInsnNode(CHECKCAST, expected.getInternalName()));
+        }
+        return code;
+    }
+
+    /** Static methods of interfaces are not inherited, and a guest's own override is guest code. */
+    private boolean inherits(MethodInsnNode call, String owner) {
+        Class<?> declarer = path.inheritedFrom(call.owner, call.name, call.desc);
+        Class<?> replaced = path.hostClass(owner);
+        if (call.getOpcode() == INVOKESTATIC) {
+            return declarer != null
+                    && replaced != null
+                    && !replaced.isInterface()
+                    && !declaresStatic(declarer, replaced, call);
+        }
+        return declarer != null || (call.getOpcode() == INVOKEINTERFACE && owner.equals(ClassNames.OBJECT));
+    }
+
+    /** Whether a subclass hides the static method, as {@code ZoneOffset.of} does. */
+    private static boolean declaresStatic(Class<?> subclass, Class<?> replaced, MethodInsnNode call) {
+        return subclass != replaced && overrides(subclass, call);
+    }
+
+    private @Nullable InsnList superHashCode(MethodInsnNode call) {
+        Class<?> inherited = path.inheritedFrom(call.owner, call.name, call.desc);
+        try {
+            boolean isIdentity =
+                    inherited != null && inherited.getMethod("hashCode").getDeclaringClass() == Object.class;
+            // a guest superclass directly below Object has been given a method
+            boolean isAdded = inherited == Object.class && !call.owner.equals(ClassNames.OBJECT);
+            return isIdentity && !isAdded
+                    ? Bytecode.list(Bytecode.call(IdentityHashes.class, "identityHashCode"))
+                    : null;
+        } catch (NoSuchMethodException ofInterface) {
+            return null;
+        }
+    }
+
+    private @Nullable InsnList replacementOf(InvokeDynamicInsnNode dynamic) {
+        if (dynamic.bsm.getOwner().equals("java/lang/runtime/ObjectMethods") && dynamic.name.equals("hashCode")) {
+            return recordHash(dynamic);
+        }
+        if (dynamic.bsm.getOwner().equals("java/lang/invoke/LambdaMetafactory")
+                && dynamic.bsmArgs[1] instanceof Handle target) {
+            MethodNode bridge = bridgeTo(target, Type.getArgumentTypes(dynamic.desc));
+            if (bridge != null) {
+                type.methods.add(bridge);
+                dynamic.bsmArgs[1] = new Handle(
+                        H_INVOKESTATIC, type.name, bridge.name, bridge.desc, (type.access & ACC_INTERFACE) != 0);
+            }
+        }
+        return null;
+    }
+
+    /** The JDK's formula, with repeatable hashes of the components. The stack holds the record, then the hash so far. */
+    private static InsnList recordHash(InvokeDynamicInsnNode dynamic) {
+        InsnList code = Bytecode.list(Bytecode.op(ICONST_0));
+        for (int i = 2; i < dynamic.bsmArgs.length; i++) {
+            Handle getter = (Handle) dynamic.bsmArgs[i];
+            code.add(Bytecode.list(
+                    new LdcInsnNode(31),
+                    Bytecode.op(Opcodes.IMUL),
+                    Bytecode.op(SWAP),
+                    Bytecode.op(DUP_X1),
+                    new FieldInsnNode(GETFIELD, getter.getOwner(), getter.getName(), getter.getDesc()),
+                    hashOf(getter.getDesc()),
+                    Bytecode.op(Opcodes.IADD)));
+        }
+        code.add(Bytecode.list(Bytecode.op(SWAP), Bytecode.op(POP)));
+        return code;
+    }
+
+    private static MethodInsnNode hashOf(String descriptor) {
+        if (descriptor.length() > 1) {
+            return Bytecode.call(IdentityHashes.class, "orZero");
+        }
+        Class<?> wrapper = MethodType.fromMethodDescriptorString("()" + descriptor, null)
+                .wrap()
+                .returnType();
+        return new MethodInsnNode(INVOKESTATIC, Type.getInternalName(wrapper), "hashCode", "(" + descriptor + ")I");
+    }
+
+    /** A method that makes the call of a method reference, so that it is rewritten like any other; null if it needs no rewriting. */
+    private @Nullable MethodNode bridgeTo(Handle target, Type[] captured) {
+        int opcode = switch (target.getTag()) {
+            case H_INVOKESTATIC -> INVOKESTATIC;
+            case H_INVOKEVIRTUAL -> INVOKEVIRTUAL;
+            case H_INVOKEINTERFACE -> INVOKEINTERFACE;
+            default -> INVOKESPECIAL;
+        };
+        MethodInsnNode call =
+                new MethodInsnNode(opcode, target.getOwner(), target.getName(), target.getDesc(), target.isInterface());
+        if (target.getTag() == H_INVOKESPECIAL || replacementOf(new MethodNode(), call) == null) {
+            return null;
+        }
+        boolean isConstructor = target.getTag() == H_NEWINVOKESPECIAL;
+        List<Type> parameters = new ArrayList<>(List.of(Type.getArgumentTypes(call.desc)));
+        if (opcode != INVOKESTATIC && !isConstructor) {
+            parameters.add(0, captured.length > 0 ? captured[0] : Type.getObjectType(call.owner));
+        }
+        Type result = isConstructor ? Type.getObjectType(call.owner) : Type.getReturnType(call.desc);
+        MethodNode bridge = new MethodNode(
+                ACC_PRIVATE | ACC_STATIC | ACC_SYNTHETIC,
+                CallSites.BRIDGE + type.methods.size(),
+                Type.getMethodDescriptor(result, parameters.toArray(Type[]::new)),
+                null,
+                null);
+        if (isConstructor) {
+            bridge.instructions.add(Bytecode.list(new TypeInsnNode(NEW, call.owner), Bytecode.op(DUP)));
+        }
+        for (Type parameter : parameters) {
+            bridge.instructions.add(new VarInsnNode(parameter.getOpcode(ILOAD), bridge.maxLocals));
+            bridge.maxLocals += parameter.getSize();
+        }
+        bridge.instructions.add(Bytecode.list(call, Bytecode.op(result.getOpcode(IRETURN))));
+        return bridge;
+    }
+}

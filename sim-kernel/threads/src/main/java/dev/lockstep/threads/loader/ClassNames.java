@@ -1,0 +1,65 @@
+package dev.lockstep.threads.loader;
+
+import dev.lockstep.threads.scheduler.CallSites;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Decides which classes a guest shares with the host, which JDK classes it gets a rewritten copy of, and what they are called. */
+final class ClassNames {
+    static final String OBJECT = "java/lang/Object";
+    static final String COPY_PREFIX = CallSites.COPY_PREFIX.replace('.', '/');
+
+    /** Copies that replace the original type. Atomics, exceptions and the interfaces that other JDK classes use stay the real ones. */
+    private static final Pattern RENAMED = Pattern.compile(
+            "java/util/(concurrent/(?!atomic/|TimeUnit|Callable$|Executor$|ConcurrentMap$|\\w+Exception$).*"
+                    + "|Timer.*|TaskQueue|\\w*EnumSet.*|EnumMap.*|Collections\\$Synchronized.*)");
+
+    /** Copies that extend the original, so that they can be passed to the JDK. They order their entries by repeatable hashes. */
+    private static final Pattern SUBCLASSED =
+            Pattern.compile("java/util/(HashMap|HashSet|IdentityHashMap|WeakHashMap)");
+
+    /** What those copies are made of. */
+    private static final Pattern HASH_TABLES = Pattern.compile("java/util/(\\w*HashMap|HashSet)(\\$.*)?");
+
+    /** Copies whose static fields hold threads or counters. */
+    private static final Pattern STATEFUL =
+            Pattern.compile(".*/(ForkJoinPool|ForkJoinWorkerThread|CompletableFuture|Executors|Timer)(\\$.*)?");
+
+    private static final List<String> REWRITTEN_PACKAGES =
+            List.of("dev/lockstep/threads/guest/", "dev/lockstep/threads/jdk/rewritten/");
+
+    private ClassNames() {}
+
+    /** Whether guests use the host's class of this name. */
+    static boolean isLockstep(String name) {
+        return name.startsWith("dev/lockstep/") && REWRITTEN_PACKAGES.stream().noneMatch(name::startsWith);
+    }
+
+    static boolean isCopy(String name) {
+        return name.startsWith(COPY_PREFIX);
+    }
+
+    static String originalOf(String name) {
+        return isCopy(name) ? name.substring(COPY_PREFIX.length()) : name;
+    }
+
+    static boolean isRenamed(String name) {
+        return RENAMED.matcher(name).matches();
+    }
+
+    static boolean isSubclassed(String name) {
+        return SUBCLASSED.matcher(name).matches();
+    }
+
+    static boolean isPartOfHashTable(String name) {
+        return HASH_TABLES.matcher(name).matches();
+    }
+
+    static boolean isStatefulCopy(String name) {
+        return STATEFUL.matcher(name).matches();
+    }
+
+    static String staticsOf(String name) {
+        return name + CallSites.STATICS_SUFFIX;
+    }
+}

@@ -1,0 +1,205 @@
+package dev.lockstep.threads.loader;
+
+import static org.objectweb.asm.Opcodes.ACC_ANNOTATION;
+import static org.objectweb.asm.Opcodes.ACC_ENUM;
+import static org.objectweb.asm.Opcodes.ACC_FINAL;
+import static org.objectweb.asm.Opcodes.ACC_STATIC;
+import static org.objectweb.asm.Opcodes.ACC_SYNTHETIC;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.commons.ClassRemapper;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldNode;
+
+/** Reads guest classes with their types renamed, and answers questions about their hierarchy without loading them. Thread-safe. */
+final class ClassPath {
+    private final ClassLoader source;
+    private final Map<String, Optional<ClassNode>> outlines = new ConcurrentHashMap<>();
+    private final Map<String, Optional<Class<?>>> hostClasses = new ConcurrentHashMap<>();
+
+    ClassPath(ClassLoader source) {
+        this.source = source;
+    }
+
+    /** The class that guests share with the host under this name: one of the JDK or of Lockstep. Otherwise null. */
+    @Nullable
+    Class<?> hostClass(String name) {
+        return hostClasses
+                .computeIfAbsent(name, key -> {
+                    ClassLoader loader = ClassNames.isLockstep(key)
+                            ? ClassPath.class.getClassLoader()
+                            : ClassLoader.getPlatformClassLoader();
+                    if (!ClassNames.isLockstep(key)
+                            && !JdkPackages.NAMES.contains(key.substring(0, Math.max(0, key.lastIndexOf('/'))))) {
+                        return Optional.empty();
+                    }
+                    return load(key, loader).or(() -> load(key, source));
+                })
+                .orElse(null);
+    }
+
+    boolean isJdk(String name) {
+        return !ClassNames.isLockstep(name) && hostClass(name) != null;
+    }
+
+    /** A guest class with its code, or null if there is none of that name. */
+    @Nullable
+    ClassNode read(String name) {
+        return read(name, ClassReader.EXPAND_FRAMES);
+    }
+
+    /** A guest class without its code, or null for any other name. */
+    @Nullable
+    ClassNode outline(String name) {
+        return outlines.computeIfAbsent(
+                        name, key -> Optional.ofNullable(read(key, ClassReader.SKIP_CODE | ClassReader.SKIP_DEBUG)))
+                .orElse(null);
+    }
+
+    /** Whether each incarnation has its own static fields of this class. */
+    boolean hasOwnStatics(String name) {
+        ClassNode type = outline(name);
+        if (type == null || (type.access & ACC_ANNOTATION) != 0) {
+            return false;
+        }
+        if (ClassNames.isCopy(name)) {
+            return ClassNames.isStatefulCopy(name);
+        }
+        if ((type.access & ACC_ENUM) != 0) {
+            return type.superName.equals("java/lang/Enum") ? !isStateless(type) : hasOwnStatics(type.superName);
+        }
+        return true;
+    }
+
+    /** Whether a class or one of its superclasses must be initialized in each incarnation. */
+    boolean needsInitialization(String name) {
+        ClassNode type = outline(name);
+        return type != null
+                && ((hasOwnStatics(name) && declares(type, "<clinit>", "()V")) || needsInitialization(type.superName));
+    }
+
+    /** The class whose statics hold a static field, or null if the field stays where it is. */
+    @Nullable
+    String holderOf(String owner, String field) {
+        ClassNode declarer = declarerOf(owner, field);
+        boolean isMoved = declarer != null
+                && hasOwnStatics(declarer.name)
+                && declarer.fields.stream().anyMatch(candidate -> candidate.name.equals(field) && isMoved(candidate));
+        return isMoved && declarer != null ? declarer.name : null;
+    }
+
+    static boolean isMoved(FieldNode field) {
+        return (field.access & ACC_STATIC) != 0 && (field.value == null || (field.access & ACC_FINAL) == 0);
+    }
+
+    /** The host class from which a class inherits a method, itself included; null if a guest class declares the method. */
+    @Nullable
+    Class<?> inheritedFrom(String owner, String name, String descriptor) {
+        if (owner.startsWith("[")) {
+            return Object.class;
+        }
+        ClassNode type = outline(owner);
+        if (type == null) {
+            return hostClass(owner);
+        }
+        return declares(type, name, descriptor) ? null : inheritedFrom(type.superName, name, descriptor);
+    }
+
+    /** Whether a class is, extends or implements another. */
+    boolean isSubtype(String name, String supertype) {
+        if (name.equals(supertype) || supertype.equals(ClassNames.OBJECT)) {
+            return true;
+        }
+        ClassNode type = outline(name);
+        if (type != null) {
+            return isSubtype(type.superName, supertype)
+                    || type.interfaces.stream().anyMatch(parent -> isSubtype(parent, supertype));
+        }
+        Class<?> host = hostClass(name);
+        Class<?> parent = hostClass(supertype);
+        return host != null && parent != null && parent.isAssignableFrom(host);
+    }
+
+    static boolean declares(ClassNode type, String name, String descriptor) {
+        return type.methods.stream().anyMatch(method -> method.name.equals(name) && method.desc.equals(descriptor));
+    }
+
+    private @Nullable ClassNode declarerOf(String owner, String field) {
+        ClassNode type = outline(owner);
+        if (type == null || type.fields.stream().anyMatch(candidate -> candidate.name.equals(field))) {
+            return type;
+        }
+        return Stream.concat(type.interfaces.stream(), Stream.of(type.superName))
+                .map(parent -> declarerOf(parent, field))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** The constants of such an enum can be shared by all incarnations, which keeps them equal to those in annotations. */
+    private boolean isStateless(ClassNode type) {
+        Stream<FieldNode> ofConstantBodies = type.innerClasses.stream()
+                .map(inner -> outline(inner.name))
+                .filter(inner -> inner != null && inner.superName.equals(type.name))
+                .flatMap(inner -> inner.fields.stream());
+        return Stream.concat(type.fields.stream(), ofConstantBodies)
+                .allMatch(field -> (field.access & (ACC_ENUM | ACC_SYNTHETIC)) != 0
+                        || ((field.access & ACC_FINAL) != 0
+                                && !isMoved(field)
+                                && (field.desc.length() == 1 || field.desc.equals("Ljava/lang/String;"))));
+    }
+
+    private @Nullable ClassNode read(String name, int flags) {
+        if (name.startsWith("[") || hostClass(name) != null || ClassNames.isLockstep(name)) {
+            return null;
+        }
+        String original = ClassNames.originalOf(name);
+        try (InputStream in = open(name, original + ".class")) {
+            if (in == null) {
+                return null;
+            }
+            ClassNode type = new ClassNode();
+            boolean inHashTable = ClassNames.isCopy(name) && ClassNames.isPartOfHashTable(original);
+            new ClassReader(in).accept(new ClassRemapper(type, Substitutions.INSTANCE.remapper(inHashTable)), flags);
+            return type.name.equals(name) ? type : null;
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the class " + original, e);
+        }
+    }
+
+    private @Nullable InputStream open(String name, String resource) throws IOException {
+        if (ClassNames.isCopy(name)) {
+            return Object.class.getModule().getResourceAsStream(resource);
+        }
+        return (name.startsWith("dev/lockstep/") ? ClassPath.class.getClassLoader() : source)
+                .getResourceAsStream(resource);
+    }
+
+    private static Optional<Class<?>> load(String name, ClassLoader loader) {
+        try {
+            return Optional.of(Class.forName(name.replace('/', '.'), false, loader));
+        } catch (ClassNotFoundException absent) {
+            return Optional.empty();
+        }
+    }
+
+    private static final class JdkPackages {
+        static final Set<String> NAMES = ModuleLayer.boot().modules().stream()
+                .filter(module ->
+                        module.getName().startsWith("java.") || module.getName().startsWith("jdk."))
+                .flatMap(module -> module.getPackages().stream())
+                .map(name -> name.replace('.', '/'))
+                .collect(Collectors.toSet());
+    }
+}

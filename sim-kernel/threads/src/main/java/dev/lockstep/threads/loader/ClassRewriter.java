@@ -1,0 +1,171 @@
+package dev.lockstep.threads.loader;
+
+import static org.objectweb.asm.Opcodes.ACC_INTERFACE;
+import static org.objectweb.asm.Opcodes.ACC_NATIVE;
+import static org.objectweb.asm.Opcodes.ACC_PRIVATE;
+import static org.objectweb.asm.Opcodes.ACC_PUBLIC;
+import static org.objectweb.asm.Opcodes.ACC_STATIC;
+import static org.objectweb.asm.Opcodes.ACC_SYNTHETIC;
+import static org.objectweb.asm.Opcodes.ACC_TRANSIENT;
+import static org.objectweb.asm.Opcodes.ACONST_NULL;
+import static org.objectweb.asm.Opcodes.ALOAD;
+import static org.objectweb.asm.Opcodes.ATHROW;
+import static org.objectweb.asm.Opcodes.DUP;
+import static org.objectweb.asm.Opcodes.DUP_X2;
+import static org.objectweb.asm.Opcodes.F_NEW;
+import static org.objectweb.asm.Opcodes.GETFIELD;
+import static org.objectweb.asm.Opcodes.GETSTATIC;
+import static org.objectweb.asm.Opcodes.IFNE;
+import static org.objectweb.asm.Opcodes.IRETURN;
+import static org.objectweb.asm.Opcodes.POP;
+import static org.objectweb.asm.Opcodes.PUTFIELD;
+import static org.objectweb.asm.Opcodes.PUTSTATIC;
+import static org.objectweb.asm.Opcodes.SWAP;
+import static org.objectweb.asm.Opcodes.V1_5;
+import static org.objectweb.asm.Opcodes.V1_8;
+
+import dev.lockstep.threads.jdk.IdentityHashes;
+import dev.lockstep.threads.scheduler.CallSites;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.FrameNode;
+import org.objectweb.asm.tree.InsnList;
+import org.objectweb.asm.tree.JumpInsnNode;
+import org.objectweb.asm.tree.LabelNode;
+import org.objectweb.asm.tree.LdcInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+import org.objectweb.asm.tree.VarInsnNode;
+
+/** Rewrites one class so that it runs under the scheduler, with the static fields and identity hashes of the running incarnation. */
+final class ClassRewriter {
+    /** The field in which a guest object keeps its identity hash. */
+    static final String HASH_FIELD = "$identityHash";
+
+    private final ClassNode type;
+    private final ClassPath path;
+
+    ClassRewriter(ClassNode type, ClassPath path) {
+        this.type = type;
+        this.path = path;
+    }
+
+    void rewrite() {
+        raiseVersion();
+        type.methods.removeIf(method ->
+                method.name.equals("finalize") && method.desc.equals("()V") && (method.access & ACC_STATIC) == 0);
+        if (ClassNames.isCopy(type.name)) {
+            new JdkCopyPatcher(type).patch();
+        }
+        if (!ClassNames.isSubclassed(ClassNames.originalOf(type.name))) {
+            type.superName = Substitutions.INSTANCE.subclassFor(type.superName);
+        }
+        CallRewriter calls = new CallRewriter(type, path);
+        // bridges for method references are appended meanwhile
+        for (int i = 0; i < type.methods.size(); i++) {
+            MethodNode method = type.methods.get(i);
+            if ((method.access & ACC_NATIVE) != 0) {
+                rejectNative(method);
+            }
+            if (method.instructions.size() > 0) {
+                new SchedulingRewriter(type, method).rewrite();
+                calls.rewrite(method);
+                moveStaticAccesses(method);
+                initializePerIncarnation(method);
+            }
+        }
+        if ((type.access & ACC_INTERFACE) == 0
+                && type.superName.equals(ClassNames.OBJECT)
+                && !ClassPath.declares(type, "hashCode", "()I")) {
+            addHashCode();
+        }
+    }
+
+    /** Class constants need version 5, and static methods in an interface version 8. */
+    private void raiseVersion() {
+        int needed = (type.access & ACC_INTERFACE) != 0 ? V1_8 : V1_5;
+        if ((type.version & 0xffff) < needed) {
+            type.version = needed;
+        }
+    }
+
+    private void rejectNative(MethodNode method) {
+        method.access &= ~ACC_NATIVE;
+        method.instructions = Bytecode.list(
+                new LdcInsnNode(RejectedCalls.phrase("calls native code", type.name, method.name)),
+                Bytecode.call(Hooks.class, "reject"),
+                Bytecode.op(ACONST_NULL),
+                Bytecode.op(ATHROW));
+    }
+
+    private void moveStaticAccesses(MethodNode method) {
+        InsnList code = method.instructions;
+        for (AbstractInsnNode instruction : code.toArray()) {
+            if (instruction instanceof FieldInsnNode access
+                    && (access.getOpcode() == GETSTATIC || access.getOpcode() == PUTSTATIC)) {
+                String holder = path.holderOf(access.owner, access.name);
+                if (holder != null) {
+                    moveStaticAccess(code, access, holder);
+                }
+            }
+        }
+    }
+
+    private static void moveStaticAccess(InsnList code, FieldInsnNode access, String holder) {
+        code.insertBefore(access, Bytecode.staticsOf(holder));
+        if (access.getOpcode() == PUTSTATIC) {
+            code.insertBefore(
+                    access,
+                    Type.getType(access.desc).getSize() == 1
+                            ? Bytecode.list(Bytecode.op(SWAP))
+                            : Bytecode.list(Bytecode.op(DUP_X2), Bytecode.op(POP)));
+        }
+        access.setOpcode(access.getOpcode() == GETSTATIC ? GETFIELD : PUTFIELD);
+        access.owner = ClassNames.staticsOf(holder);
+    }
+
+    /** The static initializer becomes an ordinary method, which static methods and constructors trigger as the JVM would. */
+    private void initializePerIncarnation(MethodNode method) {
+        if (!method.name.equals("<clinit>")) {
+            // lambda bodies and bridges are reached only through code that has triggered it, and must not wait for it
+            boolean isTrigger = method.name.equals("<init>")
+                    || ((method.access & ACC_STATIC) != 0
+                            && !method.name.startsWith("lambda$")
+                            && !method.name.startsWith(CallSites.BRIDGE));
+            if (isTrigger && path.needsInitialization(type.name)) {
+                method.instructions.insert(Bytecode.list(Bytecode.staticsOf(type.name), Bytecode.op(POP)));
+            }
+        } else if (path.hasOwnStatics(type.name)) {
+            method.name = CallSites.INITIALIZER;
+            method.access = ACC_PUBLIC | ACC_STATIC | ACC_SYNTHETIC;
+        } else {
+            Bytecode.surround(
+                    type,
+                    method,
+                    Bytecode.list(Bytecode.call(Hooks.class, "beginSharedInitializer")),
+                    () -> Bytecode.list(Bytecode.call(Hooks.class, "endSharedInitializer")));
+        }
+    }
+
+    /** The JDK's own code then sees a repeatable hash too, as in {@code Object.toString}. */
+    private void addHashCode() {
+        type.visitField(ACC_PRIVATE | ACC_TRANSIENT | ACC_SYNTHETIC, HASH_FIELD, "I", null, null);
+        MethodNode method = new MethodNode(ACC_PUBLIC | ACC_SYNTHETIC, "hashCode", "()I", null, null);
+        LabelNode assigned = new LabelNode();
+        method.instructions = Bytecode.list(
+                new VarInsnNode(ALOAD, 0),
+                new FieldInsnNode(GETFIELD, type.name, HASH_FIELD, "I"),
+                new JumpInsnNode(IFNE, assigned),
+                new VarInsnNode(ALOAD, 0),
+                Bytecode.op(DUP),
+                Bytecode.call(IdentityHashes.class, "next"),
+                new FieldInsnNode(PUTFIELD, type.name, HASH_FIELD, "I"),
+                assigned,
+                new FrameNode(F_NEW, 1, new Object[] {type.name}, 0, new Object[0]),
+                new VarInsnNode(ALOAD, 0),
+                new FieldInsnNode(GETFIELD, type.name, HASH_FIELD, "I"),
+                Bytecode.op(IRETURN));
+        type.methods.add(method);
+    }
+}

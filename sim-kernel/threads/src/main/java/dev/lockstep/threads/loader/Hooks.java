@@ -1,0 +1,68 @@
+package dev.lockstep.threads.loader;
+
+import dev.lockstep.check.FailedCode;
+import dev.lockstep.threads.scheduler.ClassStatics;
+import dev.lockstep.threads.scheduler.GuestRuntime;
+import org.jspecify.annotations.Nullable;
+
+/** What rewritten code calls on its hot paths. Each {@link GuestLoader} defines this class again, so that its runtime is a constant. */
+public final class Hooks {
+    private static final GuestRuntime RUNTIME = ((GuestLoader) Hooks.class.getClassLoader()).runtime();
+
+    private Hooks() {}
+
+    /** The statics of a class, or null if the running incarnation has not finished initializing it. */
+    public static @Nullable ClassStatics statics(int id) {
+        @Nullable ClassStatics[] all = RUNTIME.statics;
+        return id < all.length ? all[id] : null;
+    }
+
+    public static ClassStatics initialize(int id, ClassStatics fresh) {
+        return RUNTIME.incarnation().statics().initialize(id, fresh);
+    }
+
+    /** Before each backward jump. */
+    public static void loop() {
+        if (--RUNTIME.fuel < 0) {
+            RUNTIME.incarnation().scheduler().outOfFuel();
+        }
+    }
+
+    public static void preemptionPoint() {
+        RUNTIME.incarnation().scheduler().preemptionPoint();
+    }
+
+    public static void enterMonitor(Object monitor) {
+        RUNTIME.incarnation().scheduler().monitors().enter(monitor);
+    }
+
+    public static void exitMonitor(Object monitor) {
+        RUNTIME.incarnation().scheduler().monitors().exit(monitor);
+    }
+
+    /** At the start of each exception handler. */
+    public static void caught(Throwable thrown) {
+        RUNTIME.incarnation().caught(thrown);
+    }
+
+    /** The same in the JDK's pools and futures, which would hide that a class or method is missing. */
+    public static void caughtByJdk(Throwable thrown) {
+        caught(thrown);
+        if (thrown instanceof LinkageError && FailedCode.isMisfit(thrown)) {
+            throw RUNTIME.incarnation().fail(thrown);
+        }
+    }
+
+    /** Before a call that cannot be simulated. */
+    public static void reject(String what) {
+        throw RUNTIME.incarnation().reject(what);
+    }
+
+    public static void beginSharedInitializer() {
+        RUNTIME.beginSharedInitializer();
+    }
+
+    public static void endSharedInitializer() {
+        RUNTIME.endSharedInitializer();
+    }
+}

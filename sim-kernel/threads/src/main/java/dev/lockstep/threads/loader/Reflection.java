@@ -1,0 +1,346 @@
+package dev.lockstep.threads.loader;
+
+import com.google.common.base.Throwables;
+import com.google.common.collect.ObjectArrays;
+import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.JdkInternals;
+import dev.lockstep.threads.substitution.Replaces;
+import dev.lockstep.threads.substitution.ReplacesInternal;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.invoke.VarHandle;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.net.URL;
+import java.net.URLConnection;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Type;
+
+/** Makes reflection agree with rewritten code: it finds moved static fields, substitutes and rejections, and lists members in a fixed order. */
+public final class Reflection {
+    private static final String UNSAFE = "sun/misc/Unsafe";
+    private static final String INTERNAL_UNSAFE = "jdk/internal/misc/Unsafe";
+
+    private Reflection() {}
+
+    @Replaces(Class.class)
+    public static Class<?> forName(String name) throws ClassNotFoundException {
+        return forName(name, true, Incarnation.current().loader());
+    }
+
+    @Replaces(Class.class)
+    public static Class<?> forName(String name, boolean initializes, @Nullable ClassLoader loader)
+            throws ClassNotFoundException {
+        String substitute =
+                Substitutions.INSTANCE.typeFor(name.replace('.', '/')).replace('/', '.');
+        Class<?> type = Class.forName(
+                substitute,
+                initializes,
+                substitute.equals(name) ? loader : Incarnation.current().loader());
+        if (initializes
+                && type.getClassLoader() instanceof GuestLoader guest
+                && guest.classes().path().needsInitialization(Type.getInternalName(type))) {
+            var unused = staticsOf(type);
+        }
+        return type;
+    }
+
+    @Replaces(Class.class)
+    public static Method[] getMethods(Class<?> type) {
+        return sorted(type.getMethods());
+    }
+
+    @Replaces(Class.class)
+    public static Method[] getDeclaredMethods(Class<?> type) {
+        return sorted(type.getDeclaredMethods());
+    }
+
+    @Replaces(Class.class)
+    public static Constructor<?>[] getConstructors(Class<?> type) {
+        return sorted(type.getConstructors());
+    }
+
+    @Replaces(Class.class)
+    public static Constructor<?>[] getDeclaredConstructors(Class<?> type) {
+        return sorted(type.getDeclaredConstructors());
+    }
+
+    @Replaces(Class.class)
+    public static Field[] getDeclaredFields(Class<?> type) {
+        return Arrays.stream(type.getDeclaredFields())
+                .filter(field -> !field.getName().equals(ClassRewriter.HASH_FIELD))
+                .toArray(Field[]::new);
+    }
+
+    /** The JDK would cache the constants of the first incarnation that asks. */
+    @Replaces(Class.class)
+    public static Object @Nullable [] getEnumConstants(Class<?> type) {
+        Field values = type.isEnum() && isGuest(type) ? Values.FIELDS.get(type).orElse(null) : null;
+        return values == null ? type.getEnumConstants() : ((Object[]) read(values, staticsOf(type))).clone();
+    }
+
+    @ReplacesInternal("jdk/internal/access/JavaLangAccess")
+    public static Object @Nullable [] getEnumConstantsShared(Object access, Class<?> type) {
+        return getEnumConstants(type);
+    }
+
+    @Replaces(Enum.class)
+    public static Enum<?> valueOf(Class<?> type, String name) {
+        for (Object constant : Objects.requireNonNull(getEnumConstants(type), "not an enum")) {
+            if (name.equals(((Enum<?>) constant).name())) {
+                return (Enum<?>) constant;
+            }
+        }
+        throw new IllegalArgumentException("No enum constant " + type.getCanonicalName() + "." + name);
+    }
+
+    /** Resources of the class path are the only URLs that a guest may open. */
+    @Replaces(URL.class)
+    public static URLConnection openConnection(URL url) throws IOException {
+        String text = url.toString();
+        if (!text.startsWith("file:/") && !text.startsWith("jar:file:/") && !text.startsWith("jrt:/")) {
+            throw Incarnation.current()
+                    .reject(RejectedCalls.phrase("opens a socket", "java/net/URL", "openConnection"));
+        }
+        return url.openConnection();
+    }
+
+    @Replaces(URL.class)
+    public static URLConnection openConnection(URL url, java.net.Proxy proxy) throws IOException {
+        return openConnection(url);
+    }
+
+    @Replaces(URL.class)
+    public static InputStream openStream(URL url) throws IOException {
+        return openConnection(url).getInputStream();
+    }
+
+    /** The field that holds the value of this one. */
+    public static Field fieldFor(Field field) {
+        return isMoved(field) ? movedField(field.getDeclaringClass(), field.getName()) : field;
+    }
+
+    /** The object that {@link #fieldFor} belongs to. */
+    public static @Nullable Object receiverFor(Field field, @Nullable Object receiver) {
+        return isMoved(field) ? staticsOf(field.getDeclaringClass()) : receiver;
+    }
+
+    @ReplacesInternal({UNSAFE, INTERNAL_UNSAFE})
+    public static Object staticFieldBase(Object unsafe, Field field) throws Throwable {
+        return isMoved(field)
+                ? staticsOf(field.getDeclaringClass())
+                : onUnsafe(unsafe, "staticFieldBase", Object.class, field);
+    }
+
+    @ReplacesInternal({UNSAFE, INTERNAL_UNSAFE})
+    public static long staticFieldOffset(Object unsafe, Field field) throws Throwable {
+        return (long) onUnsafe(
+                unsafe, isMoved(field) ? "objectFieldOffset" : "staticFieldOffset", long.class, fieldFor(field));
+    }
+
+    @Replaces(MethodHandles.Lookup.class)
+    public static MethodHandle findStaticGetter(MethodHandles.Lookup lookup, Class<?> owner, String name, Class<?> type)
+            throws ReflectiveOperationException {
+        Field field =
+                lookup.revealDirect(lookup.findStaticGetter(owner, name, type)).reflectAs(Field.class, lookup);
+        return isMoved(field)
+                ? lookup.unreflectGetter(fieldFor(field)).bindTo(staticsOf(field.getDeclaringClass()))
+                : lookup.unreflectGetter(field);
+    }
+
+    @Replaces(MethodHandles.Lookup.class)
+    public static MethodHandle findStaticSetter(MethodHandles.Lookup lookup, Class<?> owner, String name, Class<?> type)
+            throws ReflectiveOperationException {
+        Field field =
+                lookup.revealDirect(lookup.findStaticSetter(owner, name, type)).reflectAs(Field.class, lookup);
+        return isMoved(field)
+                ? lookup.unreflectSetter(fieldFor(field)).bindTo(staticsOf(field.getDeclaringClass()))
+                : lookup.unreflectSetter(field);
+    }
+
+    @Replaces(MethodHandles.Lookup.class)
+    public static VarHandle findStaticVarHandle(MethodHandles.Lookup lookup, Class<?> owner, String name, Class<?> type)
+            throws Throwable {
+        Field field =
+                lookup.revealDirect(lookup.findStaticGetter(owner, name, type)).reflectAs(Field.class, lookup);
+        if (!isMoved(field)) {
+            return lookup.findStaticVarHandle(owner, name, type);
+        }
+        // public in MethodHandles only from JDK 22 on
+        MethodHandle insertCoordinates = JdkInternals.privilegedLookup()
+                .findStatic(
+                        Class.forName("java.lang.invoke.VarHandles"),
+                        "insertCoordinates",
+                        MethodType.methodType(VarHandle.class, VarHandle.class, int.class, Object[].class));
+        return (VarHandle) insertCoordinates.invokeExact(
+                lookup.unreflectVarHandle(fieldFor(field)), 0, new Object[] {staticsOf(field.getDeclaringClass())});
+    }
+
+    /** The method that a direct call of this one would reach. */
+    public static Method methodFor(Method method) throws ReflectiveOperationException {
+        Substitutions.Redirect redirect = redirectFor(method);
+        if (redirect == null) {
+            requireAllowed(method, method.getName(), Type.getMethodDescriptor(method));
+            return method;
+        }
+        Method target = redirect.target();
+        return Incarnation.current()
+                .loader()
+                .loadClass(target.getDeclaringClass().getName())
+                .getMethod(target.getName(), target.getParameterTypes());
+    }
+
+    /** The arguments of {@link #methodFor}. */
+    public static @Nullable Object @Nullable [] argumentsFor(
+            Method method, @Nullable Object receiver, @Nullable Object @Nullable [] arguments) {
+        if (Modifier.isStatic(method.getModifiers()) || redirectFor(method) == null) {
+            return arguments;
+        }
+        return ObjectArrays.concat(receiver, arguments == null ? new Object[0] : arguments);
+    }
+
+    /** The constructor that {@code new} would reach. */
+    public static Constructor<?> constructorFor(Constructor<?> constructor) throws ReflectiveOperationException {
+        String name = Type.getInternalName(constructor.getDeclaringClass());
+        String subclass = Substitutions.INSTANCE.subclassFor(name);
+        if (subclass.equals(name)) {
+            requireAllowed(constructor, "<init>", Type.getConstructorDescriptor(constructor));
+            return constructor;
+        }
+        return Incarnation.current()
+                .loader()
+                .loadClass(subclass.replace('/', '.'))
+                .getConstructor(constructor.getParameterTypes());
+    }
+
+    /** The same for a method handle that was just looked up. */
+    public static MethodHandle handleFor(MethodHandle handle) throws ReflectiveOperationException {
+        Executable member;
+        try {
+            member = MethodHandles.reflectAs(Executable.class, handle);
+        } catch (IllegalArgumentException | LinkageError notReflectable) {
+            return handle;
+        }
+        Executable substitute =
+                member instanceof Method method ? methodFor(method) : constructorFor((Constructor<?>) member);
+        if (substitute.equals(member)) {
+            return handle;
+        }
+        MethodHandles.Lookup lookup = MethodHandles.lookup();
+        return (substitute instanceof Method method
+                        ? lookup.unreflect(method)
+                        : lookup.unreflectConstructor((Constructor<?>) substitute))
+                .asType(handle.type());
+    }
+
+    private static Substitutions.@Nullable Redirect redirectFor(Method method) {
+        String owner = Type.getInternalName(method.getDeclaringClass());
+        return isGuest(method.getDeclaringClass()) && !owner.startsWith("org/slf4j/")
+                ? null
+                : Substitutions.INSTANCE.redirectFor(
+                        method.getName(),
+                        Type.getMethodDescriptor(method),
+                        Modifier.isStatic(method.getModifiers()),
+                        owner::equals);
+    }
+
+    private static void requireAllowed(Executable member, String name, String descriptor) {
+        Class<?> owner = member.getDeclaringClass();
+        String rejection = owner.getModule().isNamed()
+                ? RejectedCalls.describe(Type.getInternalName(owner), name, descriptor)
+                : null;
+        if (rejection != null) {
+            throw Incarnation.current().reject(rejection);
+        }
+    }
+
+    private static <T extends Executable> T[] sorted(T[] members) {
+        T[] visible = Arrays.stream(members)
+                .filter(member -> !member.getName().startsWith("$"))
+                .toArray(length -> Arrays.copyOf(members, length));
+        Arrays.sort(visible, Comparator.comparing(Executable::getName).thenComparing(Executable::toString));
+        return visible;
+    }
+
+    private static boolean isGuest(Class<?> type) {
+        return type.getClassLoader() instanceof GuestLoader;
+    }
+
+    private static boolean isMoved(Field field) {
+        return Modifier.isStatic(field.getModifiers())
+                && field.getDeclaringClass().getClassLoader() instanceof GuestLoader guest
+                && guest.classes().path().holderOf(Type.getInternalName(field.getDeclaringClass()), field.getName())
+                        != null;
+    }
+
+    private static Field movedField(Class<?> owner, String name) {
+        try {
+            return Getters.METHODS.get(owner).getDeclaringClass().getField(name);
+        } catch (NoSuchFieldException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static Object staticsOf(Class<?> type) {
+        try {
+            return Getters.METHODS.get(type).invoke(null);
+        } catch (ReflectiveOperationException e) {
+            Throwables.throwIfUnchecked(e.getCause() == null ? e : e.getCause());
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static Object read(Field field, Object statics) {
+        try {
+            return field.get(statics);
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    private static Object onUnsafe(Object unsafe, String name, Class<?> result, Field field) throws Throwable {
+        return JdkInternals.privilegedLookup()
+                .findVirtual(unsafe.getClass(), name, MethodType.methodType(result, Field.class))
+                .invoke(unsafe, field);
+    }
+
+    /** For each guest class, the method that returns its statics. */
+    private static final class Getters extends ClassValue<Method> {
+        static final Getters METHODS = new Getters();
+
+        @Override
+        protected Method computeValue(Class<?> type) {
+            try {
+                return type.getClassLoader()
+                        .loadClass(ClassNames.staticsOf(type.getName()))
+                        .getMethod(StaticsGenerator.GETTER);
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException(e);
+            }
+        }
+    }
+
+    /** For each enum that has constants per incarnation, the moved field that lists them. */
+    private static final class Values extends ClassValue<Optional<Field>> {
+        static final Values FIELDS = new Values();
+
+        @Override
+        protected Optional<Field> computeValue(Class<?> type) {
+            return Arrays.stream(type.getDeclaredFields())
+                    .filter(field ->
+                            field.isSynthetic() && field.getType().getComponentType() == type && isMoved(field))
+                    .findFirst()
+                    .map(Reflection::fieldFor);
+        }
+    }
+}

@@ -1,0 +1,74 @@
+package dev.lockstep.threads.loader;
+
+import dev.lockstep.threads.files.NodeFiles;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** The parts of the JDK that would take a guest out of the simulation. This guards against accidents; it is not a sandbox. */
+final class RejectedCalls {
+    private static final List<Rule> RULES = List.of(
+            new Rule(
+                    "opens a socket",
+                    "java/net/(Socket|ServerSocket|DatagramSocket|MulticastSocket|URLConnection|HttpURLConnection)\\.<init>",
+                    "java/net/(Socket\\.(connect|bind)|ServerSocket\\.bind|InetAddress\\.isReachable|URL\\.getContent)",
+                    "java/nio/channels/(\\w*SocketChannel|DatagramChannel|Selector|Pipe)\\.open",
+                    "java/nio/channels/(AsynchronousChannelGroup\\..*|spi/\\w+Provider\\.(provider|open.*))",
+                    "javax/net/(ssl/)?\\w*SocketFactory\\.create.*",
+                    "java/net/http/HttpClient\\..*",
+                    "com/sun/net/httpserver/Https?Server\\..*",
+                    "java/rmi/(Naming|registry/LocateRegistry|server/UnicastRemoteObject)\\..*",
+                    "javax/naming/.*Initial\\w*Context\\..*",
+                    "java/sql/DriverManager\\..*",
+                    "javax/management/remote/\\w+Factory\\..*",
+                    "java/util/logging/SocketHandler\\.<init>",
+                    "java/lang/System\\.inheritedChannel"),
+            new Rule(
+                    "reads the machine's network interfaces",
+                    "java/net/NetworkInterface\\.(getBy.*|networkInterfaces)"),
+            new Rule(
+                    "loads native code",
+                    "java/lang/(System|Runtime)\\.load(Library)?",
+                    "java/lang/foreign/(Linker|SymbolLookup)\\..*"),
+            new Rule("starts a process", "java/lang/(Runtime\\.exec|ProcessBuilder\\.start.*)"),
+            new Rule(
+                    "defines classes at run time",
+                    "java/(lang/ClassLoader|security/SecureClassLoader|net/URLClassLoader)\\.(defineClass|newInstance)",
+                    "java/net/URLClassLoader\\.<init>",
+                    "java/lang/invoke/MethodHandles\\$Lookup\\.define.*"),
+            new Rule("uses the JDK's real threads", "java/util/Arrays\\.parallel.*", "java/lang/Process\\.onExit"),
+            new Rule(
+                    "needs real randomness",
+                    "java/util/random/RandomGenerator(Factory)?\\.(of|getDefault)",
+                    "java/security/SecureRandom\\.(getInstance|getSeed)"),
+            new Rule(
+                    "changes the JVM for all nodes",
+                    "java/util/(Locale|TimeZone)\\.setDefault",
+                    "java/lang/System\\.(setSecurityManager|setIn)"));
+
+    private RejectedCalls() {}
+
+    /** Describes what a call of the JDK does if that cannot be simulated; otherwise null. Calls that have a substitute are not asked about. */
+    static @Nullable String describe(String owner, String name, String descriptor) {
+        String member = owner + "." + name;
+        for (Rule rule : RULES) {
+            if (rule.members.matcher(member).matches()) {
+                return phrase(rule.activity, owner, name);
+            }
+        }
+        return NodeFiles.reachesRealFiles(owner, name, descriptor)
+                ? phrase("uses the machine's files", owner, name)
+                : null;
+    }
+
+    static String phrase(String activity, String owner, String name) {
+        String type = owner.replace('/', '.');
+        return "it " + activity + " (" + (name.equals("<init>") ? "new " + type : type + "." + name) + ")";
+    }
+
+    private record Rule(String activity, Pattern members) {
+        Rule(String activity, String... members) {
+            this(activity, Pattern.compile(String.join("|", members)));
+        }
+    }
+}

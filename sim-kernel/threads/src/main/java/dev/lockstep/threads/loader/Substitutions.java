@@ -1,0 +1,142 @@
+package dev.lockstep.threads.loader;
+
+import dev.lockstep.threads.files.NodeFiles;
+import dev.lockstep.threads.jdk.JdkSubstitutes;
+import dev.lockstep.threads.substitution.Replaces;
+import dev.lockstep.threads.substitution.ReplacesInternal;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.commons.Remapper;
+
+/** The table of everything that replaces a part of the JDK, read from the annotations of the substitutes. */
+final class Substitutions {
+    static final Substitutions INSTANCE = new Substitutions();
+
+    private final Map<String, String> types = new HashMap<>();
+    private final Map<String, String> subclasses = new HashMap<>();
+    private final Map<String, List<Redirect>> redirects = new HashMap<>();
+
+    /**
+     * A static method that takes the place of a method of {@code owner}.
+     *
+     * @param isTyped whether the parameter types must match, and not only their number
+     */
+    record Redirect(String owner, Method target, boolean isTyped, boolean delegates) {
+        /** The descriptor of the target, as guest code must name it. */
+        String descriptor() {
+            return INSTANCE.remapper(false).mapMethodDesc(Type.getMethodDescriptor(target));
+        }
+
+        boolean accepts(boolean isStatic, Type[] arguments) {
+            Type[] parameters = Type.getArgumentTypes(descriptor());
+            int first = isStatic ? 0 : 1;
+            if (parameters.length != arguments.length + first) {
+                return false;
+            }
+            if (!isTyped) {
+                return true;
+            }
+            for (int i = 0; i < arguments.length; i++) {
+                // Object stands for a type of which the guest has a copy
+                boolean isCopy = parameters[first + i].equals(Type.getType(Object.class))
+                        && ClassNames.isCopy(arguments[i].getInternalName());
+                if (!isCopy && !parameters[first + i].equals(arguments[i])) {
+                    return false;
+                }
+            }
+            return isStatic || parameters[0].getInternalName().equals(INSTANCE.typeFor(owner));
+        }
+    }
+
+    private Substitutions() {
+        JdkSubstitutes.CLASSES.forEach(this::read);
+        NodeFiles.SUBSTITUTES.forEach(this::read);
+        read(Reflection.class);
+    }
+
+    /** The type that guest code uses instead of this one, which may be the same. */
+    String typeFor(String name) {
+        if (!name.startsWith("java/") && !name.startsWith("jdk/")) {
+            return name;
+        }
+        String substitute = types.get(name);
+        return substitute != null ? substitute : ClassNames.isRenamed(name) ? ClassNames.COPY_PREFIX + name : name;
+    }
+
+    /** The class that guest code instantiates or extends instead of this one, which may be the same. */
+    String subclassFor(String name) {
+        return name.startsWith("java/") && ClassNames.isSubclassed(name)
+                ? ClassNames.COPY_PREFIX + name
+                : subclasses.getOrDefault(name, name);
+    }
+
+    /**
+     * Renames the types in a class.
+     *
+     * @param inHashTable whether the class is part of a copied hash table, which refers to its own parts
+     */
+    Remapper remapper(boolean inHashTable) {
+        return new Remapper(Opcodes.ASM9) {
+            @Override
+            public String map(String name) {
+                return inHashTable && ClassNames.isPartOfHashTable(name)
+                        ? ClassNames.COPY_PREFIX + name
+                        : typeFor(name);
+            }
+        };
+    }
+
+    /**
+     * The substitute for a call, or null.
+     *
+     * @param descriptor with the types of the guest
+     * @param inheritsFrom whether the called class has this method from the given one
+     */
+    @Nullable
+    Redirect redirectFor(String name, String descriptor, boolean isStatic, Predicate<String> inheritsFrom) {
+        for (Redirect redirect : redirects.getOrDefault(name, List.of())) {
+            if (redirect.accepts(isStatic, Type.getArgumentTypes(descriptor)) && inheritsFrom.test(redirect.owner)) {
+                return redirect;
+            }
+        }
+        return null;
+    }
+
+    private void read(Class<?> substitute) {
+        String name = Type.getInternalName(substitute);
+        Replaces replaces = substitute.getDeclaredAnnotation(Replaces.class);
+        if (replaces != null) {
+            (replaces.value().isAssignableFrom(substitute) ? subclasses : types)
+                    .put(Type.getInternalName(replaces.value()), name);
+        }
+        internalOwners(substitute).forEach(owner -> types.put(owner, name));
+        for (Method method : substitute.getDeclaredMethods()) {
+            Replaces original = method.getAnnotation(Replaces.class);
+            if (original != null) {
+                add(new Redirect(Type.getInternalName(original.value()), method, true, original.delegates()));
+            }
+            internalOwners(method).forEach(owner -> add(new Redirect(owner, method, false, false)));
+        }
+        Arrays.stream(substitute.getDeclaredClasses()).forEach(this::read);
+    }
+
+    private void add(Redirect redirect) {
+        redirects
+                .computeIfAbsent(redirect.target.getName(), name -> new ArrayList<>())
+                .add(redirect);
+    }
+
+    private static List<String> internalOwners(AnnotatedElement element) {
+        ReplacesInternal annotation = element.getDeclaredAnnotation(ReplacesInternal.class);
+        return annotation == null ? List.of() : List.of(annotation.value());
+    }
+}

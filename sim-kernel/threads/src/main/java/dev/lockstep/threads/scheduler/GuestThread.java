@@ -1,0 +1,372 @@
+package dev.lockstep.threads.scheduler;
+
+import com.google.common.math.LongMath;
+import dev.lockstep.check.FailedCode;
+import dev.lockstep.threads.substitution.Replaces;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** A simulated thread. It has the methods of {@link Thread}, which it replaces in guest code. */
+@Replaces(Thread.class)
+public class GuestThread implements Runnable {
+    public static final int MIN_PRIORITY = Thread.MIN_PRIORITY;
+    public static final int NORM_PRIORITY = Thread.NORM_PRIORITY;
+    public static final int MAX_PRIORITY = Thread.MAX_PRIORITY;
+
+    final Incarnation incarnation;
+    final long id;
+
+    /** One entry for each time a monitor was entered and not yet exited. */
+    final List<Object> monitors = new ArrayList<>();
+
+    final List<Synchronizer> readLocks = new ArrayList<>();
+    final GuestThreadLocal.Values locals = new GuestThreadLocal.Values();
+
+    /** Belongs to {@link Stacks}; null before the thread has begun and after its end. */
+    @Nullable
+    Object stack;
+
+    /** The monitor that this thread has given up in {@code wait}. */
+    @Nullable
+    Object releasedMonitor;
+
+    @Nullable
+    Awaited awaited;
+
+    @Nullable
+    Object parkBlocker;
+
+    StackTraceElement[] lastStack = {};
+    long deadline;
+    long spunNanos;
+    boolean hasStarted;
+    boolean isBlocked;
+    boolean isParked;
+    boolean hasPermit;
+    boolean isInterruptPending;
+    boolean isInspected;
+
+    /** {@code ForkJoinWorkerThread} looks these two up by name. */
+    @Nullable
+    Object threadLocals;
+
+    @Nullable
+    Object inheritableThreadLocals;
+
+    private final @Nullable Runnable task;
+    private final GuestThreadGroup group;
+    private String name;
+    private int priority = NORM_PRIORITY;
+    private boolean isDaemon;
+    private boolean hasTerminated;
+    private @Nullable ClassLoader contextLoader;
+    private @Nullable UncaughtExceptionHandler handler;
+
+    /** Replaces the JDK's interface, whose method takes a real thread. */
+    @Replaces(Thread.UncaughtExceptionHandler.class)
+    @FunctionalInterface
+    public interface UncaughtExceptionHandler {
+        void uncaughtException(GuestThread thread, Throwable thrown);
+    }
+
+    /** A thread that the host starts. */
+    GuestThread(Incarnation incarnation, String name, Runnable task) {
+        this.incarnation = incarnation;
+        this.name = name;
+        this.task = task;
+        id = incarnation.scheduler.newThreadId();
+        group = incarnation.mainGroup;
+        contextLoader = incarnation.loader();
+    }
+
+    public GuestThread() {
+        this(null, null, defaultName(), 0, true);
+    }
+
+    public GuestThread(@Nullable Runnable task) {
+        this(null, task, defaultName(), 0, true);
+    }
+
+    public GuestThread(String name) {
+        this(null, null, name, 0, true);
+    }
+
+    public GuestThread(@Nullable Runnable task, String name) {
+        this(null, task, name, 0, true);
+    }
+
+    public GuestThread(@Nullable GuestThreadGroup group, @Nullable Runnable task) {
+        this(group, task, defaultName(), 0, true);
+    }
+
+    public GuestThread(@Nullable GuestThreadGroup group, String name) {
+        this(group, null, name, 0, true);
+    }
+
+    public GuestThread(@Nullable GuestThreadGroup group, @Nullable Runnable task, String name) {
+        this(group, task, name, 0, true);
+    }
+
+    public GuestThread(@Nullable GuestThreadGroup group, @Nullable Runnable task, String name, long stackSize) {
+        this(group, task, name, stackSize, true);
+    }
+
+    public GuestThread(
+            @Nullable GuestThreadGroup group,
+            @Nullable Runnable task,
+            String name,
+            long stackSize,
+            boolean inheritsLocals) {
+        GuestThread parent = currentThread();
+        incarnation = parent.incarnation;
+        id = incarnation.scheduler.newThreadId();
+        this.group = group == null ? parent.group : group;
+        this.task = task;
+        this.name = Objects.requireNonNull(name, "name cannot be null");
+        priority = parent.priority;
+        isDaemon = parent.isDaemon;
+        contextLoader = parent.contextLoader;
+        if (inheritsLocals) {
+            locals.inheritFrom(parent.locals);
+        }
+    }
+
+    private static String defaultName() {
+        return "Thread-" + Incarnation.current().mainGroup.unnamedThreads++;
+    }
+
+    /** The whole life of the thread, on its own stack. It throws nothing. */
+    final void execute() {
+        try {
+            try {
+                run();
+            } catch (Throwable thrown) {
+                incarnation.caught(thrown);
+                if (thrown instanceof LinkageError && FailedCode.isMisfit(thrown)) {
+                    throw thrown;
+                }
+                getUncaughtExceptionHandler().uncaughtException(this, thrown);
+            }
+        } catch (Throwable thrown) {
+            incarnation.end(thrown);
+        }
+        hasTerminated = true;
+        stack = null;
+        incarnation.scheduler.terminated(this);
+    }
+
+    final boolean takeInterrupt() {
+        boolean wasPending = isInterruptPending;
+        isInterruptPending = false;
+        return wasPending;
+    }
+
+    @Override
+    public void run() {
+        if (task != null) {
+            task.run();
+        }
+    }
+
+    public void start() {
+        if (hasStarted) {
+            throw new IllegalThreadStateException();
+        }
+        incarnation.scheduler.start(this);
+    }
+
+    public static GuestThread currentThread() {
+        return Incarnation.current().scheduler.running();
+    }
+
+    public static void sleep(long millis) throws InterruptedException {
+        sleep(millis, 0);
+    }
+
+    public static void sleep(long millis, int nanos) throws InterruptedException {
+        Incarnation.current().scheduler.sleep(timeoutNanos(millis, nanos));
+    }
+
+    public static void sleep(Duration duration) throws InterruptedException {
+        Incarnation.current().scheduler.sleep(Math.max(0, TimeUnit.NANOSECONDS.convert(duration)));
+    }
+
+    public static void yield() {
+        Incarnation.current().scheduler.yieldNow();
+    }
+
+    /** The loop around it uses up the time slice. */
+    public static void onSpinWait() {}
+
+    public static boolean interrupted() {
+        return currentThread().takeInterrupt();
+    }
+
+    public static boolean holdsLock(Object monitor) {
+        return Incarnation.current().scheduler.monitors().isHeld(monitor);
+    }
+
+    public static int activeCount() {
+        return Incarnation.current().scheduler.threads().size();
+    }
+
+    public static Map<GuestThread, StackTraceElement[]> getAllStackTraces() {
+        Map<GuestThread, StackTraceElement[]> stacks = new LinkedHashMap<>();
+        Incarnation.current().scheduler.threads().forEach(thread -> stacks.put(thread, thread.getStackTrace()));
+        return stacks;
+    }
+
+    public static void setDefaultUncaughtExceptionHandler(@Nullable UncaughtExceptionHandler handler) {
+        Incarnation.current().defaultHandler = handler;
+    }
+
+    public static @Nullable UncaughtExceptionHandler getDefaultUncaughtExceptionHandler() {
+        return Incarnation.current().defaultHandler;
+    }
+
+    public void interrupt() {
+        isInterruptPending = true;
+        incarnation.scheduler.wake(this);
+    }
+
+    public boolean isInterrupted() {
+        return isInterruptPending;
+    }
+
+    public final boolean isAlive() {
+        return hasStarted && !hasTerminated;
+    }
+
+    public final void join() throws InterruptedException {
+        join(0, 0);
+    }
+
+    public final void join(long millis) throws InterruptedException {
+        join(millis, 0);
+    }
+
+    public final void join(long millis, int nanos) throws InterruptedException {
+        Scheduler scheduler = incarnation.scheduler;
+        long timeout = timeoutNanos(millis, nanos);
+        long end = timeout == 0 ? Incarnation.NEVER : scheduler.after(timeout);
+        GuestThread joiner = scheduler.running();
+        scheduler.monitors().enter(this);
+        try {
+            while (isAlive() && scheduler.nowNanos() < end) {
+                joiner.awaited = new Awaited.Termination(this);
+                scheduler.monitors().await(this, timeout == 0 ? 0 : end - scheduler.nowNanos());
+            }
+        } finally {
+            joiner.awaited = null;
+            scheduler.monitors().exit(this);
+        }
+    }
+
+    public Thread.State getState() {
+        if (!isAlive()) {
+            return hasStarted ? Thread.State.TERMINATED : Thread.State.NEW;
+        }
+        if (!isBlocked || spunNanos > 0) {
+            return Thread.State.RUNNABLE;
+        }
+        if (awaited instanceof Awaited.Monitor) {
+            return Thread.State.BLOCKED;
+        }
+        return deadline == Incarnation.NEVER ? Thread.State.WAITING : Thread.State.TIMED_WAITING;
+    }
+
+    /** Empty for any thread but the calling one. */
+    public StackTraceElement[] getStackTrace() {
+        if (id != incarnation.scheduler.running().id) {
+            return new StackTraceElement[0];
+        }
+        List<StackTraceElement> frames = new ArrayList<>(List.of(CallSites.ofGuest(new Throwable().getStackTrace())));
+        frames.add(0, new StackTraceElement(Thread.class.getName(), "getStackTrace", "Thread.java", -1));
+        return frames.toArray(StackTraceElement[]::new);
+    }
+
+    public final String getName() {
+        return name;
+    }
+
+    public final void setName(String name) {
+        this.name = Objects.requireNonNull(name, "name cannot be null");
+    }
+
+    public long getId() {
+        return id;
+    }
+
+    public final long threadId() {
+        return id;
+    }
+
+    public final boolean isVirtual() {
+        return false;
+    }
+
+    public final boolean isDaemon() {
+        return isDaemon;
+    }
+
+    public final void setDaemon(boolean isDaemon) {
+        this.isDaemon = isDaemon;
+    }
+
+    public final int getPriority() {
+        return priority;
+    }
+
+    public final void setPriority(int priority) {
+        this.priority = priority;
+    }
+
+    public final GuestThreadGroup getThreadGroup() {
+        return group;
+    }
+
+    public @Nullable ClassLoader getContextClassLoader() {
+        return contextLoader;
+    }
+
+    public void setContextClassLoader(@Nullable ClassLoader loader) {
+        contextLoader = loader;
+    }
+
+    public UncaughtExceptionHandler getUncaughtExceptionHandler() {
+        return handler == null ? group : handler;
+    }
+
+    public void setUncaughtExceptionHandler(@Nullable UncaughtExceptionHandler handler) {
+        this.handler = handler;
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other;
+    }
+
+    @Override
+    public int hashCode() {
+        return Long.hashCode(id);
+    }
+
+    @Override
+    public String toString() {
+        return "Thread[" + name + "," + priority + "," + group.getName() + "]";
+    }
+
+    /** The timeout of {@code sleep}, {@code join} or {@code wait}. */
+    public static long timeoutNanos(long millis, int nanos) {
+        if (millis < 0 || nanos < 0 || nanos > 999_999) {
+            throw new IllegalArgumentException("timeout value is negative or out of range");
+        }
+        return LongMath.saturatedAdd(TimeUnit.MILLISECONDS.toNanos(millis), nanos);
+    }
+}

@@ -1,0 +1,66 @@
+package dev.lockstep.threads.scheduler;
+
+import dev.lockstep.hosting.UnsupportedGuestException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.lang.reflect.Constructor;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Gives the guests' copy of {@code java.util.concurrent} the access to JDK internals that the original has, so that users need no JVM
+ * options.
+ */
+public final class JdkInternals {
+    private static final SortedSet<Integer> SUPPORTED = new TreeSet<>(List.of(17, 25));
+
+    private JdkInternals() {}
+
+    /**
+     * Checks the JDK's feature version.
+     *
+     * @throws UnsupportedGuestException if the runtime has not been tested with its {@code java.util.concurrent}
+     */
+    public static void requireSupported(int feature) {
+        if (!SUPPORTED.contains(feature)) {
+            throw new UnsupportedGuestException(
+                    "JDK " + feature + " cannot run libraries with their own threads: set JAVA_HOME to JDK "
+                            + SUPPORTED.stream().map(String::valueOf).collect(Collectors.joining(" or ")));
+        }
+    }
+
+    /** Has the effect of {@code --add-exports java.base/PACKAGE} for one module. Packages that this JDK lacks are skipped. */
+    public static void exportTo(Module module, String... packages) {
+        Module base = Object.class.getModule();
+        for (String name : packages) {
+            if (base.getPackages().contains(name) && !base.isExported(name, module)) {
+                try {
+                    privilegedLookup()
+                            .findVirtual(
+                                    Module.class,
+                                    "implAddExports",
+                                    MethodType.methodType(void.class, String.class, Module.class))
+                            .invoke(base, name, module);
+                } catch (Throwable e) {
+                    throw new UnsupportedGuestException("this JVM denies access to " + name + " (" + e
+                            + "): start it with --add-exports=java.base/" + name + "=ALL-UNNAMED");
+                }
+            }
+        }
+    }
+
+    /** A lookup that can access the JDK's own members, obtained through the module {@code jdk.unsupported}. */
+    public static MethodHandles.Lookup privilegedLookup() throws ReflectiveOperationException {
+        Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
+        Constructor<?> constructor =
+                (Constructor<?>) factory.getMethod("newConstructorForSerialization", Class.class, Constructor.class)
+                        .invoke(
+                                factory.getMethod("getReflectionFactory").invoke(null),
+                                MethodHandles.Lookup.class,
+                                MethodHandles.Lookup.class.getDeclaredConstructor(Class.class, Class.class, int.class));
+        int allModes = -1;
+        return (MethodHandles.Lookup) constructor.newInstance(Object.class, null, allModes);
+    }
+}

@@ -1,0 +1,151 @@
+package dev.lockstep.threads.scheduler;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Simulates {@code synchronized}, {@code wait} and {@code notify}. A running thread only lists the monitors that it enters; they are
+ * entered in the table of owners while it is suspended, which is the only time another thread can ask for them.
+ */
+public final class Monitors {
+    private final Scheduler scheduler;
+    private final Map<Object, GuestThread> owners = new IdentityHashMap<>();
+    private final Map<Object, List<GuestThread>> entering = new IdentityHashMap<>();
+    private final Map<Object, Deque<GuestThread>> waiting = new IdentityHashMap<>();
+
+    Monitors(Scheduler scheduler) {
+        this.scheduler = scheduler;
+    }
+
+    /** As the instruction {@code monitorenter}. */
+    public void enter(Object monitor) {
+        Objects.requireNonNull(monitor);
+        GuestThread thread = scheduler.running();
+        if (!owners.isEmpty()) {
+            awaitRelease(thread, monitor);
+        }
+        thread.monitors.add(monitor);
+    }
+
+    /** As the instruction {@code monitorexit}. */
+    public void exit(Object monitor) {
+        scheduler.requireAlive();
+        GuestThread thread = scheduler.running();
+        thread.monitors.remove(requireHeld(thread, monitor));
+        if (!entering.isEmpty() && !isHeld(monitor)) {
+            released(monitor);
+        }
+    }
+
+    /** As {@link Object#wait}; 0 nanoseconds is no timeout. */
+    public void await(Object monitor, long nanos) throws InterruptedException {
+        GuestThread thread = scheduler.running();
+        requireHeld(thread, monitor);
+        if (thread.takeInterrupt()) {
+            throw new InterruptedException();
+        }
+        Deque<GuestThread> waiters = waiting.computeIfAbsent(monitor, key -> new ArrayDeque<>(2));
+        waiters.add(thread);
+        thread.releasedMonitor = monitor;
+        released(monitor);
+        scheduler.block(nanos == 0 ? Incarnation.NEVER : scheduler.after(nanos));
+        boolean wasNotified = !waiters.removeIf(waiter -> waiter.id == thread.id);
+        if (!wasNotified && waiters.isEmpty()) {
+            waiting.remove(monitor);
+        }
+        awaitRelease(thread, monitor);
+        thread.releasedMonitor = null;
+        if (!wasNotified && thread.takeInterrupt()) {
+            throw new InterruptedException();
+        }
+    }
+
+    /** As {@link Object#notify} and {@link Object#notifyAll}. */
+    public void signal(Object monitor, boolean all) {
+        requireHeld(scheduler.running(), monitor);
+        wakeWaiters(monitor, all);
+    }
+
+    boolean isHeld(Object monitor) {
+        return lastIndexOf(scheduler.running().monitors, monitor) >= 0;
+    }
+
+    /** The suspended thread that holds a monitor, or null. */
+    @Nullable
+    GuestThread owner(Object monitor) {
+        return owners.get(monitor);
+    }
+
+    void wakeWaiters(Object monitor, boolean all) {
+        Deque<GuestThread> waiters = waiting.isEmpty() ? null : waiting.get(monitor);
+        if (waiters != null) {
+            do {
+                scheduler.wake(waiters.remove());
+            } while (all && !waiters.isEmpty());
+            if (waiters.isEmpty()) {
+                waiting.remove(monitor);
+            }
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // monitors are identities
+    void suspended(GuestThread thread) {
+        for (int i = 0; i < thread.monitors.size(); i++) {
+            if (thread.monitors.get(i) != thread.releasedMonitor) {
+                owners.put(thread.monitors.get(i), thread);
+            }
+        }
+    }
+
+    @SuppressWarnings("ReferenceEquality") // monitors are identities
+    void resumed(GuestThread thread) {
+        for (int i = 0; i < thread.monitors.size(); i++) {
+            if (thread.monitors.get(i) != thread.releasedMonitor) {
+                owners.remove(thread.monitors.get(i));
+            }
+        }
+    }
+
+    private void awaitRelease(GuestThread thread, Object monitor) {
+        while (owners.containsKey(monitor)) {
+            List<GuestThread> contenders = entering.computeIfAbsent(monitor, key -> new ArrayList<>(2));
+            if (lastIndexOf(contenders, thread) < 0) {
+                contenders.add(thread);
+            }
+            thread.awaited = new Awaited.Monitor(monitor);
+            scheduler.block();
+            thread.awaited = null;
+        }
+    }
+
+    private void released(Object monitor) {
+        List<GuestThread> contenders = entering.isEmpty() ? null : entering.remove(monitor);
+        if (contenders != null) {
+            contenders.forEach(scheduler::wake);
+        }
+    }
+
+    private static int requireHeld(GuestThread thread, Object monitor) {
+        int index = lastIndexOf(thread.monitors, Objects.requireNonNull(monitor));
+        if (index < 0) {
+            throw new IllegalMonitorStateException("current thread is not owner");
+        }
+        return index;
+    }
+
+    /** By identity: {@code equals} is guest code. */
+    @SuppressWarnings("ReferenceEquality")
+    static int lastIndexOf(List<?> objects, Object wanted) {
+        int index = objects.size() - 1;
+        while (index >= 0 && objects.get(index) != wanted) {
+            index--;
+        }
+        return index;
+    }
+}

@@ -1,0 +1,63 @@
+package dev.lockstep.threads.scheduler;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The static fields of all classes in one incarnation. Classes are initialized as in JLS §12.4.2, under a simulated monitor. */
+public final class StaticsTable {
+    static final @Nullable ClassStatics[] NONE = new ClassStatics[0];
+
+    private final Incarnation incarnation;
+    private final Map<Integer, ClassStatics> unfinished = new HashMap<>();
+    private @Nullable ClassStatics[] initialized = NONE;
+
+    StaticsTable(Incarnation incarnation) {
+        this.incarnation = incarnation;
+    }
+
+    @Nullable
+    ClassStatics[] initialized() {
+        return initialized;
+    }
+
+    /**
+     * Initializes a class, or waits until another thread has.
+     *
+     * @param fresh becomes the statics of the class, unless its initialization has begun
+     */
+    public ClassStatics initialize(int id, ClassStatics fresh) {
+        ClassStatics begun = unfinished.putIfAbsent(id, fresh);
+        ClassStatics statics = begun == null ? fresh : begun;
+        Monitors monitors = incarnation.scheduler.monitors();
+        monitors.enter(statics);
+        try {
+            if (begun == null) {
+                runInitializer(id, statics);
+            } else if (statics.failure != null) {
+                Error error = new NoClassDefFoundError("Could not initialize class " + statics.className());
+                error.initCause(statics.failure);
+                throw error;
+            }
+            return statics;
+        } finally {
+            monitors.exit(statics);
+        }
+    }
+
+    private void runInitializer(int id, ClassStatics statics) {
+        try {
+            statics.initialize();
+        } catch (Throwable thrown) {
+            statics.failure = thrown;
+            throw thrown instanceof Error error ? error : new ExceptionInInitializerError(thrown);
+        }
+        if (id >= initialized.length) {
+            initialized = Arrays.copyOf(initialized, Math.max(64, 2 * id));
+            incarnation.runtime.statics = initialized;
+        }
+        initialized[id] = statics;
+        unfinished.remove(id);
+    }
+}

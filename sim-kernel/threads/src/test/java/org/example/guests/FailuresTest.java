@@ -1,0 +1,227 @@
+package org.example.guests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowableOfType;
+
+import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.hosting.UnsupportedGuestException;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.threads.GuestProgram;
+import dev.lockstep.threads.scheduler.JdkInternals;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.channels.SocketChannel;
+import java.time.Duration;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Deadlocks, uncaught exceptions, and guests that cannot be simulated. */
+class FailuresTest {
+    private static InvariantViolation violationOf(Class<? extends Script> script, Object... arguments) {
+        return catchThrowableOfType(InvariantViolation.class, () -> Stage.run(script, arguments));
+    }
+
+    static final class LocksInBothOrders extends Script {
+        private final Object monitor = new Object();
+        private final ReentrantLock lock = new ReentrantLock();
+        private final boolean hasTimeout;
+
+        LocksInBothOrders(boolean hasTimeout) {
+            this.hasTimeout = hasTimeout;
+        }
+
+        void monitorFirst() throws InterruptedException {
+            synchronized (monitor) {
+                Thread.sleep(10);
+                if (hasTimeout) {
+                    say(lock.tryLock(1, TimeUnit.MINUTES));
+                } else {
+                    lock.lock();
+                }
+            }
+        }
+
+        void lockFirst() throws InterruptedException {
+            lock.lock();
+            Thread.sleep(10);
+            synchronized (monitor) {
+                say("through");
+            }
+        }
+
+        @Override
+        void run() {
+            fork("appender", this::monitorFirst);
+            fork("elector", this::lockFirst);
+        }
+    }
+
+    @Test
+    void aDeadlockIsAViolationWithStacksAndOwners() {
+        InvariantViolation violation = violationOf(LocksInBothOrders.class, false);
+        assertThat(violation.invariant()).isEqualTo("deadlock");
+        assertThat(violation.timeNanos()).isEqualTo(10_000_000);
+        assertThat(violation.detail())
+                .contains(
+                        "\"appender\" waits for a java.util.concurrent.locks.ReentrantLock, held by \"elector\"",
+                        "\"elector\" waits for the monitor of a java.lang.Object, held by \"appender\"",
+                        "LocksInBothOrders.monitorFirst(FailuresTest.java:",
+                        "LocksInBothOrders.lockFirst(FailuresTest.java:")
+                .doesNotContain("dev.lockstep");
+    }
+
+    @Test
+    void aCycleWithATimeoutIsNoDeadlock() {
+        assertThat(Stage.run(LocksInBothOrders.class, true).said).containsExactly("false", "through");
+    }
+
+    static final class UpgradesReadLock extends Script {
+        @Override
+        void run() {
+            ReadWriteLock lock = new ReentrantReadWriteLock();
+            lock.readLock().lock();
+            lock.readLock().unlock();
+            lock.writeLock().lock();
+            lock.writeLock().unlock();
+            lock.readLock().lock();
+            lock.writeLock().lock();
+        }
+    }
+
+    static final class JoinsUnderMonitor extends Script {
+        @Override
+        synchronized void run() throws Exception {
+            fork("worker", this::run).join();
+        }
+    }
+
+    @Test
+    void readLocksAndJoinsArePartOfCycles() {
+        assertThat(violationOf(UpgradesReadLock.class).detail())
+                .contains("ReentrantReadWriteLock, held for reading by \"main\"");
+        assertThat(violationOf(JoinsUnderMonitor.class).detail()).contains("\"main\" waits for the end of \"worker\"");
+    }
+
+    static final class Throws extends Script {
+        private final boolean hasHandler;
+
+        Throws(boolean hasHandler) {
+            this.hasHandler = hasHandler;
+        }
+
+        @Override
+        void run() {
+            if (hasHandler) {
+                Thread.setDefaultUncaughtExceptionHandler(
+                        (thread, thrown) -> say(thread.getName() + " " + thrown.getMessage()));
+            }
+            fork("worker", () -> {
+                assert System.nanoTime() < 0 : "broken";
+            });
+        }
+    }
+
+    @Test
+    void anUncaughtExceptionFailsTheNodeUnlessTheGuestHandlesIt() {
+        InvariantViolation violation = violationOf(Throws.class, false);
+        assertThat(violation.invariant()).isEqualTo("node-failed");
+        assertThat(violation.detail()).contains("AssertionError: broken", "FailuresTest.java");
+        assertThat(Stage.run(Throws.class, true).said).containsExactly("worker broken");
+    }
+
+    static final class Misbehaves extends Script {
+        private final String how;
+
+        Misbehaves(String how) {
+            this.how = how;
+        }
+
+        static native void compress();
+
+        @Override
+        void run() {
+            try {
+                misbehave();
+            } catch (Throwable swallowed) {
+                say("swallowed");
+            }
+        }
+
+        void misbehave() throws Exception {
+            switch (how) {
+                case "socket" -> new Socket().close();
+                case "channel" -> ((Callable<?>) SocketChannel::open).call();
+                case "reflection" ->
+                    ServerSocket.class.getConstructor().newInstance().close();
+                case "library" -> System.loadLibrary("absent");
+                case "native" -> compress();
+                case "process" -> new ProcessBuilder("absent").start();
+                case "missing" -> Thread.dumpStack();
+                case "loop" -> {
+                    while (how != null) {
+                        Thread.onSpinWait();
+                    }
+                }
+                case "yield" -> {
+                    while (how != null) {
+                        Thread.yield();
+                    }
+                }
+                default -> throw new IllegalArgumentException(how);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "socket, opens a socket (new java.net.Socket)",
+        "channel, opens a socket (java.nio.channels.SocketChannel.open)",
+        "reflection, opens a socket (new java.net.ServerSocket)",
+        "library, loads native code (java.lang.System.loadLibrary)",
+        "native, calls native code",
+        "process, starts a process",
+        "missing, does not implement 'void Thread.dumpStack()'",
+        "loop, spins for more than 20 ms",
+        "yield, spins for more than 20 ms"
+    })
+    void whatCannotBeSimulatedIsNamedWithItsCallSiteEvenIfTheGuestCatchesEverything(String how, String reason) {
+        GuestProgram program = GuestProgram.of(Misbehaves.class, how).withSpinLimit(Duration.ofMillis(20));
+        assertThatThrownBy(() -> Stage.run(1, program))
+                .isInstanceOf(UnsupportedGuestException.class)
+                .hasMessageContainingAll(
+                        "node 0 cannot be simulated", reason, "Misbehaves.misbehave(FailuresTest.java:");
+    }
+
+    @Test
+    void anUntestedJdkIsRejected() {
+        assertThatThrownBy(() -> JdkInternals.requireSupported(21)).hasMessageContainingAll("JDK 21", "17 or 25");
+    }
+
+    static final class EmitsAnObject extends Script {
+        static final class Mutable implements ProtocolEvent {}
+
+        @Override
+        void run() {
+            services.emit(new Mutable());
+        }
+    }
+
+    @Test
+    void anEventThatObserversWouldNotRecognizeIsAnError() {
+        assertThat(violationOf(EmitsAnObject.class).detail()).contains("Mutable cannot pass between guest and host");
+    }
+
+    @Test
+    void argumentsMustFitAConstructor() {
+        assertThatThrownBy(() -> GuestProgram.of(Throws.class, "text"))
+                .isInstanceOf(IllegalArgumentException.class)
+                .hasMessageContaining("one constructor that takes (String)");
+    }
+}

@@ -1,0 +1,268 @@
+package org.example.guests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.host.DiskFate;
+import dev.lockstep.hosting.LogLine;
+import dev.lockstep.threads.GuestProgram;
+import java.io.IOException;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.lang.reflect.Field;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.slf4j.LoggerFactory;
+
+/** Nothing passes from one node, incarnation, run or JVM to another. */
+class IsolationTest {
+    interface Registry {
+        List<String> NAMES = new ArrayList<>();
+    }
+
+    enum Singleton {
+        INSTANCE;
+
+        private int uses;
+    }
+
+    enum Colour {
+        RED,
+        GREEN,
+        BLUE,
+        CYAN,
+        BLACK,
+        WHITE
+    }
+
+    static class Base {
+        static long counter = 40;
+    }
+
+    static final class Derived extends Base {
+        static final AtomicInteger IDS = new AtomicInteger();
+
+        static {
+            counter++;
+        }
+    }
+
+    static final class Counts extends Script {
+        @Override
+        void run() {
+            Registry.NAMES.add("x");
+            Map<Singleton, String> map = new EnumMap<>(Singleton.class);
+            map.put(Singleton.INSTANCE, "");
+            boolean isOneConstant = Singleton.valueOf("INSTANCE") == Singleton.INSTANCE
+                    && map.keySet().iterator().next() == Singleton.INSTANCE
+                    && EnumSet.allOf(Singleton.class).iterator().next() == Singleton.INSTANCE;
+            say(Derived.IDS.incrementAndGet() + " " + ++Base.counter + " " + Registry.NAMES + " "
+                    + ++Singleton.INSTANCE.uses + " " + isOneConstant + " " + System.setProperty("seen", "yes"));
+        }
+    }
+
+    @Test
+    void eachIncarnationHasItsOwnStaticsEnumFieldsAndProperties() {
+        Stage stage = new Stage(1, GuestProgram.of(Counts.class), 2);
+        stage.simulation.runUntil(1);
+        stage.simulation.crash(0, DiskFate.KEEP);
+        stage.simulation.restart(0);
+        assertThat(stage.run().said).hasSize(3).containsOnly("1 42 [x] 1 true null");
+        assertThat(System.getProperty("seen")).isNull();
+    }
+
+    static final class Reflects extends Script {
+        private static String text = "initial";
+        private static volatile long number = 1;
+
+        @Override
+        void run() throws Exception {
+            Field field = Reflects.class.getDeclaredField("text");
+            say(field.get(null));
+            field.set(null, "changed");
+            Reflects.class.getDeclaredField("number").setLong(null, 2);
+            say(text + " " + number);
+            VarHandle handle = MethodHandles.lookup().findStaticVarHandle(Reflects.class, "number", long.class);
+            say(handle.compareAndSet(2L, 3L) + " " + number);
+            Class.forName(Derived.class.getName());
+            say(Base.counter);
+            say(System.class.getMethod("currentTimeMillis").invoke(null));
+        }
+    }
+
+    @Test
+    void reflectionSeesMovedStaticsAndSubstitutes() {
+        assertThat(Stage.run(Reflects.class).said)
+                .containsExactly("initial", "changed 2", "true 3", "41", "1577836800000");
+    }
+
+    static final class Broken {
+        static final int VALUE = Integer.parseInt("no");
+    }
+
+    static final class Slow {
+        static final String VALUE;
+
+        static {
+            LockSupport.parkNanos(5_000_000);
+            VALUE = "ready";
+        }
+    }
+
+    static final class Initializes extends Script {
+        @Override
+        void run() {
+            for (int i = 0; i < 2; i++) {
+                try {
+                    say(Broken.VALUE);
+                } catch (LinkageError e) {
+                    say(e.getClass().getSimpleName());
+                }
+                fork("reader", () -> say(Slow.VALUE));
+            }
+        }
+    }
+
+    @Test
+    void classesAreInitializedAsInTheJvm() {
+        assertThat(Stage.run(Initializes.class).timed)
+                .containsExactly(
+                        "0ms ExceptionInInitializerError", "0ms NoClassDefFoundError", "5ms ready", "5ms ready");
+    }
+
+    record Pair(Colour colour, int number) {}
+
+    static final class Hashes extends Script {
+        @Override
+        void run() {
+            List<Colour> colours = List.of(Colour.values());
+            say(Set.of("a", "b", "c", "d", "e") + " " + Map.of("a", 1, "b", 2, "c", 3) + " " + Set.copyOf(colours));
+            say(new HashSet<>(colours));
+            say(colours.stream().collect(Collectors.toSet()));
+            say(colours.stream()
+                    .collect(Collectors.groupingBy(colour -> colour, Collectors.counting()))
+                    .keySet());
+            say(
+                    colours.stream()
+                            .map(colour -> new Pair(colour, 1))
+                            .collect(Collectors.toCollection(HashSet::new))
+                            .stream()
+                            .map(Pair::colour)
+                            .toList());
+            say(colours.hashCode() + " " + Objects.hash(Colour.RED, String.class) + " " + new Object().hashCode() + " "
+                    + new Base().toString().replaceAll(".*@", ""));
+            Map<Object, Integer> identities = new IdentityHashMap<>();
+            IntStream.range(0, 6).forEach(i -> identities.put(new Object(), i));
+            say(identities.values());
+        }
+    }
+
+    /** The JVM's own orders differ at each start, so constants can only pass if they are not involved. */
+    @Test
+    void hashesAndHashOrdersAreTheSameInEveryJvm() {
+        assertThat(Stage.run(Hashes.class).said)
+                .containsExactly(
+                        "[a, b, c, d, e] {a=1, b=2, c=3} [RED, GREEN, BLUE, CYAN, BLACK, WHITE]",
+                        "[RED, WHITE, BLUE, BLACK, CYAN, GREEN]",
+                        "[RED, WHITE, BLUE, BLACK, CYAN, GREEN]",
+                        "[RED, WHITE, BLUE, BLACK, CYAN, GREEN]",
+                        "[GREEN, BLUE, RED, WHITE, CYAN, BLACK]",
+                        "1834767014 1197771733 1749843958 69489388",
+                        "[5, 0, 2, 4, 1, 3]");
+    }
+
+    static final class UsesHashMap extends Script {
+        static String contents() {
+            HashMap<String, Integer> map = new HashMap<>();
+            IntStream.range(0, 40).forEach(i -> map.put("key" + i * 7, i));
+            map.keySet().removeIf(key -> key.endsWith("1"));
+            Map<?, ?> clone = (Map<?, ?>) map.clone();
+            map.put("later", 0);
+            return map + " " + clone.keySet() + " " + new TreeMap<>(map).size();
+        }
+
+        @Override
+        void run() {
+            say(contents());
+        }
+    }
+
+    @Test
+    void aHashMapOfValuesHasItsUsualOrder() {
+        assertThat(Stage.run(UsesHashMap.class).said).containsExactly(UsesHashMap.contents());
+    }
+
+    static final class Gambles extends Script {
+        @Override
+        void run() {
+            Supplier<Random> generators = Random::new;
+            List<Integer> cards = new ArrayList<>(IntStream.range(0, 20).boxed().toList());
+            Collections.shuffle(cards);
+            Stream.of(
+                            generators.get().nextLong(),
+                            ThreadLocalRandom.current().nextLong(5, 1L << 40),
+                            new SecureRandom().nextLong(),
+                            new SplittableRandom().nextLong(),
+                            Math.random(),
+                            UUID.randomUUID(),
+                            cards)
+                    .forEach(this::say);
+        }
+    }
+
+    @Test
+    void allRandomnessFollowsFromTheSeed() {
+        GuestProgram program = GuestProgram.of(Gambles.class);
+        List<String> first = Stage.run(1, program).said;
+        assertThat(Stage.run(2, program).said).hasSize(7).doesNotContainAnyElementsOf(first);
+        assertThat(Stage.run(1, program).said).isEqualTo(first);
+    }
+
+    static final class Logs extends Script {
+        @Override
+        void run() {
+            org.slf4j.Logger log = LoggerFactory.getLogger("library");
+            log.debug("hidden {}", new Object() {
+                @Override
+                public String toString() {
+                    throw new AssertionError("formatted");
+                }
+            });
+            log.info("term {} of {}, debug {}", 3, new int[] {1, 2}, log.isDebugEnabled());
+            log.warn("failed", new IOException("disk"));
+            java.util.logging.Logger.getLogger("jul").severe("severe");
+            System.out.println("printed");
+        }
+    }
+
+    @Test
+    void logLinesFromInfoUpBecomeEvents() {
+        assertThat(Stage.run(Logs.class).logged)
+                .containsExactly(
+                        new LogLine(LogLine.Level.INFO, "library", "main", "term 3 of [1, 2], debug false"),
+                        new LogLine(LogLine.Level.WARN, "library", "main", "failed: java.io.IOException: disk"),
+                        new LogLine(LogLine.Level.ERROR, "jul", "main", "severe"),
+                        new LogLine(LogLine.Level.INFO, "stdout", "main", "printed"));
+    }
+}
