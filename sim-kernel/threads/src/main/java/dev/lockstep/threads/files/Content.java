@@ -1,8 +1,11 @@
 package dev.lockstep.threads.files;
 
 import java.nio.ByteBuffer;
+import java.nio.MappedByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
@@ -15,6 +18,7 @@ final class Content {
     /** By the offset of their first byte. */
     private final NavigableMap<Long, byte[]> pages = new TreeMap<>();
 
+    private final List<Mapping> mappings = new ArrayList<>();
     private long size;
 
     long size() {
@@ -28,13 +32,26 @@ final class Content {
     /** Fills the buffer as far as the file reaches, and returns the number of bytes. */
     int read(long offset, ByteBuffer target) {
         int length = (int) Math.max(0, Math.min(target.remaining(), size - offset));
+        copy(offset, length, target);
+        return length;
+    }
+
+    /** Copies a range, with zeros for what lies beyond the size. */
+    void copy(long offset, int length, ByteBuffer target) {
         for (int done = 0; done < length; ) {
             int inPage = (int) ((offset + done) % PAGE_BYTES);
             int count = Math.min(length - done, PAGE_BYTES - inPage);
             target.put(pages.getOrDefault(offset + done - inPage, HOLE), inPage, count);
             done += count;
         }
-        return length;
+    }
+
+    /** A read-only view of a range. It keeps the buffer of its {@link Mapping} alive. */
+    MappedByteBuffer map(long offset, int length) {
+        ByteBuffer buffer = ByteBuffer.allocateDirect(length);
+        copy(offset, length, buffer);
+        mappings.add(new Mapping(offset, buffer.clear()));
+        return (MappedByteBuffer) buffer.asReadOnlyBuffer();
     }
 
     void write(long offset, Block data) {
@@ -48,10 +65,12 @@ final class Content {
         }
         clear(offset + head.length, offset + data.length());
         size = Math.max(size, offset + data.length());
+        refreshMappings(offset, offset + data.length());
     }
 
     void resize(long newSize) {
         clear(newSize, Long.MAX_VALUE);
+        refreshMappings(newSize, size);
         size = newSize;
     }
 
@@ -61,6 +80,10 @@ final class Content {
         pages.forEach((start, page) ->
                 blocks.put(start, Block.of(ByteBuffer.wrap(page), 0, (int) Math.min(PAGE_BYTES, size - start))));
         return blocks;
+    }
+
+    private void refreshMappings(long from, long to) {
+        mappings.removeIf(mapping -> !mapping.refresh(this, from, to));
     }
 
     private void clear(long from, long to) {

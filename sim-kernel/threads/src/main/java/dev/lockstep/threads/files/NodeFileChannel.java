@@ -141,10 +141,21 @@ final class NodeFileChannel extends FileChannel {
         return done;
     }
 
-    /** Stores into a mapped buffer cannot be observed, so they could be neither ordered nor lost. */
+    /** Only for reading: stores into a buffer cannot be observed, so they could be neither ordered nor lost. */
     @Override
-    public MappedByteBuffer map(MapMode mode, long position, long size) {
-        throw Incarnation.current().reject("FileChannel.map (memory-mapped files)");
+    public MappedByteBuffer map(MapMode mode, long position, long size) throws IOException {
+        if (!mode.equals(MapMode.READ_ONLY)) {
+            throw Incarnation.current()
+                    .reject("FileChannel.map in the mode " + mode + " (writable memory-mapped files)");
+        }
+        requireNonNegative("position", position);
+        if (size < 0 || size > Integer.MAX_VALUE) {
+            throw new IllegalArgumentException("size=" + size + " must be between 0 and Integer.MAX_VALUE");
+        }
+        if (position > readable().size() - size) {
+            file.resize(position + size);
+        }
+        return file.inode().content.map(position, (int) size);
     }
 
     /** Never waits: no other process uses the node's files. */

@@ -18,6 +18,7 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -165,6 +166,21 @@ class NodeFileSystemTest {
         assertThat(Files.getAttribute(recovered, "lastModifiedTime")).isEqualTo(FileTime.fromMillis(1234));
         assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(recovered)))
                 .isEqualTo("r-x-w---x");
+    }
+
+    @Test
+    void aReadOnlyMappingShowsLaterWritesAndOutlivesItsChannel() throws IOException {
+        ByteBuffer mapped;
+        try (FileChannel channel = FileChannel.open(Files.writeString(file, "0123456789"))) {
+            mapped = channel.map(FileChannel.MapMode.READ_ONLY, 2, 6);
+            assertThatThrownBy(() -> channel.map(FileChannel.MapMode.READ_ONLY, 2, 9))
+                    .isInstanceOf(IOException.class);
+        }
+        Files.writeString(file, "abcd", WRITE);
+        assertThat(StandardCharsets.UTF_8.decode(mapped).toString()).isEqualTo("cd4567");
+        Files.writeString(file, "xyz");
+        assertThat(StandardCharsets.UTF_8.decode(mapped.clear()).toString()).isEqualTo("z\0\0\0\0\0");
+        assertThat(mapped.isReadOnly()).isTrue();
     }
 
     @Test
