@@ -134,6 +134,9 @@ public final class FailedCode {
         }
         String who = "node " + node + ", " + does + ",";
         if (failure instanceof ProcessExit exit) {
+            if (exit.getCause() != null) {
+                return thrown(NODE, who, exit.getCause()).nodes(node);
+            }
             return new InvariantViolation(NODE, who + " exited: " + exit.getMessage(), exit)
                     .ruleAt("process-exit", ThrowSite.of(framesUnderTest(exit)))
                     .nodes(node);

@@ -14,4 +14,9 @@ public final class ProcessExit extends RuntimeException {
     public ProcessExit(String reason) {
         super(reason);
     }
+
+    /** An exit because of an exception. If no fault accounts for the exit, the violation describes that exception. */
+    public ProcessExit(Throwable cause) {
+        super(cause.toString(), cause);
+    }
 }

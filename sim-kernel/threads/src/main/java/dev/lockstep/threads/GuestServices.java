@@ -3,6 +3,7 @@ package dev.lockstep.threads;
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
+import java.util.function.Consumer;
 
 /**
  * Connects a {@link ThreadedGuest} to the network and to the observers. Any of its simulated threads may call these methods, and none
@@ -29,4 +30,16 @@ public interface GuestServices {
 
     /** A "sometimes" assertion, as in {@link dev.lockstep.node.NodeContext#sometimes}. */
     void sometimes(boolean condition, String name);
+
+    /**
+     * Ends the process because of a fatal error, and does not return. After a disk error or a request to stop, that is expected, and the
+     * node restarts when the fault ends. Otherwise the run ends with the violation {@code node-failed}, which describes the cause.
+     */
+    void abort(Throwable cause);
+
+    /**
+     * Passes every exception that the guest logs at level INFO or above to a listener, on the thread that logs it. This reveals failures
+     * that a library catches.
+     */
+    void onLoggedException(Consumer<Throwable> listener);
 }

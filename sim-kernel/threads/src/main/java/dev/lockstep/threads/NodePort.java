@@ -3,9 +3,11 @@ package dev.lockstep.threads;
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.ProcessExit;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Storage;
 import dev.lockstep.threads.files.FileHost;
+import dev.lockstep.threads.jdk.Logging;
 import dev.lockstep.threads.scheduler.GuestThread;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.Scheduler;
@@ -109,6 +111,16 @@ final class NodePort implements GuestServices, FileHost {
     @Override
     public void sometimes(boolean condition, String name) {
         effects.add(context -> context.sometimes(condition, name));
+    }
+
+    @Override
+    public void abort(Throwable cause) {
+        throw Incarnation.current().fail(new ProcessExit(cause));
+    }
+
+    @Override
+    public void onLoggedException(Consumer<Throwable> listener) {
+        Logging.addExceptionListener(listener);
     }
 
     @Override

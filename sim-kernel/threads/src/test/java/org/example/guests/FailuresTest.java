@@ -109,6 +109,25 @@ class FailuresTest {
         assertThat(violationOf(JoinsUnderMonitor.class).detail()).contains("\"main\" waits for the end of \"worker\"");
     }
 
+    static final class AbortsAtLoggedException extends Script {
+        @Override
+        void run() {
+            services.onLoggedException(services::abort);
+            var log = org.slf4j.LoggerFactory.getLogger("library");
+            log.error("no exception");
+            log.debug("hidden", new IllegalStateException("below INFO"));
+            log.warn("ignored", new IllegalStateException("precondition"));
+        }
+    }
+
+    @Test
+    void aGuestCanAbortAtAnExceptionThatItsLibraryOnlyLogs() {
+        InvariantViolation violation = violationOf(AbortsAtLoggedException.class);
+        assertThat(violation.invariant()).isEqualTo("node-failed");
+        assertThat(violation.facts().rule()).isEqualTo("java.lang.IllegalStateException");
+        assertThat(violation.detail()).contains("IllegalStateException: precondition", "FailuresTest.java");
+    }
+
     static final class Throws extends Script {
         private final boolean hasHandler;
 

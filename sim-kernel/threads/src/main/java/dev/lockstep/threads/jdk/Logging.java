@@ -9,7 +9,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
+import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
@@ -55,6 +58,11 @@ public final class Logging {
         return new JulLogger(name);
     }
 
+    /** Adds a listener for the exceptions that the current incarnation logs. */
+    public static void addExceptionListener(Consumer<Throwable> listener) {
+        console().exceptionListeners.add(listener);
+    }
+
     static void log(LogLine.Level level, String logger, String message, @Nullable Throwable thrown) {
         StringBuilder text = new StringBuilder(message);
         Throwable cause = thrown;
@@ -71,6 +79,9 @@ public final class Logging {
         String line = text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "..." : text.toString();
         Incarnation.current()
                 .emit(new LogLine(level, logger, GuestThread.currentThread().getName(), line));
+        if (thrown != null) {
+            List.copyOf(console().exceptionListeners).forEach(listener -> listener.accept(thrown));
+        }
     }
 
     private static Console console() {
@@ -78,6 +89,7 @@ public final class Logging {
     }
 
     private static final class Console {
+        private final List<Consumer<Throwable>> exceptionListeners = new ArrayList<>();
         private PrintStream out =
                 new PrintStream(new Lines(LogLine.Level.INFO, "stdout"), true, StandardCharsets.UTF_8);
         private PrintStream err =
