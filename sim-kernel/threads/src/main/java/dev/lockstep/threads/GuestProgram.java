@@ -1,6 +1,5 @@
 package dev.lockstep.threads;
 
-import com.google.common.base.Throwables;
 import com.google.common.primitives.Primitives;
 import dev.lockstep.node.Node;
 import dev.lockstep.threads.scheduler.Incarnation;
@@ -110,8 +109,10 @@ public final class GuestProgram {
         try {
             return (ThreadedGuest) constructor.newInstance(copies);
         } catch (InvocationTargetException e) {
-            Throwables.throwIfInstanceOf(e.getCause(), Error.class);
-            throw (Exception) e.getCause();
+            if (e.getCause() instanceof Error error) {
+                throw error;
+            }
+            throw e.getCause() instanceof Exception exception ? exception : e;
         }
     }
 

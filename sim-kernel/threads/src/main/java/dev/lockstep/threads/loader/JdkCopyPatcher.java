@@ -8,6 +8,9 @@ import static org.objectweb.asm.Opcodes.ACONST_NULL;
 import static org.objectweb.asm.Opcodes.ALOAD;
 import static org.objectweb.asm.Opcodes.CHECKCAST;
 import static org.objectweb.asm.Opcodes.DUP;
+import static org.objectweb.asm.Opcodes.DUP2;
+import static org.objectweb.asm.Opcodes.L2I;
+import static org.objectweb.asm.Opcodes.LRETURN;
 import static org.objectweb.asm.Opcodes.PUTFIELD;
 
 import dev.lockstep.threads.scheduler.Synchronizer;
@@ -18,6 +21,7 @@ import org.objectweb.asm.Type;
 import org.objectweb.asm.tree.AbstractInsnNode;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldInsnNode;
+import org.objectweb.asm.tree.InsnList;
 import org.objectweb.asm.tree.MethodInsnNode;
 import org.objectweb.asm.tree.MethodNode;
 import org.objectweb.asm.tree.TypeInsnNode;
@@ -105,13 +109,20 @@ final class JdkCopyPatcher {
         forEachInstruction((method, instruction) -> {
             boolean acquires = method.name.equals("tryAcquireShared") || method.name.equals("tryReadLock");
             if (Bytecode.isReturn(instruction) && (acquires || method.name.equals("tryReleaseShared"))) {
-                method.instructions.insertBefore(
-                        instruction,
-                        Bytecode.list(
-                                new VarInsnNode(ALOAD, 0),
-                                Bytecode.call(Synchronizer.class, acquires ? "triedReadLock" : "releasedReadLock")));
+                InsnList report = acquires ? resultAsInt(instruction) : new InsnList();
+                report.add(Bytecode.list(
+                        new VarInsnNode(ALOAD, 0),
+                        Bytecode.call(Synchronizer.class, acquires ? "triedReadLock" : "releasedReadLock")));
+                method.instructions.insertBefore(instruction, report);
             }
         });
+    }
+
+    /** JDK 25 counts readers in a long. */
+    private static InsnList resultAsInt(AbstractInsnNode returning) {
+        return returning.getOpcode() == LRETURN
+                ? Bytecode.list(Bytecode.op(DUP2), Bytecode.op(L2I))
+                : Bytecode.list(Bytecode.op(DUP));
     }
 
     private void forEachInstruction(BiConsumer<MethodNode, AbstractInsnNode> action) {

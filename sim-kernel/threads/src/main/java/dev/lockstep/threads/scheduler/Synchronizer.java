@@ -9,12 +9,11 @@ public interface Synchronizer {
     @Nullable
     GuestThread getExclusiveOwnerThread();
 
-    /** Called when the running thread has tried to take a read lock; a result above 0 is success. Returns the result. */
-    static int triedReadLock(int result, Synchronizer lock) {
+    /** Called when the running thread has tried to take a read lock; a result above 0 is success. */
+    static void triedReadLock(int result, Synchronizer lock) {
         if (result > 0) {
             GuestThread.currentThread().readLocks.add(lock);
         }
-        return result;
     }
 
     /** Called when the running thread has released a read lock. */
