@@ -1,0 +1,8 @@
+name: registers
+protocol: ratis
+nodes: 3
+clients: 2
+workload:
+  closedLoop: {thinkTime: 100ms}
+duration: 60s
+checks: {linearizability: true}

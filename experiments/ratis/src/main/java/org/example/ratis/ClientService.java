@@ -1,0 +1,131 @@
+package org.example.ratis;
+
+import dev.lockstep.replication.ClientMessage;
+import dev.lockstep.replication.ClientMessage.Order;
+import dev.lockstep.replication.ClientMessage.Request;
+import dev.lockstep.replication.GroupAction;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import org.apache.ratis.protocol.ClientId;
+import org.apache.ratis.protocol.RaftClientReply;
+import org.apache.ratis.protocol.RaftClientRequest;
+import org.apache.ratis.protocol.RaftGroupId;
+import org.apache.ratis.protocol.RaftPeer;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.protocol.SetConfigurationRequest;
+import org.apache.ratis.protocol.SnapshotManagementRequest;
+import org.apache.ratis.protocol.TransferLeadershipRequest;
+import org.apache.ratis.protocol.exceptions.SetConfigurationException;
+import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
+import org.apache.ratis.server.RaftServer;
+import org.example.ratis.RatisOptions.Reads;
+
+/** Submits the requests of clients and administrators to Ratis. Each attempt is a new call, so Ratis's retry cache never matches. */
+final class ClientService {
+
+    private final RaftServer.Division division;
+    private final RaftServer server;
+    private final Application application;
+    private final RatisOptions options;
+    private final Consumer<Throwable> failures;
+    private final RaftGroupId group = Configuration.groupId();
+    private final ClientId client = ClientId.randomId();
+    private final AtomicLong callIds = new AtomicLong();
+
+    ClientService(
+            RaftServer.Division division, Application application, RatisOptions options, Consumer<Throwable> failures) {
+        this.division = division;
+        this.server = division.getRaftServer();
+        this.application = application;
+        this.options = options;
+        this.failures = failures;
+    }
+
+    ClientMessage serve(int from, Request request) {
+        boolean bypassesLog = request.isRead() && options.reads() != Reads.LOG;
+        RaftClientRequest call = RaftClientRequest.newBuilder()
+                .setClientId(client)
+                .setServerId(server.getId())
+                .setGroupId(group)
+                .setCallId(callIds.incrementAndGet())
+                .setMessage(application.encoder().apply(from, request))
+                .setType(bypassesLog ? RaftClientRequest.readRequestType() : RaftClientRequest.writeRequestType())
+                .build();
+        boolean wasLeader = division.getInfo().isLeader();
+        if (!wasLeader && !(bypassesLog && options.followerReads())) {
+            // Ratis's own NotLeaderException also ends writes that are already in the log
+            return request.rejected(leader(), "not the leader");
+        }
+        try {
+            return application
+                    .decoder()
+                    .apply(request, successful(server.submitClientRequest(call)).getMessage());
+        } catch (IOException e) {
+            failures.accept(e);
+            return request.indeterminate(leader(), e.getClass().getSimpleName());
+        }
+    }
+
+    ClientMessage serve(Order order) {
+        GroupAction action = order.action();
+        if (!(action instanceof GroupAction.TakeSnapshot) && !division.getInfo().isLeader()) {
+            return order.retry(leader(), "not the leader");
+        }
+        try {
+            successful(execute(action));
+            return order.done();
+        } catch (SetConfigurationException | TransferLeadershipException e) {
+            return order.rejected(e.getMessage());
+        } catch (IOException e) {
+            failures.accept(e);
+            return order.retry(leader(), e.getClass().getSimpleName());
+        }
+    }
+
+    private RaftClientReply execute(GroupAction action) throws IOException {
+        long callId = callIds.incrementAndGet();
+        long timeoutMillis = options.rpcTimeout().toMillis();
+        RaftPeer peer = Configuration.peer(action.server());
+        if (action instanceof GroupAction.TakeSnapshot) {
+            return server.snapshotManagement(
+                    SnapshotManagementRequest.newCreate(client, server.getId(), group, callId, timeoutMillis));
+        }
+        if (action instanceof GroupAction.TransferLeadership) {
+            return server.transferLeadership(
+                    new TransferLeadershipRequest(client, server.getId(), group, callId, peer.getId(), timeoutMillis));
+        }
+        return server.setConfiguration(new SetConfigurationRequest(
+                client, server.getId(), group, callId, change(peer, action instanceof GroupAction.AddServer)));
+    }
+
+    private SetConfigurationRequest.Arguments change(RaftPeer peer, boolean isAdded) throws SetConfigurationException {
+        List<RaftPeer> current = List.copyOf(division.getRaftConf().getCurrentPeers());
+        List<RaftPeer> next = new ArrayList<>(current);
+        next.remove(peer);
+        if (isAdded) {
+            next.add(peer);
+        } else if (next.isEmpty()) {
+            throw new SetConfigurationException("the last server cannot be removed");
+        }
+        return SetConfigurationRequest.Arguments.newBuilder()
+                .setMode(SetConfigurationRequest.Mode.COMPARE_AND_SET)
+                .setServersInCurrentConf(current)
+                .setServersInNewConf(next)
+                .build();
+    }
+
+    private static RaftClientReply successful(RaftClientReply reply) throws IOException {
+        if (!reply.isSuccess()) {
+            throw reply.getException() == null ? new IOException("failed: " + reply) : reply.getException();
+        }
+        return reply;
+    }
+
+    private int leader() {
+        RaftPeerId leader = division.getInfo().getLeaderId();
+        return leader == null ? ClientMessage.NOBODY : Configuration.node(leader);
+    }
+}

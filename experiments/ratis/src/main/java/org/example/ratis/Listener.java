@@ -1,0 +1,64 @@
+package org.example.ratis;
+
+import dev.lockstep.replication.ReplicaEvent;
+import dev.lockstep.threads.GuestServices;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
+import java.util.function.LongSupplier;
+import org.apache.ratis.proto.RaftProtos.LogEntryProto;
+import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.protocol.RaftGroupMemberId;
+import org.apache.ratis.protocol.RaftPeerId;
+import org.apache.ratis.statemachine.StateMachine;
+import org.apache.ratis.statemachine.StateMachine.EventApi;
+
+/** Reports the events that Ratis sends to a state machine. */
+record Listener(GuestServices services, LongSupplier term) implements EventApi {
+
+    /** The same state machine, except that this listener also receives its events. Proxies fit the interfaces of every release. */
+    StateMachine attachTo(StateMachine machine) {
+        EventApi both = proxy(EventApi.class, (self, method, arguments) -> {
+            invoke(this, method, arguments);
+            return invoke(machine.event(), method, arguments);
+        });
+        return proxy(
+                StateMachine.class,
+                (self, method, arguments) ->
+                        method.getName().equals("event") ? both : invoke(machine, method, arguments));
+    }
+
+    /** A new leader calls this under the server's lock, so the term is the one that it has won. */
+    @Override
+    public void notifyLeaderChanged(RaftGroupMemberId self, RaftPeerId leader) {
+        if (self.getPeerId().equals(leader)) {
+            services.emit(new ReplicaEvent.BecameLeader(term.getAsLong()));
+        }
+    }
+
+    @Override
+    public void notifyConfigurationChanged(long term, long index, RaftConfigurationProto configuration) {
+        services.emit(new ReplicaEvent.MembersChanged(configuration.getPeersList().stream()
+                .map(peer -> Configuration.node(RaftPeerId.valueOf(peer.getId())))
+                .toList()));
+    }
+
+    /** The log rejects all further writes, and Ratis leaves it to the application to stop the server. */
+    @Override
+    public void notifyLogFailed(Throwable cause, LogEntryProto entry) {
+        services.abort(cause);
+    }
+
+    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
+        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
+    }
+
+    private static Object invoke(Object target, Method method, Object[] arguments) throws Throwable {
+        try {
+            return method.invoke(target, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        }
+    }
+}

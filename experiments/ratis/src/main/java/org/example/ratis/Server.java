@@ -1,0 +1,140 @@
+package org.example.ratis;
+
+import dev.lockstep.node.Message;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Shutdown;
+import dev.lockstep.replication.ClientMessage.Order;
+import dev.lockstep.replication.ClientMessage.Request;
+import dev.lockstep.replication.ReplicaEvent;
+import dev.lockstep.threads.GuestServices;
+import dev.lockstep.threads.ThreadedGuest;
+import dev.lockstep.threads.guest.Rpc;
+import java.io.IOException;
+import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.server.storage.RaftStorage.StartupOption;
+import org.apache.ratis.util.LifeCycle;
+import org.example.ratis.RatisOptions.CaughtFailures;
+
+/** The process of one replica: it starts a Ratis server, and exits if that server fails. */
+public final class Server implements ThreadedGuest {
+
+    private final RatisOptions options;
+    private final Cluster cluster;
+    private GuestServices services;
+    private Rpc rpc;
+    private Transport transport;
+    private volatile RaftServer.Division division;
+    private volatile ClientService clients;
+    private volatile Throwable lastFailure;
+    private volatile boolean isStopping;
+
+    /** Called by the runtime. */
+    public Server(RatisOptions options, Cluster cluster) {
+        this.options = options;
+        this.cluster = cluster;
+    }
+
+    @Override
+    public void start(GuestServices services) {
+        this.services = services;
+        rpc = new Rpc(services);
+        Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> services.abort(failure));
+        services.onLoggedException(this::inspect);
+        try {
+            boot();
+        } catch (Exception e) {
+            services.abort(e);
+        }
+        new Thread(this::supervise, "supervisor").start();
+    }
+
+    @Override
+    public void receive(int from, Message message) throws IOException {
+        if (message instanceof Request request) {
+            services.send(from, clients.serve(from, request));
+        } else if (message instanceof Order order) {
+            services.send(from, clients.serve(order));
+        } else if (message instanceof Shutdown) {
+            isStopping = true;
+            division.getRaftServer().close();
+            System.exit(0);
+        } else {
+            rpc.receive(from, message);
+        }
+    }
+
+    private void boot() throws IOException, ReflectiveOperationException {
+        Application application = Application.of(options.stateMachine(), services);
+        Listener listener = new Listener(services, () -> division.getInfo().getCurrentTerm());
+        transport = new Transport(services, rpc, options.rpcTimeout(), this::inspect);
+        RaftServer server = recovering(RaftServer.newBuilder())
+                .setServerId(Configuration.peer(services.id()).getId())
+                .setGroup(Configuration.initialGroup(services.id(), options.votersAmong(cluster.replicas())))
+                .setProperties(Configuration.properties(options))
+                .setParameters(transport.asParameters())
+                .setStateMachine(listener.attachTo(application.machine()))
+                .build();
+        division = server.getDivision(Configuration.groupId());
+        server.start();
+        clients = new ClientService(division, application, options, this::inspect);
+    }
+
+    /** Ratis 3 must be told to use existing files. Ratis 2 always does, and lacks the method. */
+    private static RaftServer.Builder recovering(RaftServer.Builder builder) throws ReflectiveOperationException {
+        for (var method : RaftServer.Builder.class.getMethods()) {
+            if (method.getName().equals("setOption")) {
+                method.invoke(builder, StartupOption.RECOVER);
+            }
+        }
+        return builder;
+    }
+
+    /** Ratis closes a server, but not its process, after a fatal error and after its removal from the group. */
+    private void supervise() {
+        try {
+            while (true) {
+                Thread.sleep(options.electionTimeoutMax().toMillis());
+                if (!division.getInfo().isAlive() && !isStopping) {
+                    restartIfRemoved();
+                }
+            }
+        } catch (Exception e) {
+            services.abort(e);
+        }
+    }
+
+    /** A removed server keeps its files, so that it remembers its votes if it is added again. */
+    private void restartIfRemoved() throws Exception {
+        RaftServer server = division.getRaftServer();
+        boolean isMember = division.getRaftConf().getCurrentPeers().contains(Configuration.peer(services.id()));
+        if (isMember && !transport.wasToldToShutDown()) {
+            throw new IllegalStateException("the server closed itself", lastFailure);
+        }
+        server.close();
+        if (server.getLifeCycleState() == LifeCycle.State.CLOSED
+                && division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSED) {
+            services.emit(new ReplicaEvent.Restarted(false));
+            boot();
+        }
+    }
+
+    /** Receives every exception that Ratis logs or returns. Those of a closing server are expected. */
+    private void inspect(Throwable failure) {
+        if (division != null && !division.getInfo().isAlive()) {
+            return;
+        }
+        lastFailure = failure;
+        if (options.caughtFailures() == CaughtFailures.FAIL && isDefect(failure)) {
+            services.abort(failure);
+        }
+    }
+
+    /** Whether the root cause is unchecked, as a failed precondition is. Timeouts, refusals and disk errors are checked. */
+    private static boolean isDefect(Throwable failure) {
+        Throwable root = failure;
+        while (root.getCause() != null) {
+            root = root.getCause();
+        }
+        return root instanceof RuntimeException || root instanceof Error;
+    }
+}
