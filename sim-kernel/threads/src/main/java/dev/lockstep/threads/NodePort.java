@@ -153,6 +153,11 @@ final class NodePort implements GuestServices, FileHost {
     }
 
     @Override
+    public boolean isInterrupted() {
+        return Incarnation.current().scheduler().running().isInterrupted();
+    }
+
+    @Override
     public long currentTimeMillis() {
         return TimeUnit.NANOSECONDS.toMillis(Incarnation.current().epochNanos());
     }

@@ -18,9 +18,7 @@ public interface FileHost {
     boolean isFull();
 
     /** Whether the calling guest thread is interrupted, which closes the channel that it uses. */
-    default boolean isInterrupted() {
-        return false;
-    }
+    boolean isInterrupted();
 
     /** The node's time of day, in milliseconds since 1970. */
     long currentTimeMillis();

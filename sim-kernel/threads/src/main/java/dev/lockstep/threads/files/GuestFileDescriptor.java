@@ -60,8 +60,7 @@ public final class GuestFileDescriptor {
 
     private static <T> T present(@Nullable T part) {
         if (part == null) {
-            throw Incarnation.current()
-                    .reject("I/O on a FileDescriptor that is not a file, such as FileDescriptor.out");
+            throw Incarnation.current().reject("it uses a descriptor that is not a file (such as FileDescriptor.out)");
         }
         return part;
     }

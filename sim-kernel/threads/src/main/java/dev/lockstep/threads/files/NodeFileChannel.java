@@ -145,8 +145,7 @@ final class NodeFileChannel extends FileChannel {
     @Override
     public MappedByteBuffer map(MapMode mode, long position, long size) throws IOException {
         if (!mode.equals(MapMode.READ_ONLY)) {
-            throw Incarnation.current()
-                    .reject("FileChannel.map in the mode " + mode + " (writable memory-mapped files)");
+            throw Incarnation.current().reject("it maps a file for writing (FileChannel.map with " + mode + ")");
         }
         requireNonNegative("position", position);
         if (size < 0 || size > Integer.MAX_VALUE) {

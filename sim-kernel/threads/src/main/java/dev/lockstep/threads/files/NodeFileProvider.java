@@ -65,7 +65,8 @@ final class NodeFileProvider extends FileSystemProvider {
     @Override
     public Path getPath(URI uri) {
         if (uri.isAbsolute() && !getScheme().equalsIgnoreCase(uri.getScheme())) {
-            throw Incarnation.current().reject("a path with the URI scheme " + uri.getScheme());
+            throw Incarnation.current()
+                    .reject("it opens another file system (a path with the URI scheme " + uri.getScheme() + ")");
         }
         return fileSystem.getPath(new File(uri).getPath());
     }
@@ -98,7 +99,7 @@ final class NodeFileProvider extends FileSystemProvider {
     @Override
     public AsynchronousFileChannel newAsynchronousFileChannel(
             Path path, Set<? extends OpenOption> options, ExecutorService executor, FileAttribute<?>... attributes) {
-        throw Incarnation.current().reject("AsynchronousFileChannel.open");
+        throw Incarnation.current().reject("it uses asynchronous file I/O (AsynchronousFileChannel.open)");
     }
 
     @Override
@@ -119,7 +120,7 @@ final class NodeFileProvider extends FileSystemProvider {
 
     @Override
     public void createSymbolicLink(Path link, Path target, FileAttribute<?>... attributes) {
-        throw Incarnation.current().reject("Files.createSymbolicLink (symbolic links)");
+        throw Incarnation.current().reject("it creates a symbolic link (Files.createSymbolicLink)");
     }
 
     @Override

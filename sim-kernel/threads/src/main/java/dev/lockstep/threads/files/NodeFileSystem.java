@@ -90,11 +90,11 @@ final class NodeFileSystem extends FileSystem {
 
     @Override
     public UserPrincipalLookupService getUserPrincipalLookupService() {
-        throw Incarnation.current().reject("FileSystem.getUserPrincipalLookupService (users and groups)");
+        throw Incarnation.current().reject("it looks up users (FileSystem.getUserPrincipalLookupService)");
     }
 
     @Override
     public WatchService newWatchService() {
-        throw Incarnation.current().reject("FileSystem.newWatchService (watch services)");
+        throw Incarnation.current().reject("it watches a directory (FileSystem.newWatchService)");
     }
 }

@@ -26,7 +26,6 @@ public final class NodeFiles {
 
     /** Recovers the files from the storage, which must not be kept. */
     public NodeFiles(Storage storage, FileHost host) {
-        storage.expectErrors();
         fileSystem = new NodeFileSystem(new Volume(storage, host));
     }
 

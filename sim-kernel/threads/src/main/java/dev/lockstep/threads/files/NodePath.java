@@ -201,7 +201,7 @@ final class NodePath implements Path {
 
     @Override
     public WatchKey register(WatchService watcher, WatchEvent.Kind<?>[] events, WatchEvent.Modifier... modifiers) {
-        throw Incarnation.current().reject("Path.register (watch services)");
+        throw Incarnation.current().reject("it watches a directory (Path.register)");
     }
 
     @Override

@@ -86,7 +86,7 @@ final class OpenFile {
         }
         for (OpenOption option : options) {
             if (!(option instanceof StandardOpenOption || option instanceof LinkOption)) {
-                throw Incarnation.current().reject("opening a file with the option " + option);
+                throw Incarnation.current().reject("it opens a file with the option " + option);
             }
         }
     }

@@ -48,7 +48,6 @@ final class RealFileCalls {
             "java/io/FileWriter.",
             "java/io/RandomAccessFile.",
             "java/lang/module/ModuleFinder.of",
-            "java/nio/channels/AsynchronousFileChannel.open",
             "java/nio/file/FileSystems.",
             "java/nio/file/Files.createTemp",
             "java/nio/file/Files.probeContentType",
