@@ -10,6 +10,12 @@ public final class DelegatedCpu {
 
     private DelegatedCpu() {}
 
+    /** A thread that runs only while another one waits for it, and does that one's work. */
+    public interface Delegate {
+        /** The thread that it works for now. */
+        Thread principal();
+    }
+
     /** Attributes CPU time to the current thread. */
     public static void add(long nanos) {
         NANOS.get()[0] += nanos;

@@ -24,7 +24,7 @@ public final class BytecodeInstrumenter implements Instrumenter {
         }
     };
 
-    private record Copy(ProtocolClasses classes, InstrumentedProtocol protocol) {}
+    private record Copy(ProtocolClasses classes, List<Class<?>> hostClasses, InstrumentedProtocol protocol) {}
 
     /** For {@link java.util.ServiceLoader}. */
     public BytecodeInstrumenter() {}
@@ -36,11 +36,12 @@ public final class BytecodeInstrumenter implements Instrumenter {
             Copy copy = LAST.get(protocol).get();
             if (copy == null || !copy.classes.loader.equals(loader) || !copy.classes.prefixes.equals(prefixes)) {
                 ProtocolClasses classes = new ProtocolClasses(protocol, loader, prefixes);
-                copy = new Copy(classes, instrument(classes));
+                NodeCode nodeCode = new NodeCode(classes);
+                copy = new Copy(classes, nodeCode.hostClasses(), instrument(classes, nodeCode));
                 LAST.get(protocol).set(copy);
             }
-            for (ClassCode code : copy.classes.read.values()) {
-                StaticState.requireEqual(code.type, copy.protocol.loader());
+            for (Class<?> type : copy.hostClasses) {
+                StaticState.requireEqual(type, copy.protocol.loader());
             }
             return copy.protocol;
         } catch (InvalidInputException | NotInstrumentedException e) {
@@ -51,8 +52,7 @@ public final class BytecodeInstrumenter implements Instrumenter {
         }
     }
 
-    private static InstrumentedProtocol instrument(ProtocolClasses classes) {
-        NodeCode nodeCode = new NodeCode(classes);
+    private static InstrumentedProtocol instrument(ProtocolClasses classes, NodeCode nodeCode) {
         classes.prefixes.forEach(prefix -> requireMatch(prefix, classes, nodeCode));
         CounterPlan plan = new CounterPlan(classes, nodeCode);
         if (plan.counters > CountingThread.MAX_COUNTERS) {

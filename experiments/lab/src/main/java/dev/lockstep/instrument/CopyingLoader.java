@@ -1,12 +1,15 @@
 package dev.lockstep.instrument;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URL;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Defines its own copy of the classes of a protocol and its libraries, and shares Lockstep and the JDK with its parent. */
 final class CopyingLoader extends ClassLoader {
@@ -14,6 +17,8 @@ final class CopyingLoader extends ClassLoader {
     static {
         registerAsParallelCapable();
     }
+
+    private static final String CLASS_FILE = ".class";
 
     private final ProtocolClasses classes;
     private final Map<String, byte[]> rewritten;
@@ -49,6 +54,16 @@ final class CopyingLoader extends ClassLoader {
         }
         setClassAssertionStatus(name, original.desiredAssertionStatus());
         return defineClass(name, bytes, 0, bytes.length, original.getProtectionDomain());
+    }
+
+    /** The thread runtime reads the class files of a guest from here, and so gets their counters. */
+    @Override
+    public @Nullable InputStream getResourceAsStream(String name) {
+        byte[] bytes = name.endsWith(CLASS_FILE)
+                ? rewritten.get(
+                        name.substring(0, name.length() - CLASS_FILE.length()).replace('/', '.'))
+                : null;
+        return bytes == null ? super.getResourceAsStream(name) : new ByteArrayInputStream(bytes);
     }
 
     /** Cached, because each run looks up its protocol several times, which would search every jar. */

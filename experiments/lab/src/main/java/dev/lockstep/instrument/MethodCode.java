@@ -11,6 +11,7 @@ import org.objectweb.asm.Handle;
 import org.objectweb.asm.Label;
 import org.objectweb.asm.MethodVisitor;
 import org.objectweb.asm.Opcodes;
+import org.objectweb.asm.Type;
 
 /** The control flow of a method, and its references to other code. Other instructions are left out. */
 final class MethodCode extends MethodVisitor {
@@ -23,6 +24,10 @@ final class MethodCode extends MethodVisitor {
 
     final int access;
     final List<Step> steps = new ArrayList<>();
+
+    /** The internal names of the classes that appear as literals. */
+    final List<String> classConstants = new ArrayList<>();
+
     int locals;
 
     private final Map<Label, Integer> positions = new HashMap<>();
@@ -138,6 +143,8 @@ final class MethodCode extends MethodVisitor {
     public void visitLdcInsn(Object value) {
         if (value instanceof String text) {
             add(Opcodes.LDC, "", text);
+        } else if (value instanceof Type type && type.getSort() == Type.OBJECT) {
+            classConstants.add(type.getInternalName());
         }
     }
 

@@ -24,7 +24,8 @@ import org.objectweb.asm.Type;
  * analysis (Bacon and Sweeney, OOPSLA 1996). Invariants, metrics, Byzantine behaviours and the validation of options are not in
  * it, because nodes do not call them.
  *
- * <p>Setup code, such as static initializers, is not node code, but the objects that it creates may be called by nodes.
+ * <p>Setup code, such as static initializers, is not node code, but the objects that it creates may be called by nodes. All {@link GuestCode} is
+ * node code.
  */
 final class NodeCode {
 
@@ -35,6 +36,7 @@ final class NodeCode {
     private final ProtocolClasses classes;
     private final Set<MethodCode> ofNodes = new HashSet<>();
     private final Set<MethodCode> ofSetup = new HashSet<>();
+    private final List<Class<?>> ofHost;
     private final Deque<Runnable> work = new ArrayDeque<>();
 
     /** For each type, the instantiated classes that are assignable to it. */
@@ -57,6 +59,26 @@ final class NodeCode {
         }
         while (!work.isEmpty()) {
             work.removeFirst().run();
+        }
+        ofHost = classes.read.values().stream().<Class<?>>map(code -> code.type).toList();
+        GuestCode.of(classes).forEach(this::addGuestCode);
+    }
+
+    /** The classes that the protocol uses outside its threaded guests. */
+    List<Class<?>> hostClasses() {
+        return ofHost;
+    }
+
+    /** Each incarnation of a guest has its own static state, so its synchronized methods count, too. */
+    private void addGuestCode(ClassCode code) {
+        for (MethodCode method : code.methods.values()) {
+            boolean isNative = (method.access & Opcodes.ACC_NATIVE) != 0;
+            if (!isNative
+                    && !method.signature.equals(INITIALIZER)
+                    && !method.name().equals("toString")
+                    && ofNodes.add(method)) {
+                markFailures(method);
+            }
         }
     }
 

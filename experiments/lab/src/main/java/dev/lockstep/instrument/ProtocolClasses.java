@@ -69,7 +69,7 @@ final class ProtocolClasses {
                         || ".$".indexOf(name.charAt(prefix.length())) >= 0);
     }
 
-    private static boolean isWithin(String name, List<String> prefixes) {
+    static boolean isWithin(String name, List<String> prefixes) {
         return prefixes.stream().anyMatch(prefix -> isWithin(name, prefix));
     }
 
@@ -107,7 +107,7 @@ final class ProtocolClasses {
     private Optional<Class<?>> load(String name) {
         try {
             return Optional.of(Class.forName(name.replace('/', '.'), false, loader));
-        } catch (ClassNotFoundException | NoClassDefFoundError missing) {
+        } catch (ClassNotFoundException | LinkageError missing) {
             return Optional.empty();
         }
     }

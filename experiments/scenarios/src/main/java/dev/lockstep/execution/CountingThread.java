@@ -1,5 +1,6 @@
 package dev.lockstep.execution;
 
+import dev.lockstep.hosting.DelegatedCpu;
 import dev.lockstep.node.Internal;
 
 /**
@@ -38,12 +39,21 @@ public abstract class CountingThread extends Thread {
 
     /** Called on entry to an instrumented method. */
     public static int[] counters() {
-        return currentThread() instanceof CountingThread thread ? thread.current : DISCARDED;
+        return currentThread() instanceof CountingThread thread ? thread.current : principalsCounters();
+    }
+
+    private static int[] principalsCounters() {
+        return worker() instanceof CountingThread thread ? thread.current : DISCARDED;
+    }
+
+    /** The current thread, or the one whose simulated threads it carries. */
+    private static Thread worker() {
+        return currentThread() instanceof DelegatedCpu.Delegate carrier ? carrier.principal() : currentThread();
     }
 
     /** Called on entry to code that belongs to no particular run, such as a static initializer. */
     public static void suspendCounting() {
-        if (currentThread() instanceof CountingThread thread) {
+        if (worker() instanceof CountingThread thread) {
             thread.suspensions++;
             thread.current = DISCARDED;
         }
@@ -51,7 +61,7 @@ public abstract class CountingThread extends Thread {
 
     /** Called when such code returns. */
     public static void resumeCounting() {
-        if (currentThread() instanceof CountingThread thread && --thread.suspensions == 0) {
+        if (worker() instanceof CountingThread thread && --thread.suspensions == 0) {
             thread.current = thread.ofRun;
         }
     }
