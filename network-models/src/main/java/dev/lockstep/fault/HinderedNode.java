@@ -145,7 +145,7 @@ final class HinderedNode implements Node {
             node = null;
             tap.emit(new Shutdown.Ready());
         } else if (hindrance.rejectedWrites() > rejectedWritesAtStart || storage.isFailing() || storage.isFull()) {
-            end(context, "it exits after a disk error: " + exit.getMessage(), DiskFate.KEEP);
+            end(context, "its disk has rejected a write, and " + exit.getMessage(), DiskFate.KEEP);
         } else {
             throw exit;
         }

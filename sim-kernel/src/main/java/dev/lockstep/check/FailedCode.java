@@ -137,7 +137,10 @@ public final class FailedCode {
             if (exit.getCause() != null) {
                 return thrown(NODE, who, exit.getCause()).nodes(node);
             }
-            return new InvariantViolation(NODE, who + " exited: " + exit.getMessage(), exit)
+            return new InvariantViolation(
+                            NODE,
+                            who + " ended its process" + place(exit.getStackTrace()) + ": " + exit.getMessage(),
+                            exit)
                     .ruleAt("process-exit", ThrowSite.of(framesUnderTest(exit)))
                     .nodes(node);
         }

@@ -10,7 +10,7 @@ package dev.lockstep.node;
 public final class ProcessExit extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    /** The reason is shown in the causal trace. The stack trace distinguishes one exit from another. */
+    /** The reason is a clause for the causal trace, such as {@code it exits with status 1}. The stack trace distinguishes one exit from another. */
     public ProcessExit(String reason) {
         super(reason);
     }

@@ -31,7 +31,7 @@ class FailedCodeTest {
                 "REPLICA | node-failed | threw java.lang.IllegalStateException: no answer to java.lang.Object at ",
                 "CLIENT | node-failed | threw java.lang.AssertionError: never expected ",
                 "RECURSION | node-failed | receiving Request, threw java.lang.StackOverflowError",
-                "EXIT | node-failed | receiving Request, exited: System.exit(3)",
+                "EXIT | node-failed | receiving Request, ended its process at dev.lockstep.scenario.FaultyProtocol.",
                 "DEADLOCK | deadlock | 2 threads wait for each other",
                 "CHECK | observer-failed | the check never-marked threw java.lang.IllegalStateException: cannot count",
                 "CHECK_AT_END | observer-failed | the check never-marked threw java.lang.AssertionError: no end",

@@ -125,7 +125,7 @@ class ProcessLifecycleTest {
         assertThat(ofNodeZero)
                 .containsExactly(
                         new NodeLifecycle.Started(false),
-                        new NodeLifecycle.Failed("it exits after a disk error: System.exit(1)"),
+                        new NodeLifecycle.Failed("its disk has rejected a write, and it exits with status 1"),
                         new NodeLifecycle.Crashed(DiskFate.KEEP),
                         new NodeLifecycle.Started(true));
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.threads.scheduler;
 
+import dev.lockstep.hosting.DelegatedCpu;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.lang.ref.Cleaner;
@@ -144,7 +145,7 @@ final class CarrierStacks implements Stacks {
     }
 
     /** A platform thread that executes one simulated thread after another. */
-    final class Carrier extends Thread {
+    final class Carrier extends Thread implements DelegatedCpu.Delegate {
         private volatile boolean isRetired;
 
         private Carrier() {
@@ -156,6 +157,11 @@ final class CarrierStacks implements Stacks {
         @Nullable
         GuestRuntime runtime() {
             return runtime.get();
+        }
+
+        @Override
+        public Thread principal() {
+            return host;
         }
 
         @Override
