@@ -1,0 +1,182 @@
+package org.example.sofajraft;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.measure.ActionOutcome;
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.Outcome;
+import dev.lockstep.replication.StateMachine;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.Violation;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The library in whole runs. */
+class SofaJRaftTest {
+
+    private static final String POWER_FAILURE = """
+        faults:
+          - crash: {node: 0, at: 2s, restartAfter: 200ms, disk: LOSE_UNSYNCED}
+          - crash: {node: 1, at: 2s, restartAfter: 200ms, disk: LOSE_UNSYNCED}
+          - crash: {node: 2, at: 2s, restartAfter: 200ms, disk: TORN_TAIL}
+        """;
+
+    private static RunResult run(String options, String more) {
+        return Runner.run(Scenario.fromYaml("""
+            name: registers
+            protocol: sofajraft
+            nodes: 3
+            clients: 2
+            options: {electionTimeout: 300ms, maxElectionDelay: 300ms, electionHeartbeatFactor: 3, rpcTimeout: 300ms,
+                      clientTimeout: 300ms, %s}
+            workload:
+              closedLoop: {thinkTime: 50ms, operations: {keys: {count: 3}}}
+            disk: {fsync: 1ms}
+            duration: 6s
+            checks: {linearizability: true}
+            """.formatted(options) + more), 1);
+    }
+
+    private static RunResult passes(String options, String more) {
+        RunResult result = run(options, more);
+        assertThat(result.violations()).extracting(Violation::text).isEmpty();
+        assertThat(result.succeededPerSecond().get(5)).isPositive();
+        return result;
+    }
+
+    private static long elections(RunResult result) {
+        return result.measures().get("elections").longValue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"reads: READ_INDEX", "reads: LEASE, preemption: 4", "reads: LOG, replicatorPipeline: false"})
+    void anotherServerLeadsWhenTheLeaderIsIsolated(String options) {
+        assertThat(elections(passes(options, "faults: [{isolate: {node: leader, at: 2s, lasts: 2s}}]")))
+                .isEqualTo(2);
+    }
+
+    @Test
+    void followersRequestTheReadIndexFromTheLeader() {
+        assertThat(passes("followerReads: true", "").messages()).containsKey("ReadIndex");
+    }
+
+    @Test
+    void aLeaseSavesTheHeartbeatsOfReads() {
+        assertThat(passes("reads: LEASE", "").events())
+                .isLessThan(passes("reads: READ_INDEX", "").events());
+    }
+
+    @Test
+    void aStaleReadIsCaught() {
+        RunResult result =
+                run("reads: LOCAL_STALE, followerReads: true", "faults: [{isolate: {node: 1, at: 2s, lasts: 2s}}]");
+
+        assertThat(result.violations()).extracting(Violation::invariant).containsExactly("linearizability");
+    }
+
+    @Test
+    void writesSurviveAPowerFailureOnlyWithFsync() {
+        passes("snapshotInterval: 1s", POWER_FAILURE);
+        assertThat(run("sync: false", POWER_FAILURE).violations()).isNotEmpty();
+    }
+
+    @Test
+    void aServerThatMissedTruncatedEntriesCopiesASnapshot() {
+        RunResult result = passes(
+                "snapshotInterval: 1s, maxByteCountPerRpc: 64",
+                "faults: [{crash: {node: 2, at: 1s, restartAfter: 4s}}]");
+
+        assertThat(result.messages()).containsKeys("InstallSnapshot", "GetFile");
+        assertThat(result.measures().get("snapshotsInstalled").longValue()).isPositive();
+    }
+
+    @Test
+    void membersAndLeadershipChange() {
+        RunResult result = passes("initialVoters: 2", """
+            administration:
+              - {at: 1500ms, action: {addLearner: {server: 2}}}
+              - {at: 2s, action: {addServer: {server: 2}}}
+              - {at: 3s, action: {transferLeadership: {server: 2}}}
+              - {at: 3500ms, action: {takeSnapshot: {server: 1}}}
+              - {at: 4s, action: {removeServer: {server: 2}}}
+            """);
+
+        assertThat(result.administration())
+                .extracting(ActionOutcome::outcome)
+                .hasSize(5)
+                .containsOnly(ActionOutcome.Kind.DONE);
+        assertThat(elections(result)).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"diskErrors", "diskFull"})
+    void aServerExitsAfterADiskFaultAndRecovers(String fault) {
+        RunResult result = passes("", """
+            faults:
+              - %s: {node: 0, at: 2s, lasts: 500ms}
+              - crash: {node: 1, at: 3s}
+            """.formatted(fault));
+
+        assertThat(elections(result)).isPositive();
+    }
+
+    @Test
+    void aStateMachineThatThrowsIsCaughtAlthoughTheLibraryOnlyLogsIt() {
+        RunResult result = run("stateMachine: " + Throwing.class.getName(), "");
+
+        assertThat(result.violations())
+                .singleElement()
+                .extracting(Violation::text)
+                .asString()
+                .contains("node-failed", "planted");
+    }
+
+    @Test
+    void aRunRepeats() {
+        String options = "preemption: 4, snapshotInterval: 1s";
+
+        assertThat(run(options, POWER_FAILURE).fingerprint())
+                .isEqualTo(run(options, POWER_FAILURE).fingerprint());
+    }
+
+    @Test
+    void anIntervalThatTheLibraryCannotExpressIsRejected() {
+        assertThatThrownBy(() -> run("snapshotInterval: 1500ms", "")).hasMessageContaining("must be whole seconds");
+    }
+
+    /** A user's state machine with a bug. */
+    public static final class Throwing implements StateMachine {
+        @Override
+        public byte[] apply(byte[] command) {
+            throw new IllegalStateException("planted");
+        }
+
+        @Override
+        public byte[] query(byte[] query) {
+            return apply(query);
+        }
+
+        @Override
+        public byte[] snapshot() {
+            return new byte[0];
+        }
+
+        @Override
+        public void restore(byte[] snapshot) {}
+
+        @Override
+        public byte[] encode(KeyValueOperation operation) {
+            return new byte[0];
+        }
+
+        @Override
+        public Outcome decode(KeyValueOperation operation, byte[] result) {
+            throw new AssertionError("no command has a result");
+        }
+    }
+}
