@@ -33,7 +33,7 @@ final class OpenFile {
     private long position;
     private boolean isOpen = true;
 
-    /** Opens a file as {@link FileChannel#open} does. A directory can be opened for reading, in order to force it. */
+    /** Opens a file as {@code FileChannel.open} does. A directory can be opened for reading, in order to force it. */
     OpenFile(NodePath path, Set<? extends OpenOption> options, int mode) throws IOException {
         this.path = path;
         volume = path.volume();
