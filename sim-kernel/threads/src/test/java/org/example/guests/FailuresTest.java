@@ -18,11 +18,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Deadlocks, uncaught exceptions, and guests that cannot be simulated. */
+@Tag("golden") // so that CI also runs it on the second JDK
 class FailuresTest {
     private static InvariantViolation violationOf(Class<? extends Script> script, Object... arguments) {
         return catchThrowableOfType(InvariantViolation.class, () -> Stage.run(script, arguments));
@@ -220,7 +222,7 @@ class FailuresTest {
 
     @Test
     void anUntestedJdkIsRejected() {
-        assertThatThrownBy(() -> JdkInternals.requireSupported(21)).hasMessageContainingAll("JDK 21", "17 or 25");
+        assertThatThrownBy(() -> JdkInternals.requireSupported(23)).hasMessageContainingAll("JDK 23", "17, 21 or 25");
     }
 
     static final class EmitsAnObject extends Script {

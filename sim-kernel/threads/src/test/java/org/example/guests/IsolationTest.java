@@ -32,10 +32,12 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 /** Nothing passes from one node, incarnation, run or JVM to another. */
+@Tag("golden") // so that CI also runs it on the second JDK
 class IsolationTest {
     interface Registry {
         List<String> NAMES = new ArrayList<>();

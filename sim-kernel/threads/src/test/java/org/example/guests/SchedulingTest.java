@@ -28,9 +28,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Threads, monitors and {@code java.util.concurrent} in virtual time. */
+@Tag("golden") // so that CI also runs it on the second JDK
 class SchedulingTest {
     static final class Sleeps extends Script {
         @Override

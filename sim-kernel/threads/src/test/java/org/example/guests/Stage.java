@@ -1,9 +1,12 @@
 package org.example.guests;
 
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import dev.lockstep.host.NodeFailures;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.threads.GuestProgram;
+import dev.lockstep.threads.scheduler.JdkInternals;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +19,7 @@ final class Stage {
     final Simulation simulation;
 
     Stage(long seed, GuestProgram program, int nodes) {
+        assumeTrue(JdkInternals.isSupported(Runtime.version().feature()), "this JDK is not supported");
         simulation = Simulation.builder()
                 .seed(seed)
                 .nodeFailures(NodeFailures.VIOLATION)

@@ -5,29 +5,30 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Constructor;
 import java.util.List;
-import java.util.SortedSet;
-import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * Gives the guests' copy of {@code java.util.concurrent} the access to JDK internals that the original has, so that users need no JVM
  * options.
  */
 public final class JdkInternals {
-    private static final SortedSet<Integer> SUPPORTED = new TreeSet<>(List.of(17, 25));
+    private static final List<Integer> SUPPORTED = List.of(17, 21, 25);
 
     private JdkInternals() {}
+
+    /** Whether the runtime has been tested with the {@code java.util.concurrent} of this feature version. */
+    public static boolean isSupported(int feature) {
+        return SUPPORTED.contains(feature);
+    }
 
     /**
      * Checks the JDK's feature version.
      *
-     * @throws UnsupportedGuestException if the runtime has not been tested with its {@code java.util.concurrent}
+     * @throws UnsupportedGuestException unless it {@link #isSupported}
      */
     public static void requireSupported(int feature) {
-        if (!SUPPORTED.contains(feature)) {
-            throw new UnsupportedGuestException(
-                    "JDK " + feature + " cannot run libraries with their own threads: set JAVA_HOME to JDK "
-                            + SUPPORTED.stream().map(String::valueOf).collect(Collectors.joining(" or ")));
+        if (!isSupported(feature)) {
+            throw new UnsupportedGuestException("JDK " + feature
+                    + " cannot run libraries with their own threads: set JAVA_HOME to JDK 17, 21 or 25");
         }
     }
 
