@@ -1,7 +1,7 @@
 package dev.lockstep.threads;
 
 import dev.lockstep.threads.loader.GuestLoader;
-import dev.lockstep.threads.loader.Reflection;
+import dev.lockstep.threads.loader.ReflectiveStatics;
 import dev.lockstep.threads.scheduler.Incarnation;
 import java.lang.reflect.Array;
 import java.lang.reflect.Constructor;
@@ -115,7 +115,7 @@ final class Boundary {
     }
 
     private Object constantOf(Class<?> type, Enum<?> constant) {
-        return Reflection.valueOf(type, constant.name());
+        return ReflectiveStatics.valueOf(type, constant.name());
     }
 
     /** Lockstep's own records are copied only if they contain something that is. */

@@ -66,7 +66,7 @@ final class CallAdapters {
             case "java/lang/reflect/Constructor.newInstance" ->
                 Bytecode.list(
                         Bytecode.op(SWAP),
-                        Bytecode.call(Reflection.class, "constructorFor"),
+                        Bytecode.call(ReflectiveCalls.class, "constructorFor"),
                         Bytecode.op(SWAP),
                         Bytecode.copy(call));
             default -> adaptByPattern(method, owner, call);
@@ -81,7 +81,7 @@ final class CallAdapters {
         }
         if (owner.equals("java/lang/invoke/MethodHandles$Lookup")
                 && call.name.matches("find(Static|Virtual|Constructor)|unreflect(Constructor)?")) {
-            return Bytecode.list(Bytecode.copy(call), Bytecode.call(Reflection.class, "handleFor"));
+            return Bytecode.list(Bytecode.copy(call), Bytecode.call(ReflectiveCalls.class, "handleFor"));
         }
         String member = owner + "." + call.name + call.desc;
         for (Map.Entry<Pattern, MethodInsnNode> entry : DEFAULT_ARGUMENTS.entrySet()) {
@@ -124,10 +124,10 @@ final class CallAdapters {
         List<VarInsnNode> loads = Bytecode.spill(method, code, OBJECT, OBJECT, OBJECT);
         code.add(Bytecode.list(
                 Bytecode.copy(loads.get(0)),
-                Bytecode.call(Reflection.class, "methodFor"),
+                Bytecode.call(ReflectiveCalls.class, "methodFor"),
                 Bytecode.copy(loads.get(1))));
         loads.forEach(code::add);
-        code.add(Bytecode.list(Bytecode.call(Reflection.class, "argumentsFor"), Bytecode.copy(call)));
+        code.add(Bytecode.list(Bytecode.call(ReflectiveCalls.class, "argumentsFor"), Bytecode.copy(call)));
         return code;
     }
 
@@ -137,10 +137,10 @@ final class CallAdapters {
         List<VarInsnNode> loads = Bytecode.spill(method, code, Type.getArgumentTypes(call.desc));
         code.add(Bytecode.list(
                 Bytecode.op(DUP),
-                Bytecode.call(Reflection.class, "fieldFor"),
+                Bytecode.call(ReflectiveStatics.class, "fieldFor"),
                 Bytecode.op(SWAP),
                 loads.get(0),
-                Bytecode.call(Reflection.class, "receiverFor")));
+                Bytecode.call(ReflectiveStatics.class, "receiverFor")));
         loads.stream().skip(1).forEach(code::add);
         code.add(Bytecode.copy(call));
         return code;

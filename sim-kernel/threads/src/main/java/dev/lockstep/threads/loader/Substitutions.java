@@ -60,7 +60,8 @@ final class Substitutions {
     private Substitutions() {
         JdkSubstitutes.CLASSES.forEach(this::read);
         NodeFiles.SUBSTITUTES.forEach(this::read);
-        read(Reflection.class);
+        read(ReflectiveStatics.class);
+        read(ReflectiveCalls.class);
     }
 
     /** The type that guest code uses instead of this one, which may be the same. */

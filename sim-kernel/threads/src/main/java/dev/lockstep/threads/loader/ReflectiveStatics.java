@@ -1,37 +1,30 @@
 package dev.lockstep.threads.loader;
 
 import com.google.common.base.Throwables;
-import com.google.common.collect.ObjectArrays;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.JdkInternals;
 import dev.lockstep.threads.substitution.Replaces;
 import dev.lockstep.threads.substitution.ReplacesInternal;
-import java.io.IOException;
-import java.io.InputStream;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.invoke.VarHandle;
-import java.lang.reflect.Constructor;
-import java.lang.reflect.Executable;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.net.URL;
-import java.net.URLConnection;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.Type;
 
-/** Makes reflection agree with rewritten code: it finds moved static fields, substitutes and rejections, and lists members in a fixed order. */
-public final class Reflection {
+/** Makes reflection see the static fields, class initialization and enum constants of the running incarnation. */
+public final class ReflectiveStatics {
     private static final String UNSAFE = "sun/misc/Unsafe";
+
     private static final String INTERNAL_UNSAFE = "jdk/internal/misc/Unsafe";
 
-    private Reflection() {}
+    private ReflectiveStatics() {}
 
     @Replaces(Class.class)
     public static Class<?> forName(String name) throws ClassNotFoundException {
@@ -55,37 +48,12 @@ public final class Reflection {
         return type;
     }
 
-    @Replaces(Class.class)
-    public static Method[] getMethods(Class<?> type) {
-        return sorted(type.getMethods());
-    }
-
-    @Replaces(Class.class)
-    public static Method[] getDeclaredMethods(Class<?> type) {
-        return sorted(type.getDeclaredMethods());
-    }
-
-    @Replaces(Class.class)
-    public static Constructor<?>[] getConstructors(Class<?> type) {
-        return sorted(type.getConstructors());
-    }
-
-    @Replaces(Class.class)
-    public static Constructor<?>[] getDeclaredConstructors(Class<?> type) {
-        return sorted(type.getDeclaredConstructors());
-    }
-
-    @Replaces(Class.class)
-    public static Field[] getDeclaredFields(Class<?> type) {
-        return Arrays.stream(type.getDeclaredFields())
-                .filter(field -> !field.getName().equals(ClassRewriter.HASH_FIELD))
-                .toArray(Field[]::new);
-    }
-
     /** The JDK would cache the constants of the first incarnation that asks. */
     @Replaces(Class.class)
     public static Object @Nullable [] getEnumConstants(Class<?> type) {
-        Field values = type.isEnum() && isGuest(type) ? Values.FIELDS.get(type).orElse(null) : null;
+        Field values = type.isEnum() && type.getClassLoader() instanceof GuestLoader
+                ? Values.FIELDS.get(type).orElse(null)
+                : null;
         return values == null ? type.getEnumConstants() : ((Object[]) read(values, staticsOf(type))).clone();
     }
 
@@ -102,27 +70,6 @@ public final class Reflection {
             }
         }
         throw new IllegalArgumentException("No enum constant " + type.getCanonicalName() + "." + name);
-    }
-
-    /** Resources of the class path are the only URLs that a guest may open. */
-    @Replaces(URL.class)
-    public static URLConnection openConnection(URL url) throws IOException {
-        String text = url.toString();
-        if (!text.startsWith("file:/") && !text.startsWith("jar:file:/") && !text.startsWith("jrt:/")) {
-            throw Incarnation.current()
-                    .reject(RejectedCalls.phrase("opens a socket", "java/net/URL", "openConnection"));
-        }
-        return url.openConnection();
-    }
-
-    @Replaces(URL.class)
-    public static URLConnection openConnection(URL url, java.net.Proxy proxy) throws IOException {
-        return openConnection(url);
-    }
-
-    @Replaces(URL.class)
-    public static InputStream openStream(URL url) throws IOException {
-        return openConnection(url).getInputStream();
     }
 
     /** The field that holds the value of this one. */
@@ -184,96 +131,6 @@ public final class Reflection {
                         MethodType.methodType(VarHandle.class, VarHandle.class, int.class, Object[].class));
         return (VarHandle) insertCoordinates.invokeExact(
                 lookup.unreflectVarHandle(fieldFor(field)), 0, new Object[] {staticsOf(field.getDeclaringClass())});
-    }
-
-    /** The method that a direct call of this one would reach. */
-    public static Method methodFor(Method method) throws ReflectiveOperationException {
-        Substitutions.Redirect redirect = redirectFor(method);
-        if (redirect == null) {
-            requireAllowed(method, method.getName(), Type.getMethodDescriptor(method));
-            return method;
-        }
-        Method target = redirect.target();
-        return Incarnation.current()
-                .loader()
-                .loadClass(target.getDeclaringClass().getName())
-                .getMethod(target.getName(), target.getParameterTypes());
-    }
-
-    /** The arguments of {@link #methodFor}. */
-    public static @Nullable Object @Nullable [] argumentsFor(
-            Method method, @Nullable Object receiver, @Nullable Object @Nullable [] arguments) {
-        if (Modifier.isStatic(method.getModifiers()) || redirectFor(method) == null) {
-            return arguments;
-        }
-        return ObjectArrays.concat(receiver, arguments == null ? new Object[0] : arguments);
-    }
-
-    /** The constructor that {@code new} would reach. */
-    public static Constructor<?> constructorFor(Constructor<?> constructor) throws ReflectiveOperationException {
-        String name = Type.getInternalName(constructor.getDeclaringClass());
-        String subclass = Substitutions.INSTANCE.subclassFor(name);
-        if (subclass.equals(name)) {
-            requireAllowed(constructor, "<init>", Type.getConstructorDescriptor(constructor));
-            return constructor;
-        }
-        return Incarnation.current()
-                .loader()
-                .loadClass(subclass.replace('/', '.'))
-                .getConstructor(constructor.getParameterTypes());
-    }
-
-    /** The same for a method handle that was just looked up. */
-    public static MethodHandle handleFor(MethodHandle handle) throws ReflectiveOperationException {
-        Executable member;
-        try {
-            member = MethodHandles.reflectAs(Executable.class, handle);
-        } catch (IllegalArgumentException | LinkageError notReflectable) {
-            return handle;
-        }
-        Executable substitute =
-                member instanceof Method method ? methodFor(method) : constructorFor((Constructor<?>) member);
-        if (substitute.equals(member)) {
-            return handle;
-        }
-        MethodHandles.Lookup lookup = MethodHandles.lookup();
-        return (substitute instanceof Method method
-                        ? lookup.unreflect(method)
-                        : lookup.unreflectConstructor((Constructor<?>) substitute))
-                .asType(handle.type());
-    }
-
-    private static Substitutions.@Nullable Redirect redirectFor(Method method) {
-        String owner = Type.getInternalName(method.getDeclaringClass());
-        return isGuest(method.getDeclaringClass()) && !owner.startsWith("org/slf4j/")
-                ? null
-                : Substitutions.INSTANCE.redirectFor(
-                        method.getName(),
-                        Type.getMethodDescriptor(method),
-                        Modifier.isStatic(method.getModifiers()),
-                        owner::equals);
-    }
-
-    private static void requireAllowed(Executable member, String name, String descriptor) {
-        Class<?> owner = member.getDeclaringClass();
-        String rejection = owner.getModule().isNamed()
-                ? RejectedCalls.describe(Type.getInternalName(owner), name, descriptor)
-                : null;
-        if (rejection != null) {
-            throw Incarnation.current().reject(rejection);
-        }
-    }
-
-    private static <T extends Executable> T[] sorted(T[] members) {
-        T[] visible = Arrays.stream(members)
-                .filter(member -> !member.getName().startsWith("$"))
-                .toArray(length -> Arrays.copyOf(members, length));
-        Arrays.sort(visible, Comparator.comparing(Executable::getName).thenComparing(Executable::toString));
-        return visible;
-    }
-
-    private static boolean isGuest(Class<?> type) {
-        return type.getClassLoader() instanceof GuestLoader;
     }
 
     private static boolean isMoved(Field field) {
@@ -340,7 +197,7 @@ public final class Reflection {
                     .filter(field ->
                             field.isSynthetic() && field.getType().getComponentType() == type && isMoved(field))
                     .findFirst()
-                    .map(Reflection::fieldFor);
+                    .map(ReflectiveStatics::fieldFor);
         }
     }
 }

@@ -1,0 +1,138 @@
+package dev.lockstep.threads.loader;
+
+import com.google.common.collect.ObjectArrays;
+import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.substitution.Replaces;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.Arrays;
+import java.util.Comparator;
+import org.jspecify.annotations.Nullable;
+import org.objectweb.asm.Type;
+
+/** Makes reflective calls reach the same substitutes and rejections as direct ones, and lists members in a fixed order. */
+public final class ReflectiveCalls {
+    private ReflectiveCalls() {}
+
+    @Replaces(Class.class)
+    public static Method[] getMethods(Class<?> type) {
+        return sorted(type.getMethods());
+    }
+
+    @Replaces(Class.class)
+    public static Method[] getDeclaredMethods(Class<?> type) {
+        return sorted(type.getDeclaredMethods());
+    }
+
+    @Replaces(Class.class)
+    public static Constructor<?>[] getConstructors(Class<?> type) {
+        return sorted(type.getConstructors());
+    }
+
+    @Replaces(Class.class)
+    public static Constructor<?>[] getDeclaredConstructors(Class<?> type) {
+        return sorted(type.getDeclaredConstructors());
+    }
+
+    @Replaces(Class.class)
+    public static Field[] getDeclaredFields(Class<?> type) {
+        return Arrays.stream(type.getDeclaredFields())
+                .filter(field -> !field.getName().equals(ClassRewriter.HASH_FIELD))
+                .toArray(Field[]::new);
+    }
+
+    /** The method that a direct call of this one would reach. */
+    public static Method methodFor(Method method) throws ReflectiveOperationException {
+        Substitutions.Redirect redirect = redirectFor(method);
+        if (redirect == null) {
+            requireAllowed(method, method.getName(), Type.getMethodDescriptor(method));
+            return method;
+        }
+        Method target = redirect.target();
+        return Incarnation.current()
+                .loader()
+                .loadClass(target.getDeclaringClass().getName())
+                .getMethod(target.getName(), target.getParameterTypes());
+    }
+
+    /** The arguments of {@link #methodFor}. */
+    public static @Nullable Object @Nullable [] argumentsFor(
+            Method method, @Nullable Object receiver, @Nullable Object @Nullable [] arguments) {
+        if (Modifier.isStatic(method.getModifiers()) || redirectFor(method) == null) {
+            return arguments;
+        }
+        return ObjectArrays.concat(receiver, arguments == null ? new Object[0] : arguments);
+    }
+
+    /** The constructor that {@code new} would reach. */
+    public static Constructor<?> constructorFor(Constructor<?> constructor) throws ReflectiveOperationException {
+        String name = Type.getInternalName(constructor.getDeclaringClass());
+        String subclass = Substitutions.INSTANCE.subclassFor(name);
+        if (subclass.equals(name)) {
+            requireAllowed(constructor, "<init>", Type.getConstructorDescriptor(constructor));
+            return constructor;
+        }
+        return Incarnation.current()
+                .loader()
+                .loadClass(subclass.replace('/', '.'))
+                .getConstructor(constructor.getParameterTypes());
+    }
+
+    /** The same for a method handle that was just looked up. */
+    public static MethodHandle handleFor(MethodHandle handle) throws ReflectiveOperationException {
+        Executable member;
+        try {
+            member = MethodHandles.reflectAs(Executable.class, handle);
+        } catch (IllegalArgumentException | LinkageError notReflectable) {
+            return handle;
+        }
+        Executable substitute =
+                member instanceof Method method ? methodFor(method) : constructorFor((Constructor<?>) member);
+        if (substitute.equals(member)) {
+            return handle;
+        }
+        MethodHandles.Lookup lookup = MethodHandles.lookup();
+        return (substitute instanceof Method method
+                        ? lookup.unreflect(method)
+                        : lookup.unreflectConstructor((Constructor<?>) substitute))
+                .asType(handle.type());
+    }
+
+    private static Substitutions.@Nullable Redirect redirectFor(Method method) {
+        String owner = Type.getInternalName(method.getDeclaringClass());
+        return isGuest(method.getDeclaringClass()) && !owner.startsWith("org/slf4j/")
+                ? null
+                : Substitutions.INSTANCE.redirectFor(
+                        method.getName(),
+                        Type.getMethodDescriptor(method),
+                        Modifier.isStatic(method.getModifiers()),
+                        owner::equals);
+    }
+
+    private static void requireAllowed(Executable member, String name, String descriptor) {
+        Class<?> owner = member.getDeclaringClass();
+        String rejection = owner.getModule().isNamed()
+                ? RejectedCalls.describe(Type.getInternalName(owner), name, descriptor)
+                : null;
+        if (rejection != null) {
+            throw Incarnation.current().reject(rejection);
+        }
+    }
+
+    private static <T extends Executable> T[] sorted(T[] members) {
+        T[] visible = Arrays.stream(members)
+                .filter(member -> !member.getName().startsWith("$"))
+                .toArray(length -> Arrays.copyOf(members, length));
+        Arrays.sort(visible, Comparator.comparing(Executable::getName).thenComparing(Executable::toString));
+        return visible;
+    }
+
+    private static boolean isGuest(Class<?> type) {
+        return type.getClassLoader() instanceof GuestLoader;
+    }
+}
