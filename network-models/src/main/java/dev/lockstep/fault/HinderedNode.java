@@ -139,16 +139,20 @@ final class HinderedNode implements Node {
         }
     }
 
-    /** An exit that no fault accounts for is a failure of the node, which the host handles. */
+    /** An exit that no fault accounts for is a failure of the node, which the host handles. So is a failed assertion. */
     private void exit(NodeContext context, ProcessExit exit) {
-        if (isStopping) {
+        if (isStopping && exit.getCause() == null) {
             node = null;
             tap.emit(new Shutdown.Ready());
-        } else if (hindrance.rejectedWrites() > rejectedWritesAtStart || storage.isFailing() || storage.isFull()) {
+        } else if (!(exit.getCause() instanceof AssertionError) && hasMetDiskFault()) {
             end(context, "its disk has rejected a write, and " + exit.getMessage(), DiskFate.KEEP);
         } else {
             throw exit;
         }
+    }
+
+    private boolean hasMetDiskFault() {
+        return hindrance.rejectedWrites() > rejectedWritesAtStart || storage.isFailing() || storage.isFull();
     }
 
     private void end(NodeContext context, String reason, DiskFate fate) {

@@ -140,6 +140,15 @@ class ProcessLifecycleTest {
                 .containsExactly(new NodeLifecycle.Started(false), new NodeLifecycle.Crashed(DiskFate.KEEP));
     }
 
+    @ParameterizedTest
+    @CsvSource({"stop", "diskErrors"})
+    void noFaultExcusesAFailedAssertion(String fault) {
+        RunResult result =
+                Runner.run(scenario(Bug.ABORT_AT_FAULT, "faults: [{" + fault + ": {node: 0, at: 100ms}}]"), 5);
+
+        assertThat(result.violations().get(0).detail()).contains("threw java.lang.AssertionError: planted");
+    }
+
     @Test
     void anExitBeforeTheDiskFaultIsAViolation() {
         RunResult result = Runner.run(scenario(Bug.EXIT, "faults: [{diskErrors: {node: 0, at: 400ms}}]"), 5);
