@@ -170,7 +170,9 @@ public final class SimulatedStorage implements Storage {
 
     /** The size of all cells and log records, synced or not. */
     public long storedBytes() {
-        return log.sizeBytes()
+        Object first = log.firstPosition() < log.endPosition() ? log.read(log.firstPosition()) : null;
+        return (first instanceof CompactedRecord compacted ? compacted.storedBytes() : 0)
+                + log.sizeBytes()
                 + cells.stream().mapToLong(cell -> cell.sizeBytes).sum();
     }
 

@@ -277,4 +277,19 @@ class FilesTest {
                 .hasMessageContainingAll(way, "LeavesTheSimulation.run(FilesTest.java:");
         assertThat(directory).isEmptyDirectory();
     }
+
+    static final class RewritesAFile extends Script {
+        @Override
+        void run() throws Exception {
+            Files.write(Path.of("kept"), new byte[1_000_000]);
+            for (int i = 0; i < 100; i++) {
+                Files.write(Path.of("rewritten"), new byte[100_000]);
+            }
+        }
+    }
+
+    @Test
+    void compactedFilesStillCountAsStored() {
+        assertThat(Stage.run(RewritesAFile.class).simulation.storedBytes(0)).isBetween(1_100_000L, 2_600_000L);
+    }
 }

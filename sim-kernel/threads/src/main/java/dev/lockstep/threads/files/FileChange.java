@@ -1,5 +1,6 @@
 package dev.lockstep.threads.files;
 
+import dev.lockstep.machine.CompactedRecord;
 import java.util.List;
 
 /**
@@ -100,7 +101,7 @@ sealed interface FileChange {
     }
 
     /** Replaces all earlier records by changes that build the same files from a bare root. A real disk does no such work, so it is free. */
-    record FileCheckpoint(List<FileChange> changes) implements FileChange {
+    record FileCheckpoint(List<FileChange> changes) implements FileChange, CompactedRecord {
         public FileCheckpoint {
             changes = List.copyOf(changes);
         }
@@ -108,6 +109,11 @@ sealed interface FileChange {
         @Override
         public int sizeBytes() {
             return 0;
+        }
+
+        @Override
+        public long storedBytes() {
+            return changes.stream().mapToLong(FileChange::sizeBytes).sum();
         }
 
         @Override
