@@ -7,6 +7,7 @@ import dev.lockstep.replication.GroupAction;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.apache.ratis.protocol.ClientId;
@@ -21,6 +22,7 @@ import org.apache.ratis.protocol.TransferLeadershipRequest;
 import org.apache.ratis.protocol.exceptions.SetConfigurationException;
 import org.apache.ratis.protocol.exceptions.TransferLeadershipException;
 import org.apache.ratis.server.RaftServer;
+import org.apache.ratis.util.JavaUtils;
 import org.example.ratis.RatisOptions.Reads;
 
 /** Submits the requests of clients and administrators to Ratis. Each attempt is a new call, so Ratis's retry cache never matches. */
@@ -44,8 +46,11 @@ final class ClientService {
         this.failures = failures;
     }
 
-    ClientMessage serve(int from, Request request) {
+    CompletableFuture<ClientMessage> serve(int from, Request request) {
         boolean bypassesLog = request.isRead() && options.reads() != Reads.LOG;
+        if (!division.getInfo().isLeader() && !(bypassesLog && options.followerReads())) {
+            return CompletableFuture.completedFuture(request.rejected(leader(), "not the leader"));
+        }
         RaftClientRequest call = RaftClientRequest.newBuilder()
                 .setClientId(client)
                 .setServerId(server.getId())
@@ -54,19 +59,15 @@ final class ClientService {
                 .setMessage(application.encoder().apply(from, request))
                 .setType(bypassesLog ? RaftClientRequest.readRequestType() : RaftClientRequest.writeRequestType())
                 .build();
-        boolean wasLeader = division.getInfo().isLeader();
-        if (!wasLeader && !(bypassesLog && options.followerReads())) {
-            // Ratis's own NotLeaderException also ends writes that are already in the log
-            return request.rejected(leader(), "not the leader");
-        }
-        try {
-            return application
-                    .decoder()
-                    .apply(request, successful(server.submitClientRequest(call)).getMessage());
-        } catch (IOException e) {
-            failures.accept(e);
-            return request.indeterminate(leader(), e.getClass().getSimpleName());
-        }
+        return Transport.attempt(() -> server.submitClientRequestAsync(call)).handle((reply, thrown) -> {
+            Throwable failure = thrown == null ? reply.getException() : JavaUtils.unwrapCompletionException(thrown);
+            if (failure == null) {
+                return application.decoder().apply(request, reply.getMessage());
+            }
+            failures.accept(failure);
+            // even a NotLeaderException may end a write that is already in the log
+            return request.indeterminate(leader(), failure.getClass().getSimpleName());
+        });
     }
 
     ClientMessage serve(Order order) {
@@ -75,7 +76,10 @@ final class ClientService {
             return order.retry(leader(), "not the leader");
         }
         try {
-            successful(execute(action));
+            RaftClientReply reply = execute(action);
+            if (!reply.isSuccess()) {
+                throw reply.getException();
+            }
             return order.done();
         } catch (SetConfigurationException | TransferLeadershipException e) {
             return order.rejected(e.getMessage());
@@ -115,13 +119,6 @@ final class ClientService {
                 .setServersInCurrentConf(current)
                 .setServersInNewConf(next)
                 .build();
-    }
-
-    private static RaftClientReply successful(RaftClientReply reply) throws IOException {
-        if (!reply.isSuccess()) {
-            throw reply.getException() == null ? new IOException("failed: " + reply) : reply.getException();
-        }
-        return reply;
     }
 
     private int leader() {

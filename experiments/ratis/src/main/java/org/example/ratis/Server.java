@@ -51,7 +51,12 @@ public final class Server implements ThreadedGuest {
     @Override
     public void receive(int from, Message message) throws IOException {
         if (message instanceof Request request) {
-            services.send(from, clients.serve(from, request));
+            clients.serve(from, request).whenComplete((reply, failure) -> {
+                if (failure != null) {
+                    services.abort(failure);
+                }
+                services.send(from, reply);
+            });
         } else if (message instanceof Order order) {
             services.send(from, clients.serve(order));
         } else if (message instanceof Shutdown) {
