@@ -12,6 +12,8 @@ import dev.lockstep.replication.ClientMessage.Answer;
 import dev.lockstep.replication.ClientMessage.Refusal;
 import dev.lockstep.replication.ClientMessage.Request;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.TreeMap;
 
 /** Sends each operation to the presumed leader, and retries with another server after a refusal or a timeout. */
@@ -21,13 +23,14 @@ final class Client implements Guest {
     static final Duration BACKOFF = Duration.ofMillis(50);
 
     /** The values of the hooks of {@link ReplicationProtocol} with the same names. */
-    record Policy(Duration clientTimeout, boolean retriesWrites, boolean readsFromAnyReplica) {}
+    record Policy(Duration clientTimeout, boolean retriesWrites, boolean readsFromAnyReplica, int maxOutstanding) {}
 
     private final Services services;
     private final Policy policy;
     private final Administrator administrator;
     private final int servers;
     private final TreeMap<Long, Pending> pending = new TreeMap<>();
+    private final Queue<Pending> queued = new ArrayDeque<>();
     private int target;
 
     Client(Services services, Policy policy, int servers) {
@@ -55,12 +58,19 @@ final class Client implements Guest {
 
     private void onInvoke(Invoke invoke) {
         if (invoke.operation() instanceof KeyValueOperation operation) {
-            Pending added = new Pending(invoke.operationId(), operation, new Alarm(services));
-            pending.put(added.id, added);
-            send(added);
+            queued.add(new Pending(invoke.operationId(), operation, new Alarm(services)));
+            sendQueued();
         } else {
             services.emit(new ClientEvent.Failed(
                     invoke.operationId(), "operation=" + invoke.operation() + " must be a KeyValueOperation"));
+        }
+    }
+
+    private void sendQueued() {
+        while (!queued.isEmpty() && pending.size() < policy.maxOutstanding()) {
+            Pending next = queued.remove();
+            pending.put(next.id, next);
+            send(next);
         }
     }
 
@@ -69,6 +79,7 @@ final class Client implements Guest {
         if (answered != null) {
             answered.alarm.cancel();
             services.emit(new ClientEvent.Succeeded(answer.operationId(), answer.outcome()));
+            sendQueued();
         }
     }
 
@@ -124,6 +135,7 @@ final class Client implements Guest {
     private void abandon(Pending operation, String reason) {
         pending.remove(operation.id);
         services.emit(new ClientEvent.Abandoned(operation.id, reason));
+        sendQueued();
     }
 
     private static final class Pending {

@@ -51,6 +51,14 @@ public abstract class ReplicationProtocol<O extends Record> implements Protocol<
         return Duration.ofSeconds(1);
     }
 
+    /**
+     * How many operations a client sends and retries at a time; later ones wait in its queue. A limit keeps the backlog of an outage from
+     * becoming a retry storm, which is slow to simulate. Default: unlimited.
+     */
+    protected int maxOutstanding(O options) {
+        return Integer.MAX_VALUE;
+    }
+
     /** Whether clients retry a write that may have taken effect, which needs sessions, or abandon it. Default: true. */
     protected boolean retriesWrites(O options) {
         return true;
@@ -84,13 +92,14 @@ public abstract class ReplicationProtocol<O extends Record> implements Protocol<
                     "initialVoters=" + voters + " must be from 1 to the number of replicas, " + cluster.replicas());
         }
         OptionChecks.requirePositive("clientTimeout", clientTimeout(options));
+        OptionChecks.requireAtLeast("maxOutstanding", maxOutstanding(options), 1);
         var unused = ReplicaState.constructor(stateMachine(options), getClass().getClassLoader());
     }
 
     @Override
     public Node client(O options, Cluster cluster, NodeContext context) {
-        Client.Policy policy =
-                new Client.Policy(clientTimeout(options), retriesWrites(options), readsFromAnyReplica(options));
+        Client.Policy policy = new Client.Policy(
+                clientTimeout(options), retriesWrites(options), readsFromAnyReplica(options), maxOutstanding(options));
         return Hosting.node(services -> new Client(services, policy, cluster.replicas()));
     }
 

@@ -30,7 +30,7 @@ public final class FixedLeaderProtocol extends ReplicationProtocol<FixedLeaderPr
     }
 
     /** The options. */
-    public record Options(String stateMachine, int initialVoters, boolean retriesWrites, Bug bug) {}
+    public record Options(String stateMachine, int initialVoters, boolean retriesWrites, int maxOutstanding, Bug bug) {}
 
     record Replicate(int index, byte[] command) implements RecordMessage {}
 
@@ -43,7 +43,7 @@ public final class FixedLeaderProtocol extends ReplicationProtocol<FixedLeaderPr
 
     @Override
     public Options defaultOptions() {
-        return new Options(KEY_VALUE, 3, true, Bug.NONE);
+        return new Options(KEY_VALUE, 3, true, 100, Bug.NONE);
     }
 
     @Override
@@ -64,6 +64,11 @@ public final class FixedLeaderProtocol extends ReplicationProtocol<FixedLeaderPr
     @Override
     protected boolean retriesWrites(Options options) {
         return options.retriesWrites();
+    }
+
+    @Override
+    protected int maxOutstanding(Options options) {
+        return options.maxOutstanding();
     }
 
     @Override

@@ -88,6 +88,19 @@ class ReplicationKitTest {
     }
 
     @Test
+    void operationsBeyondTheLimitWaitInTheClient() {
+        RunResult limited = run(LINEARIZABILITY, LOST_ANSWERS, "options: {maxOutstanding: 1}");
+
+        assertThat(limited.held()).isTrue();
+        assertThat(limited.operations().succeeded()).isGreaterThan(500);
+        assertThat(retries(limited)).isLessThan(retries(run(LOST_ANSWERS)) * 2 / 3);
+    }
+
+    private static long retries(RunResult result) {
+        return result.messages().get("Request").messages() - result.operations().succeeded();
+    }
+
+    @Test
     void aRestartedClientContinuesItsSession() {
         passes(LINEARIZABILITY, "faults: [{crash: {node: 5, at: 3s, restartAfter: 1s}}]");
     }
