@@ -2,7 +2,8 @@ name: hunt
 protocol: ratis
 nodes: 4
 clients: 2
-options: {rpcTimeout: 500ms, stepDownWait: 1s, clientTimeout: 500ms}
+# the length of a generated run is a multiple of the longest timeout
+options: {rpcTimeout: 300ms, stepDownWait: 300ms, clientTimeout: 300ms, maxOutstanding: 4}
 workload: {closedLoop: {thinkTime: 100ms}}
 duration: 10s
 checks: {linearizability: true}

@@ -24,6 +24,7 @@ public record RatisOptions(
         int bufferBytes,
         int initialVoters,
         Duration clientTimeout,
+        int maxOutstanding,
         int preemption,
         String stateMachine,
         CaughtFailures caughtFailures) {
@@ -46,6 +47,7 @@ public record RatisOptions(
             65_536,
             0,
             Duration.ofSeconds(1),
+            100,
             0,
             ReplicationProtocol.KEY_VALUE,
             CaughtFailures.FAIL);

@@ -67,6 +67,7 @@ public final class RatisProtocol extends ReplicationProtocol<RatisOptions> {
                 options.bufferBytes(),
                 cluster.replicas() > 3 && draw.happens("spares", 0.5) ? 3 : options.initialVoters(),
                 options.clientTimeout(),
+                options.maxOutstanding(),
                 draw.oneOf("preemption", List.of(0, 3, 30)),
                 options.stateMachine(),
                 options.caughtFailures());
@@ -106,6 +107,11 @@ public final class RatisProtocol extends ReplicationProtocol<RatisOptions> {
     @Override
     protected Duration clientTimeout(RatisOptions options) {
         return options.clientTimeout();
+    }
+
+    @Override
+    protected int maxOutstanding(RatisOptions options) {
+        return options.maxOutstanding();
     }
 
     @Override

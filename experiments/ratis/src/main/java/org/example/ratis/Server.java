@@ -10,6 +10,7 @@ import dev.lockstep.threads.GuestServices;
 import dev.lockstep.threads.ThreadedGuest;
 import dev.lockstep.threads.guest.Rpc;
 import java.io.IOException;
+import java.util.concurrent.RejectedExecutionException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
 import org.apache.ratis.util.LifeCycle;
@@ -140,6 +141,8 @@ public final class Server implements ThreadedGuest {
         while (root.getCause() != null) {
             root = root.getCause();
         }
-        return root instanceof RuntimeException || root instanceof Error;
+        // the executors of a server that was closed and replaced reject late requests
+        return (root instanceof RuntimeException && !(root instanceof RejectedExecutionException))
+                || root instanceof Error;
     }
 }
