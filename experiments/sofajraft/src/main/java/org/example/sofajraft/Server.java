@@ -99,11 +99,6 @@ public final class Server implements ThreadedGuest {
         result.setRpcInstallSnapshotTimeout(2 * result.getRpcDefaultTimeout());
         result.setSnapshotIntervalSecs((int) options.snapshotInterval().toSeconds());
         result.setCatchupMargin(options.catchupMargin());
-        // Shared timers sleep until they are due. The default ones are wheels, whose threads wake every millisecond.
-        result.setSharedElectionTimer(true);
-        result.setSharedVoteTimer(true);
-        result.setSharedStepDownTimer(true);
-        result.setSharedSnapshotTimer(true);
         result.setRpcProcessorThreadPoolSize(12);
         return result;
     }
@@ -144,8 +139,7 @@ public final class Server implements ThreadedGuest {
         } else if (!node.isLeader() && !(request.isRead() && options.readsFromFollowers())) {
             reply.accept(request.rejected(leader(), "not the leader"));
         } else if (request.isRead() && options.reads() != Reads.LOG) {
-            // The client has a timeout. One here would start another wheel timer.
-            node.readIndex(new byte[0], new ReadIndexClosure(-1) {
+            node.readIndex(new byte[0], new ReadIndexClosure() {
                 @Override
                 public void run(Status status, long index, byte[] context) {
                     if (status.isOk()) {
