@@ -184,6 +184,12 @@ class HostedLibraryCommandsTest {
     }
 
     @Test
+    void realSaysThatItDoesNotMeasureTheLibrary() throws IOException {
+        assertThat(execute("real", scenario("DEADLOCK", 1), "--out", directory.toString()).out)
+                .contains("the library's own threads stay simulated", "violation of deadlock");
+    }
+
+    @Test
     void doctorDoesNotCompareFeatureVersions() throws IOException {
         Files.createDirectory(directory.resolve("bin"));
         Files.writeString(directory.resolve("release"), "JAVA_VERSION=\"99.0.1\"\n");

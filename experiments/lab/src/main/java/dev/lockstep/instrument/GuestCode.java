@@ -17,6 +17,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -150,8 +151,9 @@ final class GuestCode {
 
     /** Generated message classes have many branches, which say nothing about a protocol. */
     private boolean counts(Class<?> type) {
-        Class<?> parent = type.getSuperclass();
+        Stream<Class<?>> parents =
+                Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()));
         return !isRelocated(type.getName())
-                && (parent == null || !parent.getName().contains(".protobuf."));
+                && parents.noneMatch(parent -> parent.getName().contains(".protobuf."));
     }
 }

@@ -22,6 +22,7 @@ import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
 import dev.lockstep.scenario.RunFailedException;
+import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.WarmUp;
 import dev.lockstep.store.AtomicFiles;
@@ -117,6 +118,11 @@ final class RealSession {
             session.messages().println("metrics at " + metrics.url());
         }
         session.notes(List.of(onThreads));
+        if (Runner.dependsOnJdk(simulated)) {
+            session.messages()
+                    .println(
+                            "note: the library's own threads stay simulated, so this does not measure the library as it runs in production");
+        }
         Comparison comparison = compare(metrics);
         if (comparison == null) {
             return ExitCode.INTERRUPTED;
