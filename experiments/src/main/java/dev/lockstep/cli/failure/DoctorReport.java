@@ -93,6 +93,12 @@ final class DoctorReport {
         printEvent(1, first);
         if (second != null) {
             printEvent(finding.other() + 1, second);
+            if (first.event() != null
+                    && first.event().equals(second.event())
+                    && first.timeNanos() != second.timeNanos()) {
+                out.println("  The same event occurs at " + DurationText.formatNanos(second.timeNanos()) + " in JVM "
+                        + (finding.other() + 1) + ".");
+            }
         }
         if (first.event() == null && second != null) {
             printStory(finding.other() + 1, second);

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.threads.GuestProgram;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.StringWriter;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
+import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,6 +23,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -117,6 +121,26 @@ class IsolationTest {
     void reflectionSeesMovedStaticsAndSubstitutes() {
         assertThat(Stage.run(Reflects.class).said)
                 .containsExactly("initial", "changed 2", "true 3", "41", "1577836800000");
+    }
+
+    static final class StoresProperties extends Script {
+        @Override
+        void run() throws IOException {
+            Properties properties = new Properties();
+            properties.setProperty("#term", "1");
+            ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+            properties.store(bytes, "vote");
+            say(bytes.toString(StandardCharsets.ISO_8859_1));
+            StringWriter text = new StringWriter();
+            properties.store(text, null);
+            say(text);
+        }
+    }
+
+    @Test
+    void storedPropertiesHaveTheDateOfTheNode() {
+        String dated = "#Wed Jan 01 00:00:00 UTC 2020\n\\#term=1\n";
+        assertThat(Stage.run(StoresProperties.class).said).containsExactly("#vote\n" + dated, dated);
     }
 
     static final class Broken {

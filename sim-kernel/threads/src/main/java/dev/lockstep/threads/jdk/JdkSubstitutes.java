@@ -22,6 +22,7 @@ public final class JdkSubstitutes {
             References.class,
             ProcessCalls.class,
             SystemProperties.class,
+            PropertiesFiles.class,
             Management.class,
             HostNames.class,
             Logging.class,
