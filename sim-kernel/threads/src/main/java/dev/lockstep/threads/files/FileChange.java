@@ -113,7 +113,9 @@ sealed interface FileChange {
 
         @Override
         public long storedBytes() {
-            return changes.stream().mapToLong(FileChange::sizeBytes).sum();
+            return changes.stream()
+                    .mapToLong(change -> change instanceof ResizeFile file ? file.size() : 0)
+                    .sum();
         }
 
         @Override
