@@ -7,6 +7,7 @@ import dev.lockstep.measure.ActionOutcome;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.replication.StateMachine;
+import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -26,6 +27,10 @@ class SofaJRaftTest {
         """;
 
     private static RunResult run(String options, String more) {
+        return run(options, 0.5, more);
+    }
+
+    private static RunResult run(String options, double readShare, String more) {
         return Runner.run(Scenario.fromYaml("""
             name: registers
             protocol: sofajraft
@@ -34,11 +39,11 @@ class SofaJRaftTest {
             options: {electionTimeout: 300ms, maxElectionDelay: 300ms, electionHeartbeatFactor: 3, rpcTimeout: 300ms,
                       clientTimeout: 300ms, %s}
             workload:
-              closedLoop: {thinkTime: 50ms, operations: {keys: {count: 3}}}
+              closedLoop: {thinkTime: 50ms, operations: {keys: {count: 3}, readShare: %s}}
             disk: {fsync: 1ms}
             duration: 6s
             checks: {linearizability: true}
-            """.formatted(options) + more), 1);
+            """.formatted(options, readShare) + more), 1);
     }
 
     private static RunResult passes(String options, String more) {
@@ -82,7 +87,9 @@ class SofaJRaftTest {
     @Test
     void writesSurviveAPowerFailureOnlyWithFsync() {
         passes("snapshotInterval: 1s", POWER_FAILURE);
-        assertThat(run("sync: false", POWER_FAILURE).violations()).isNotEmpty();
+        assertThat(run("sync: false", POWER_FAILURE).violations())
+                .extracting(Violation::invariant)
+                .containsExactly("same-entries-everywhere");
     }
 
     @Test
@@ -122,18 +129,21 @@ class SofaJRaftTest {
               - crash: {node: 1, at: 3s}
             """.formatted(fault));
 
-        assertThat(elections(result)).isPositive();
+        assertThat(result.faults()).hasSize(2).allMatch(FaultWindow::hadEffect);
     }
 
     @Test
     void aStateMachineThatThrowsIsCaughtAlthoughTheLibraryOnlyLogsIt() {
-        RunResult result = run("stateMachine: " + Throwing.class.getName(), "");
+        String options = "stateMachine: " + Throwing.class.getName();
 
-        assertThat(result.violations())
-                .singleElement()
+        assertThat(run(options, 1, "").violations())
                 .extracting(Violation::text)
+                .singleElement()
                 .asString()
                 .contains("node-failed", "planted");
+        assertThat(run(options + ", failOnLoggedExceptions: false", 1, "").violations())
+                .extracting(Violation::invariant)
+                .doesNotContain("node-failed");
     }
 
     @Test
