@@ -35,6 +35,8 @@ public enum Machine {
             0,
             "interpreter only (no JIT), first 20,000 events",
             "-Xint",
+            // the first callback of a threaded guest rewrites a whole library
+            "-Dlockstep.callbackBudget=300s",
             "-XX:hashCode=3",
             "-XX:+UseSerialGC",
             "-XX:ActiveProcessorCount=2");
