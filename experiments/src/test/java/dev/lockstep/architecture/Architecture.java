@@ -97,7 +97,7 @@ final class Architecture {
         arrow("kernel", "machine", "hosting", "protocol", "check", "trace", "host", "node", "random");
         arrow("hosting", "node", "random");
         arrow("realtime", "machine", "check", "hosting", "host", "node", "random");
-        arrow("threads", "hosting", "protocol", "check", "host", "node", "random");
+        arrow("threads", "machine", "hosting", "protocol", "check", "host", "node", "random");
         arrow("replication", "hosting", "protocol", "check", "host", "node", "random");
         // network-models never sees a protocol, nor what carries out its decisions
         arrow("data", "node", "random");

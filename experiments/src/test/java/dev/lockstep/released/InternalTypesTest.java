@@ -33,7 +33,9 @@ class InternalTypesTest {
 
     @Test
     void theWorkedExampleUsesNothingInternal() throws IOException {
-        List<Path> example = sources(file -> file.toString().replace('\\', '/').contains("/org/example/"));
+        // the tests of the thread runtime are no examples: guests merely have to be outside dev.lockstep
+        List<Path> example = sources(file -> file.toString().replace('\\', '/').contains("/org/example/")
+                && !file.startsWith(ROOT.resolve("sim-kernel/threads/src/test")));
         assertThat(example)
                 .isNotEmpty()
                 .allSatisfy(file ->
