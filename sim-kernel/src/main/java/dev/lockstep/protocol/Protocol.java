@@ -346,6 +346,14 @@ public interface Protocol<O extends Record> {
         return false;
     }
 
+    /**
+     * Roughly how many times as much CPU time an operation takes to simulate as one of the built-in Raft; at least 1. Exploration generates
+     * that many times fewer operations per run, so that it tries more fault plans. About 20 suits a library with its own threads.
+     */
+    default int simulationCost() {
+        return 1;
+    }
+
     /** Whether its replicas handle {@link Shutdown}. If not, a {@code stop} fault ends their process at once. */
     default boolean stopsGracefully() {
         return false;

@@ -85,6 +85,11 @@ public final class RatisProtocol extends ReplicationProtocol<RatisOptions> {
     }
 
     @Override
+    public int simulationCost() {
+        return 20;
+    }
+
+    @Override
     public boolean survivesFailedWrites() {
         return true;
     }

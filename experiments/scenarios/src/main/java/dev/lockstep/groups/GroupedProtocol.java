@@ -316,6 +316,11 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     }
 
     @Override
+    public int simulationCost() {
+        return protocol.simulationCost();
+    }
+
+    @Override
     public boolean survivesFailedWrites() {
         return protocol.survivesFailedWrites();
     }

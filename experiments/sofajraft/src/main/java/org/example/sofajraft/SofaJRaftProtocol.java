@@ -69,6 +69,11 @@ public final class SofaJRaftProtocol extends ReplicationProtocol<SofaJRaftOption
 
     /** A server exits after a disk error and recovers from its files. */
     @Override
+    public int simulationCost() {
+        return 20;
+    }
+
+    @Override
     public boolean survivesFailedWrites() {
         return true;
     }

@@ -114,7 +114,8 @@ final class LoadDraw {
 
     private double maxRate(Duration stop) {
         double sequential = 1e9 / (HOPS * (double) times.way().longest().toNanos());
-        double affordable = MAX_WORK * cluster.groups() / cluster.nodes() / (stop.toNanos() / 1e9);
+        int cost = Math.max(1, cluster.deployment().protocol().simulationCost());
+        double affordable = MAX_WORK / cost * cluster.groups() / cluster.nodes() / (stop.toNanos() / 1e9);
         return Math.min(
                 Math.min(MOST_PER_SECOND, sequential), Math.min(affordable, UTILIZATION * environment.capacity()));
     }

@@ -13,8 +13,10 @@ import java.lang.invoke.VarHandle;
 import java.lang.reflect.Field;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
+import java.text.SimpleDateFormat;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Date;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -27,6 +29,7 @@ import java.util.Properties;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TimeZone;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -263,6 +266,26 @@ class IsolationTest {
         List<String> first = Stage.run(1, program).said;
         assertThat(Stage.run(2, program).said).hasSize(7).doesNotContainAnyElementsOf(first);
         assertThat(Stage.run(1, program).said).isEqualTo(first);
+    }
+
+    static final class FormatsDates extends Script {
+        @Override
+        @SuppressWarnings("JavaUtilDate")
+        void run() {
+            say(new Date().toString() + ", " + new SimpleDateFormat("EEEE HH:mm Z").format(new Date()));
+        }
+    }
+
+    @Test
+    void datesAreFormattedInUtcWhateverTheMachinesZone() {
+        TimeZone ofMachine = TimeZone.getDefault();
+        TimeZone.setDefault(TimeZone.getTimeZone("Asia/Tokyo"));
+        try {
+            assertThat(Stage.run(FormatsDates.class).said)
+                    .containsExactly("Wed Jan 01 00:00:00 UTC 2020, Wednesday 00:00 +0000");
+        } finally {
+            TimeZone.setDefault(ofMachine);
+        }
     }
 
     static final class Logs extends Script {

@@ -2,12 +2,15 @@ package dev.lockstep.threads.jdk;
 
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
+import java.text.DateFormatSymbols;
+import java.text.SimpleDateFormat;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Calendar;
+import java.util.Date;
 import java.util.Locale;
 import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
@@ -79,6 +82,37 @@ public final class Clocks {
         Calendar calendar = Calendar.getInstance(zone, locale);
         calendar.setTimeInMillis(currentTimeMillis());
         return calendar;
+    }
+
+    @Replaces(value = Date.class, delegates = true)
+    public static String toString(Date date) {
+        return date.getClass() == Date.class
+                ? new UtcDateFormat("EEE MMM dd HH:mm:ss zzz yyyy").format(date)
+                : date.toString();
+    }
+
+    /** Starts in the guest's time zone and locale. */
+    @Replaces(SimpleDateFormat.class)
+    public static class UtcDateFormat extends SimpleDateFormat {
+        private static final long serialVersionUID = 1L;
+
+        public UtcDateFormat() {
+            this("M/d/yy, h:mm a");
+        }
+
+        public UtcDateFormat(String pattern) {
+            this(pattern, Locale.US);
+        }
+
+        public UtcDateFormat(String pattern, Locale locale) {
+            this(pattern, DateFormatSymbols.getInstance(locale));
+        }
+
+        public UtcDateFormat(String pattern, DateFormatSymbols symbols) {
+            super(pattern, Locale.US);
+            super.setDateFormatSymbols(symbols);
+            calendar.setTimeZone(getDefault());
+        }
     }
 
     private static Incarnation polled() {
