@@ -3,6 +3,6 @@ protocol: ratis
 nodes: 3
 clients: 2
 workload:
-  closedLoop: {thinkTime: 100ms}
+  closedLoop: {thinkTime: 250ms}
 duration: 60s
 checks: {linearizability: true}
