@@ -16,6 +16,8 @@ import org.example.ratis.RatisOptions.Reads;
 /** Translates options and node ids into Ratis's terms. */
 final class Configuration {
 
+    static final String DIRECTORY = "/ratis";
+
     private Configuration() {}
 
     /** Whether the release on the class path has leader leases. Ratis ignores keys that it does not know. */
@@ -27,7 +29,7 @@ final class Configuration {
     static RaftProperties properties(RatisOptions options) {
         RaftProperties all = new RaftProperties();
         all.set("raft.rpc.type", Transport.Type.class.getName());
-        set(all, "storage.dir", "/ratis");
+        set(all, "storage.dir", DIRECTORY);
         set(all, "rpc.timeout.min", options.electionTimeoutMin());
         set(all, "rpc.timeout.max", options.electionTimeoutMax());
         set(all, "rpc.request.timeout", options.rpcTimeout());

@@ -10,10 +10,13 @@ import dev.lockstep.threads.GuestServices;
 import dev.lockstep.threads.ThreadedGuest;
 import dev.lockstep.threads.guest.Rpc;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.concurrent.RejectedExecutionException;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage.StartupOption;
-import org.apache.ratis.util.LifeCycle;
 import org.example.ratis.RatisOptions.CaughtFailures;
 
 /** The process of one replica: it starts a Ratis server, and exits if that server fails. */
@@ -111,16 +114,25 @@ public final class Server implements ThreadedGuest {
 
     /** A removed server keeps its files, so that it remembers its votes if it is added again. */
     private void restartIfRemoved() throws Exception {
-        RaftServer server = division.getRaftServer();
         boolean isMember = division.getRaftConf().getCurrentPeers().contains(Configuration.peer(services.id()));
         if (isMember && !transport.wasToldToShutDown()) {
             throw new IllegalStateException("the server closed itself", lastFailure);
         }
-        server.close();
-        if (server.getLifeCycleState() == LifeCycle.State.CLOSED
-                && division.getInfo().getLifeCycleState() == LifeCycle.State.CLOSED) {
+        division.getRaftServer().close();
+        if (hasReleasedItsFiles()) {
             services.emit(new ReplicaEvent.Restarted(false));
             boot();
+        }
+    }
+
+    /** A removed leader may never reach the state CLOSED: it holds the server's lock while it awaits requests that need that lock. */
+    private boolean hasReleasedItsFiles() throws IOException {
+        Path lock = Path.of(
+                Configuration.DIRECTORY, Configuration.groupId().getUuid().toString(), "in_use.lock");
+        try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+            return channel.tryLock() != null;
+        } catch (OverlappingFileLockException e) {
+            return false;
         }
     }
 

@@ -80,9 +80,9 @@ class RatisTest {
             administration:
               - {at: 1s, action: {addServer: {server: 2}}}
               - {at: 2s, action: {transferLeadership: {server: 2}}}
-              - {at: 2500ms, action: {takeSnapshot: {server: 0}}}
               - {at: 3s, action: {removeServer: {server: 2}}}
               - {at: 4s, action: {addServer: {server: 2}}}
+              - {at: 5s, action: {takeSnapshot: {server: 0}}}
             """);
 
         assertThat(result.administration()).extracting(ActionOutcome::outcome).containsOnly(ActionOutcome.Kind.DONE);
