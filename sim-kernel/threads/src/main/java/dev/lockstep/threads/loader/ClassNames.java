@@ -12,7 +12,7 @@ final class ClassNames {
     /** Copies that replace the original type. Atomics, exceptions and the interfaces that other JDK classes use stay the real ones. */
     private static final Pattern RENAMED = Pattern.compile(
             "java/util/(concurrent/(?!atomic/|TimeUnit|Callable$|Executor$|ConcurrentMap$|\\w+Exception$).*"
-                    + "|Timer.*|TaskQueue|\\w*EnumSet.*|EnumMap.*|Collections\\$Synchronized.*)");
+                    + "|Timer.*|TaskQueue|\\w*EnumSet.*|EnumMap.*|Collections\\$Synchronized.*)|java/io/Piped\\w+");
 
     /** Copies that extend the original, so that they can be passed to the JDK. They order their entries by repeatable hashes. */
     private static final Pattern SUBCLASSED =

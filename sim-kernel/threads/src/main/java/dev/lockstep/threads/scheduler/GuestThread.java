@@ -213,8 +213,15 @@ public class GuestThread implements Runnable {
     }
 
     public static int activeCount() {
-        return Incarnation.current().scheduler.threads().size();
+        return currentThread().group.activeCount();
     }
+
+    public static int enumerate(GuestThread[] target) {
+        return currentThread().group.enumerate(target);
+    }
+
+    /** There is no security manager. */
+    public final void checkAccess() {}
 
     public static Map<GuestThread, StackTraceElement[]> getAllStackTraces() {
         Map<GuestThread, StackTraceElement[]> stacks = new LinkedHashMap<>();
