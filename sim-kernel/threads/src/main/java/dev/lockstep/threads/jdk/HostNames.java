@@ -4,25 +4,18 @@ import com.google.common.net.InetAddresses;
 import com.google.common.primitives.Ints;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
-import java.io.IOException;
-import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
-import java.net.URL;
-import java.net.URLConnection;
 import java.net.UnknownHostException;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Addresses and URLs without a name service. Libraries build them to identify members even when their transport is replaced. */
 public final class HostNames {
     /** A file URL with a host would be fetched by FTP. */
-    private static final Pattern LOCAL_URL = Pattern.compile("(jar:)?(file|jrt):(///|/(?!/)).*");
-
     private HostNames() {}
 
     @Replaces(InetAddress.class)
@@ -69,25 +62,6 @@ public final class HostNames {
     @Replaces(NetworkInterface.class)
     public static Enumeration<NetworkInterface> getNetworkInterfaces() {
         return Collections.emptyEnumeration();
-    }
-
-    /** Resources of the class path are the only URLs that a guest may open. */
-    @Replaces(URL.class)
-    public static URLConnection openConnection(URL url) throws IOException {
-        if (!LOCAL_URL.matcher(url.toString()).matches()) {
-            throw Incarnation.current().reject("it opens a socket (java.net.URL.openConnection)");
-        }
-        return url.openConnection();
-    }
-
-    @Replaces(URL.class)
-    public static URLConnection openConnection(URL url, java.net.Proxy proxy) throws IOException {
-        return openConnection(url);
-    }
-
-    @Replaces(URL.class)
-    public static InputStream openStream(URL url) throws IOException {
-        return openConnection(url).getInputStream();
     }
 
     static String ofNode() {

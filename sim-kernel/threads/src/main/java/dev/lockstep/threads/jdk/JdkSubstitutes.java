@@ -25,6 +25,7 @@ public final class JdkSubstitutes {
             PropertiesFiles.class,
             Management.class,
             HostNames.class,
+            Urls.class,
             Logging.class,
             Slf4jLoggers.class,
             GuestCollections.class);

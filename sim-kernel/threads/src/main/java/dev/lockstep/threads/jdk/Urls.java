@@ -1,0 +1,79 @@
+package dev.lockstep.threads.jdk;
+
+import dev.lockstep.threads.files.GuestFileInputStream;
+import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.substitution.Replaces;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.Proxy;
+import java.net.URL;
+import java.net.URLConnection;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.util.Collections;
+
+/** The URLs that a guest may open: resources of the class path, and the files of its node. */
+public final class Urls {
+    private Urls() {}
+
+    @Replaces(URL.class)
+    public static URLConnection openConnection(URL url) throws IOException {
+        String text = url.toString();
+        if (!text.matches("(file|jar:file|jrt):/.*")) {
+            throw Incarnation.current().reject("it opens a socket (java.net.URL.openConnection)");
+        }
+        if (text.startsWith("jrt:") || isResource(url)) {
+            return url.openConnection();
+        }
+        if (text.startsWith("jar:")) {
+            throw Incarnation.current()
+                    .reject(
+                            "it opens a jar: URL that is not a resource of the class path (java.net.URL.openConnection)");
+        }
+        return new NodeFileConnection(url);
+    }
+
+    @Replaces(URL.class)
+    public static URLConnection openConnection(URL url, Proxy proxy) throws IOException {
+        return openConnection(url);
+    }
+
+    @Replaces(URL.class)
+    public static InputStream openStream(URL url) throws IOException {
+        return openConnection(url).getInputStream();
+    }
+
+    /** Whether the class loader returns this URL for some suffix of its path. */
+    private static boolean isResource(URL url) throws IOException {
+        String path = pathOf(url);
+        for (int slash = path.lastIndexOf('/'); slash >= 0; slash = path.lastIndexOf('/', slash - 1)) {
+            if (Collections.list(Incarnation.current().loader().getResources(path.substring(slash + 1))).stream()
+                    .anyMatch(resource -> pathOf(resource).equals(path))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static String pathOf(URL url) {
+        // a plus sign stands for a space only in a query, and some URLs have a bare percent sign
+        return URLDecoder.decode(
+                url.getPath().replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8);
+    }
+
+    private static final class NodeFileConnection extends URLConnection {
+        NodeFileConnection(URL url) {
+            super(url);
+        }
+
+        @Override
+        public void connect() throws IOException {
+            getInputStream().close();
+        }
+
+        @Override
+        public InputStream getInputStream() throws IOException {
+            return new GuestFileInputStream(pathOf(url));
+        }
+    }
+}
