@@ -4,8 +4,13 @@ import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.GuestRuntime;
 import dev.lockstep.threads.scheduler.JdkInternals;
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.JarURLConnection;
 import java.net.URL;
 import java.util.Enumeration;
+import java.util.jar.Attributes;
+import java.util.jar.Attributes.Name;
+import java.util.jar.Manifest;
 import org.jspecify.annotations.Nullable;
 
 /** Defines the rewritten classes for one {@link GuestRuntime}. Classes of the JDK and of Lockstep come from the host. */
@@ -56,7 +61,37 @@ public final class GuestLoader extends ClassLoader {
         if (bytes == null) {
             throw new ClassNotFoundException(name);
         }
+        definePackageOf(name.replace(CallSites.STATICS_SUFFIX, ""));
         return defineClass(name, bytes, 0, bytes.length);
+    }
+
+    /** Libraries read their own version from the manifest, through their package. */
+    private void definePackageOf(String className) {
+        String name = className.substring(0, Math.max(0, className.lastIndexOf('.')));
+        if (getDefinedPackage(name) == null) {
+            Attributes manifest = manifestOf(className);
+            var unused = definePackage(
+                    name,
+                    manifest.getValue(Name.SPECIFICATION_TITLE),
+                    manifest.getValue(Name.SPECIFICATION_VERSION),
+                    manifest.getValue(Name.SPECIFICATION_VENDOR),
+                    manifest.getValue(Name.IMPLEMENTATION_TITLE),
+                    manifest.getValue(Name.IMPLEMENTATION_VERSION),
+                    manifest.getValue(Name.IMPLEMENTATION_VENDOR),
+                    null);
+        }
+    }
+
+    /** Empty for a class that does not come from a jar with a manifest. */
+    private Attributes manifestOf(String className) {
+        URL file = getResource(className.replace('.', '/') + ".class");
+        try {
+            Manifest manifest =
+                    file != null && file.openConnection() instanceof JarURLConnection jar ? jar.getManifest() : null;
+            return manifest == null ? new Attributes() : manifest.getMainAttributes();
+        } catch (IOException e) {
+            throw new UncheckedIOException("cannot read the manifest of " + file, e);
+        }
     }
 
     @Override
