@@ -61,6 +61,7 @@ final class ClassRewriter {
         if (!ClassNames.isSubclassed(ClassNames.originalOf(type.name))) {
             type.superName = Substitutions.INSTANCE.subclassFor(type.superName);
         }
+        MethodNode serialFields = path.hasOwnStatics(type.name) ? SerialFields.initializerOf(type) : null;
         CallRewriter calls = new CallRewriter(type, path);
         // bridges for method references are appended meanwhile
         for (int i = 0; i < type.methods.size(); i++) {
@@ -74,6 +75,9 @@ final class ClassRewriter {
                 moveStaticAccesses(method);
                 initializePerIncarnation(method);
             }
+        }
+        if (serialFields != null) {
+            type.methods.add(serialFields);
         }
         if ((type.access & ACC_INTERFACE) == 0
                 && type.superName.equals(ClassNames.OBJECT)
