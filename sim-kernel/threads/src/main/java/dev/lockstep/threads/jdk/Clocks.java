@@ -11,6 +11,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.Calendar;
 import java.util.Date;
+import java.util.GregorianCalendar;
 import java.util.Locale;
 import java.util.TimeZone;
 import java.util.concurrent.TimeUnit;
@@ -119,6 +120,69 @@ public final class Clocks {
         Incarnation incarnation = Incarnation.current();
         incarnation.scheduler().poll();
         return incarnation;
+    }
+
+    /** Starts at the node's time, in its time zone and locale. */
+    @Replaces(GregorianCalendar.class)
+    @SuppressWarnings("this-escape") // the JDK's constructors call the same setters
+    public static class GuestCalendar extends GregorianCalendar {
+        private static final long serialVersionUID = 1L;
+
+        public GuestCalendar() {
+            this(getDefault(), Locale.US);
+        }
+
+        public GuestCalendar(TimeZone zone) {
+            this(zone, Locale.US);
+        }
+
+        public GuestCalendar(Locale locale) {
+            this(getDefault(), locale);
+        }
+
+        public GuestCalendar(TimeZone zone, Locale locale) {
+            super(zone, locale);
+            setTimeInMillis(currentTimeMillis());
+        }
+
+        public GuestCalendar(int year, int month, int day) {
+            this(year, month, day, 0, 0, 0);
+        }
+
+        public GuestCalendar(int year, int month, int day, int hour, int minute) {
+            this(year, month, day, hour, minute, 0);
+        }
+
+        public GuestCalendar(int year, int month, int day, int hour, int minute, int second) {
+            super(getDefault(), Locale.US);
+            clear();
+            set(year, month, day, hour, minute, second);
+        }
+    }
+
+    /** Formats in the node's time zone and locale. */
+    @Replaces(SimpleDateFormat.class)
+    @SuppressWarnings("this-escape") // the method only passes the zone to the calendar
+    public static class GuestDateFormat extends SimpleDateFormat {
+        private static final long serialVersionUID = 1L;
+
+        public GuestDateFormat() {
+            this(((SimpleDateFormat) getDateTimeInstance(SHORT, SHORT, Locale.US)).toPattern());
+        }
+
+        public GuestDateFormat(String pattern) {
+            this(pattern, Locale.US);
+        }
+
+        public GuestDateFormat(String pattern, Locale locale) {
+            super(pattern, locale);
+            setTimeZone(getDefault());
+        }
+
+        public GuestDateFormat(String pattern, DateFormatSymbols symbols) {
+            this(pattern);
+            setDateFormatSymbols(symbols);
+        }
     }
 
     private static final class NodeClock extends Clock {

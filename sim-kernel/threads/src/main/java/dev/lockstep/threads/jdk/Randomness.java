@@ -3,6 +3,7 @@ package dev.lockstep.threads.jdk;
 import dev.lockstep.threads.scheduler.GuestThread;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
+import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
 import java.security.SecureRandomSpi;
 import java.util.Collections;
@@ -11,6 +12,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import javax.crypto.KeyGenerator;
 
 /** Random numbers that follow from the seed of the run. */
 public final class Randomness {
@@ -46,6 +48,19 @@ public final class Randomness {
     @Replaces(SecureRandom.class)
     public static SecureRandom getInstanceStrong() {
         return new GuestSecureRandom();
+    }
+
+    /** Apart from the rest, because the method has the same signature as that for {@link SecureRandom}. */
+    public static final class Keys {
+        private Keys() {}
+
+        /** A generator may be used without {@code init}, to which the rewriter adds the source of randomness. */
+        @Replaces(KeyGenerator.class)
+        public static KeyGenerator getInstance(String algorithm) throws NoSuchAlgorithmException {
+            KeyGenerator generator = KeyGenerator.getInstance(algorithm);
+            generator.init(new GuestSecureRandom());
+            return generator;
+        }
     }
 
     /** Seeds itself from the run. */

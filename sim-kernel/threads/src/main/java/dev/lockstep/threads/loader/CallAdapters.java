@@ -34,6 +34,9 @@ final class CallAdapters {
             Pattern.compile("java/time/(Local|Zoned|Offset|Year|Month)\\w*\\.now\\(\\).*"),
                     Bytecode.call(Clocks.class, "systemUTC"),
             Pattern.compile("java/util/SplittableRandom\\.<init>\\(\\)V"), Bytecode.call(Randomness.class, "seed"),
+            Pattern.compile(
+                            "(javax/crypto/(KeyGenerator|KeyAgreement|Cipher)\\.init|java/security/(KeyPairGenerator\\.initialize|Signature\\.initSign))(?!.*SecureRandom).*"),
+                    Bytecode.call(Randomness.class, "getInstanceStrong"),
             Pattern.compile("java/lang/String\\.to(Lower|Upper)Case\\(\\).*"),
                     new MethodInsnNode(
                             INVOKESTATIC,
@@ -127,7 +130,11 @@ final class CallAdapters {
                 Bytecode.call(ReflectiveCalls.class, "methodFor"),
                 Bytecode.copy(loads.get(1))));
         loads.forEach(code::add);
-        code.add(Bytecode.list(Bytecode.call(ReflectiveCalls.class, "argumentsFor"), Bytecode.copy(call)));
+        code.add(Bytecode.list(
+                Bytecode.call(ReflectiveCalls.class, "argumentsFor"),
+                Bytecode.copy(call),
+                Bytecode.copy(loads.get(0)),
+                Bytecode.call(EnumConstants.class, "resultOf")));
         return code;
     }
 

@@ -85,6 +85,12 @@ final class CallRewriter {
         if (substituted != null) {
             return substituted;
         }
+        if (path.readsEnumFromAnnotation(call)) {
+            return Bytecode.list(
+                    Bytecode.copy(call),
+                    Bytecode.call(EnumConstants.class, "current"),
+                    new TypeInsnNode(CHECKCAST, Type.getReturnType(call.desc).getInternalName()));
+        }
         Class<?> declarer = path.inheritedFrom(call.owner, call.name, call.desc);
         while (declarer != null && ClassNames.isLockstep(Type.getInternalName(declarer))) {
             declarer = call.name.equals("<init>") || overrides(declarer, call) ? null : declarer.getSuperclass();

@@ -18,9 +18,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.Type;
 import org.objectweb.asm.commons.ClassRemapper;
 import org.objectweb.asm.tree.ClassNode;
 import org.objectweb.asm.tree.FieldNode;
+import org.objectweb.asm.tree.MethodInsnNode;
 
 /** Reads guest classes with their types renamed, and answers questions about their hierarchy without loading them. Thread-safe. */
 final class ClassPath {
@@ -80,6 +82,17 @@ final class ClassPath {
             return type.superName.equals("java/lang/Enum") ? !isStateless(type) : hasOwnStatics(type.superName);
         }
         return true;
+    }
+
+    /** Whether a call reads an element of an annotation whose type is an enum with constants per incarnation, or an array of one. */
+    boolean readsEnumFromAnnotation(MethodInsnNode call) {
+        ClassNode owner = outline(call.owner);
+        if (owner == null || (owner.access & ACC_ANNOTATION) == 0) {
+            return false;
+        }
+        Type result = Type.getReturnType(call.desc);
+        Type element = result.getSort() == Type.ARRAY ? result.getElementType() : result;
+        return element.getSort() == Type.OBJECT && hasOwnStatics(element.getInternalName());
     }
 
     /** Whether a class or one of its superclasses must be initialized in each incarnation. */

@@ -62,6 +62,7 @@ final class Substitutions {
         NodeFiles.SUBSTITUTES.forEach(this::read);
         read(ReflectiveStatics.class);
         read(ReflectiveCalls.class);
+        read(EnumConstants.class);
     }
 
     /** The type that guest code uses instead of this one, which may be the same. */

@@ -1,0 +1,57 @@
+package dev.lockstep.threads.loader;
+
+import dev.lockstep.threads.substitution.Replaces;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.ObjectInputStream;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Annotations and deserialization take enum constants from a cache of the JDK, which holds those of the first incarnation that used it.
+ * This class exchanges them for the running incarnation's.
+ */
+public final class EnumConstants {
+    private EnumConstants() {}
+
+    /** The running incarnation's form of a constant or an array of constants. Any other value is returned as it is. */
+    public static @Nullable Object current(@Nullable Object value) {
+        if (value instanceof Enum<?>[] constants) {
+            Object[] copy = constants.clone();
+            Arrays.setAll(copy, i -> current(constants[i]));
+            return copy;
+        }
+        return value instanceof Enum<?> constant
+                ? ReflectiveStatics.valueOf(constant.getDeclaringClass(), constant.name())
+                : value;
+    }
+
+    /** The result of a reflective call. */
+    public static @Nullable Object resultOf(@Nullable Object result, Method method) {
+        return method.getDeclaringClass().isAnnotation() ? current(result) : result;
+    }
+
+    @Replaces(Method.class)
+    public static @Nullable Object getDefaultValue(Method method) {
+        return current(method.getDefaultValue());
+    }
+
+    /** Exchanges each constant as it is read. */
+    @Replaces(ObjectInputStream.class)
+    public static class GuestObjectInputStream extends ObjectInputStream {
+        @SuppressWarnings("this-escape") // the method only sets a flag
+        public GuestObjectInputStream(InputStream in) throws IOException {
+            super(in);
+            var unused = super.enableResolveObject(true);
+        }
+
+        protected GuestObjectInputStream() throws IOException {}
+
+        @Override
+        protected @Nullable Object resolveObject(@Nullable Object value) throws IOException {
+            // the elements of an array have been resolved already
+            return value instanceof Enum<?> ? current(value) : value;
+        }
+    }
+}
