@@ -15,10 +15,10 @@ import java.util.List;
 public final class ScalecubeProtocol implements Protocol<ScalecubeProtocol.Options> {
 
     /** See the README. */
-    public record Options(int suspicionMult, int gossipRepeatMult, Duration syncInterval, Duration deadline) {
+    public record Options(int suspicionMult, Duration gossipInterval, Duration syncInterval, Duration deadline) {
         public Options {
             OptionChecks.requireAtLeast("suspicionMult", suspicionMult, 1);
-            OptionChecks.requireAtLeast("gossipRepeatMult", gossipRepeatMult, 0);
+            OptionChecks.requirePositive("gossipInterval", gossipInterval);
             OptionChecks.requirePositive("syncInterval", syncInterval);
             OptionChecks.requirePositive("deadline", deadline);
         }
@@ -36,7 +36,7 @@ public final class ScalecubeProtocol implements Protocol<ScalecubeProtocol.Optio
 
     @Override
     public Options defaultOptions() {
-        return new Options(3, 3, Duration.ofSeconds(3), Duration.ofSeconds(25));
+        return new Options(3, Duration.ofMillis(200), Duration.ofSeconds(3), Duration.ofSeconds(25));
     }
 
     @Override

@@ -53,7 +53,7 @@ final class Server implements ThreadedGuest {
                 .membership(config -> config.seedMembers(seeds)
                         .suspicionMult(options.suspicionMult())
                         .syncInterval(Math.toIntExact(options.syncInterval().toMillis())))
-                .gossip(config -> config.gossipRepeatMult(options.gossipRepeatMult()))
+                .gossip(config -> config.gossipInterval(options.gossipInterval().toMillis()))
                 .handler(unused -> new ClusterMessageHandler() {
                     @Override
                     public void onGossip(io.scalecube.cluster.transport.api.Message gossip) {
