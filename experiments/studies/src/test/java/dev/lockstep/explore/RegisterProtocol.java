@@ -22,7 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** A third-party get/put store on replica 0 that implements none of the optional methods of {@link Protocol}. */
-public final class RegisterProtocol implements Protocol<RegisterProtocol.Options> {
+public class RegisterProtocol implements Protocol<RegisterProtocol.Options> {
 
     /** Options: whether reads return the stored value, and whether the server works after a restart. */
     public record Options(boolean correctReads, boolean survivesRestart, Duration retryTimeout) {}
