@@ -7,6 +7,7 @@ import dev.lockstep.replication.GroupAction;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -25,7 +26,7 @@ import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.util.JavaUtils;
 import org.example.ratis.RatisOptions.Reads;
 
-/** Submits the requests of clients and administrators to Ratis. Each attempt is a new call, so Ratis's retry cache never matches. */
+/** Submits the requests of clients and administrators to Ratis. A retried write has the same call id, so it can hit the retry cache. */
 final class ClientService {
 
     private final RaftServer.Division division;
@@ -34,7 +35,7 @@ final class ClientService {
     private final RatisOptions options;
     private final Consumer<Throwable> failures;
     private final RaftGroupId group = Configuration.groupId();
-    private final ClientId client = ClientId.randomId();
+    private final ClientId administrator = ClientId.randomId();
     private final AtomicLong callIds = new AtomicLong();
 
     ClientService(
@@ -52,10 +53,10 @@ final class ClientService {
             return CompletableFuture.completedFuture(request.rejected(leader(), "not the leader"));
         }
         RaftClientRequest call = RaftClientRequest.newBuilder()
-                .setClientId(client)
+                .setClientId(ClientId.valueOf(new UUID(1, from)))
                 .setServerId(server.getId())
                 .setGroupId(group)
-                .setCallId(callIds.incrementAndGet())
+                .setCallId(request.operationId())
                 .setMessage(application.encoder().apply(from, request))
                 .setType(bypassesLog ? RaftClientRequest.readRequestType() : RaftClientRequest.writeRequestType())
                 .build();
@@ -83,7 +84,7 @@ final class ClientService {
             return order.done();
         } catch (SetConfigurationException | TransferLeadershipException e) {
             return order.rejected(e.getMessage());
-        } catch (IOException e) {
+        } catch (IOException | RuntimeException e) {
             failures.accept(e);
             return order.retry(leader(), e.getClass().getSimpleName());
         }
@@ -95,14 +96,14 @@ final class ClientService {
         RaftPeer peer = Configuration.peer(action.server());
         if (action instanceof GroupAction.TakeSnapshot) {
             return server.snapshotManagement(
-                    SnapshotManagementRequest.newCreate(client, server.getId(), group, callId, timeoutMillis));
+                    SnapshotManagementRequest.newCreate(administrator, server.getId(), group, callId, timeoutMillis));
         }
         if (action instanceof GroupAction.TransferLeadership) {
-            return server.transferLeadership(
-                    new TransferLeadershipRequest(client, server.getId(), group, callId, peer.getId(), timeoutMillis));
+            return server.transferLeadership(new TransferLeadershipRequest(
+                    administrator, server.getId(), group, callId, peer.getId(), timeoutMillis));
         }
         return server.setConfiguration(new SetConfigurationRequest(
-                client, server.getId(), group, callId, change(peer, action instanceof GroupAction.AddServer)));
+                administrator, server.getId(), group, callId, change(peer, action instanceof GroupAction.AddServer)));
     }
 
     private SetConfigurationRequest.Arguments change(RaftPeer peer, boolean isAdded) throws SetConfigurationException {

@@ -63,7 +63,7 @@ public final class RatisProtocol extends ReplicationProtocol<RatisOptions> {
                 draw.happens("purge", 0.8),
                 draw.oneOf("segment", List.of(512, 2_048, 65_536)),
                 draw.oneOf("cached segments", List.of(1, 6)),
-                draw.oneOf("batch", List.of(0, 1, 4)),
+                draw.oneOf("batch", List.of(0, 2, 8)),
                 options.bufferBytes(),
                 cluster.replicas() > 3 && draw.happens("spares", 0.5) ? 3 : options.initialVoters(),
                 options.clientTimeout(),
