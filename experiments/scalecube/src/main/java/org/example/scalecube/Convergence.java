@@ -47,7 +47,10 @@ final class Convergence implements Invariant {
             rumors.put(spread.rumor(), new Rumor(timeNanos, new BitSet()));
             rumors.get(spread.rumor()).informed().set(node);
         } else if (event instanceof Server.Received received && rumors.containsKey(received.rumor())) {
-            rumors.get(received.rumor()).informed().set(node);
+            Rumor rumor = rumors.get(received.rumor());
+            if (timeNanos - rumor.spreadNanos() <= SPREAD_TIME.toNanos()) {
+                rumor.informed().set(node);
+            }
         }
     }
 
@@ -57,7 +60,7 @@ final class Convergence implements Invariant {
             if (endNanos - rumor.spreadNanos() > SPREAD_TIME.toNanos()) {
                 examined++;
                 if (rumor.informed().cardinality() < members) {
-                    throw violation("rumor " + text + " reached only the nodes " + rumor.informed())
+                    throw violation("rumor " + text + " reached only the nodes " + rumor.informed() + " in time")
                             .rule("lost-rumor");
                 }
             }
