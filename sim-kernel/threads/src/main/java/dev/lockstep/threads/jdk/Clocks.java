@@ -88,32 +88,8 @@ public final class Clocks {
     @Replaces(value = Date.class, delegates = true)
     public static String toString(Date date) {
         return date.getClass() == Date.class
-                ? new UtcDateFormat("EEE MMM dd HH:mm:ss zzz yyyy").format(date)
+                ? new GuestDateFormat("EEE MMM dd HH:mm:ss zzz yyyy").format(date)
                 : date.toString();
-    }
-
-    /** Starts in the guest's time zone and locale. */
-    @Replaces(SimpleDateFormat.class)
-    public static class UtcDateFormat extends SimpleDateFormat {
-        private static final long serialVersionUID = 1L;
-
-        public UtcDateFormat() {
-            this("M/d/yy, h:mm a");
-        }
-
-        public UtcDateFormat(String pattern) {
-            this(pattern, Locale.US);
-        }
-
-        public UtcDateFormat(String pattern, Locale locale) {
-            this(pattern, DateFormatSymbols.getInstance(locale));
-        }
-
-        public UtcDateFormat(String pattern, DateFormatSymbols symbols) {
-            super(pattern, Locale.US);
-            super.setDateFormatSymbols(symbols);
-            calendar.setTimeZone(getDefault());
-        }
     }
 
     private static Incarnation polled() {

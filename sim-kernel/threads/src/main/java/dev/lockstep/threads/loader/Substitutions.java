@@ -117,8 +117,11 @@ final class Substitutions {
         String name = Type.getInternalName(substitute);
         Replaces replaces = substitute.getDeclaredAnnotation(Replaces.class);
         if (replaces != null) {
-            (replaces.value().isAssignableFrom(substitute) ? subclasses : types)
+            String other = (replaces.value().isAssignableFrom(substitute) ? subclasses : types)
                     .put(Type.getInternalName(replaces.value()), name);
+            if (other != null) {
+                throw new IllegalStateException(name + " and " + other + " replace the same class");
+            }
         }
         internalOwners(substitute).forEach(owner -> types.put(owner, name));
         for (Method method : substitute.getDeclaredMethods()) {
