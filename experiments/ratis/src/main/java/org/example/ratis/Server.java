@@ -47,7 +47,7 @@ public final class Server implements ThreadedGuest {
         try {
             boot();
         } catch (Exception e) {
-            services.abort(e);
+            services.abort(rootCause(e));
         }
         new Thread(this::supervise, "supervisor").start();
     }
@@ -149,12 +149,13 @@ public final class Server implements ThreadedGuest {
 
     /** Whether the root cause is unchecked, as a failed precondition is. Timeouts, refusals and disk errors are checked. */
     private static boolean isDefect(Throwable failure) {
-        Throwable root = failure;
-        while (root.getCause() != null) {
-            root = root.getCause();
-        }
+        Throwable root = rootCause(failure);
         // the executors of a server that was closed and replaced reject late requests
         return (root instanceof RuntimeException && !(root instanceof RejectedExecutionException))
                 || root instanceof Error;
+    }
+
+    private static Throwable rootCause(Throwable failure) {
+        return failure.getCause() == null ? failure : rootCause(failure.getCause());
     }
 }
