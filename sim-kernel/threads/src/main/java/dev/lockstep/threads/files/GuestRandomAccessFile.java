@@ -229,7 +229,11 @@ public class GuestRandomAccessFile implements DataInput, DataOutput, Closeable {
 
     @Override
     public final void writeBytes(String value) throws IOException {
-        writeEncoded(out -> out.writeBytes(value));
+        byte[] lowBytes = new byte[value.length()];
+        for (int i = 0; i < lowBytes.length; i++) {
+            lowBytes[i] = (byte) value.charAt(i);
+        }
+        writeEncoded(out -> out.write(lowBytes));
     }
 
     @Override
