@@ -4,7 +4,6 @@ import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Table;
 import dev.lockstep.scenario.RunResult;
-import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.LockstepVersion;
 import dev.lockstep.threshold.Thresholds;
@@ -16,14 +15,12 @@ public final class RunPage {
 
     /** The page of a run; {@code command} reproduces it. */
     public static Page of(Scenario scenario, RunResult result, Thresholds thresholds, String command) {
-        String jdk =
-                Runner.dependsOnJdk(scenario) ? " with JDK " + Runtime.version().feature() : "";
         return RunReport.content(result)
                 .thresholds(thresholds)
                 .overview(overview(scenario, result))
                 .section(Report.RESULT)
                 .prose(scenario.notes())
-                .scenario("This scenario and seed give the same fingerprint on any machine" + jdk + ":", scenario)
+                .scenario("This scenario and seed reproduce the run and its fingerprint:", scenario)
                 .page(scenario.name(), scenario.description() + "\nseed " + result.seed(), command);
     }
 
