@@ -2,29 +2,32 @@ package org.example.sofajraft;
 
 import com.alipay.sofa.jraft.Closure;
 import com.alipay.sofa.jraft.Iterator;
+import com.alipay.sofa.jraft.StateMachine;
 import com.alipay.sofa.jraft.Status;
-import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.StateMachineAdapter;
 import com.alipay.sofa.jraft.entity.LeaderChangeContext;
+import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.error.RaftError;
-import com.alipay.sofa.jraft.error.RaftException;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import com.alipay.sofa.jraft.storage.snapshot.SnapshotWriter;
 import com.alipay.sofa.jraft.util.Utils;
+import dev.lockstep.replication.ClientMessage;
+import dev.lockstep.replication.ClientMessage.Request;
 import dev.lockstep.replication.ReplicaEvent;
 import dev.lockstep.replication.ReplicaState;
 import dev.lockstep.threads.GuestServices;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
 /** The library's state machine interface on a {@link ReplicaState}. The library calls it from one thread; reads come from others. */
-final class Replica extends StateMachineAdapter {
+final class Replica extends StateMachineAdapter implements Application {
     private static final String SNAPSHOT_FILE = "state";
 
     /** The closure of a proposed command. The library runs it only on failure. */
-    record Proposal(Consumer<byte[]> onResult, Closure onFailure) implements Closure {
+    private record Proposal(Consumer<byte[]> onResult, Closure onFailure) implements Closure {
         @Override
         public void run(Status status) {
             onFailure.run(status);
@@ -40,7 +43,24 @@ final class Replica extends StateMachineAdapter {
         this.services = services;
     }
 
-    synchronized byte[] query(byte[] command) {
+    @Override
+    public StateMachine machine() {
+        return this;
+    }
+
+    @Override
+    public Task task(int client, Request request, Consumer<ClientMessage> reply, Closure onFailure) {
+        return new Task(
+                ByteBuffer.wrap(state.command(client, request)),
+                new Proposal(result -> reply.accept(state.reply(request, result)), onFailure));
+    }
+
+    @Override
+    public ClientMessage read(int client, Request request) {
+        return state.reply(request, query(state.command(client, request)));
+    }
+
+    private synchronized byte[] query(byte[] command) {
         return state.query(command);
     }
 
@@ -85,30 +105,11 @@ final class Replica extends StateMachineAdapter {
 
     @Override
     public void onLeaderStart(long term) {
-        services.emit(new ReplicaEvent.BecameLeader(term));
         services.emit(new ReplicaEvent.Status(term, appliedIndex));
-    }
-
-    @Override
-    public void onLeaderStop(Status status) {
-        services.emit(new ReplicaEvent.SteppedDown());
     }
 
     @Override
     public void onStartFollowing(LeaderChangeContext leader) {
         services.emit(new ReplicaEvent.Status(leader.getTerm(), appliedIndex));
-    }
-
-    @Override
-    public void onConfigurationCommitted(Configuration configuration) {
-        services.emit(new ReplicaEvent.MembersChanged(configuration.getPeers().stream()
-                .map(peer -> Transport.node(peer.getEndpoint()))
-                .toList()));
-    }
-
-    /** The library has stopped for good. Lockstep restarts a server that exits after a disk fault, and reports any other exit. */
-    @Override
-    public void onError(RaftException error) {
-        services.abort(error);
     }
 }

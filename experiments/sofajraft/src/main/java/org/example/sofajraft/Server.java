@@ -8,7 +8,6 @@ import com.alipay.sofa.jraft.closure.ReadIndexClosure;
 import com.alipay.sofa.jraft.conf.Configuration;
 import com.alipay.sofa.jraft.core.DefaultJRaftServiceFactory;
 import com.alipay.sofa.jraft.entity.PeerId;
-import com.alipay.sofa.jraft.entity.Task;
 import com.alipay.sofa.jraft.option.NodeOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.option.ReadOnlyOption;
@@ -21,12 +20,10 @@ import dev.lockstep.replication.ClientMessage;
 import dev.lockstep.replication.ClientMessage.Order;
 import dev.lockstep.replication.ClientMessage.Request;
 import dev.lockstep.replication.GroupAction;
-import dev.lockstep.replication.ReplicaState;
 import dev.lockstep.threads.GuestServices;
 import dev.lockstep.threads.ThreadedGuest;
 import dev.lockstep.threads.guest.Rpc;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
@@ -39,8 +36,7 @@ public final class Server implements ThreadedGuest {
     private final SofaJRaftOptions options;
     private final Cluster cluster;
     private GuestServices services;
-    private ReplicaState state;
-    private Replica replica;
+    private Application application;
     private Node node;
 
     /** Called by the runtime for each incarnation. */
@@ -50,17 +46,15 @@ public final class Server implements ThreadedGuest {
     }
 
     @Override
-    public void start(GuestServices services) {
+    public void start(GuestServices services) throws ReflectiveOperationException {
         this.services = services;
-        // The library logs what its threads, timers and callbacks throw and continues, possibly without a thread or a
-        // task.
+        // The library logs what its threads and callbacks throw and continues, possibly without a thread or a task.
         services.onLoggedException(logged -> {
             if (options.failOnLoggedExceptions() && (logged instanceof RuntimeException || logged instanceof Error)) {
                 services.abort(logged);
             }
         });
-        state = ReplicaState.of(options.stateMachine(), getClass().getClassLoader(), services::emit);
-        replica = new Replica(state, services);
+        application = Application.of(options.stateMachine(), services);
         Transport.rpc = new Rpc(services);
         PeerId self = Transport.peer(services.id());
         try {
@@ -78,7 +72,7 @@ public final class Server implements ThreadedGuest {
 
     private NodeOptions nodeOptions() {
         NodeOptions result = new NodeOptions();
-        result.setFsm(replica);
+        result.setFsm(new Observed(application.machine(), services));
         result.setRaftOptions(raftOptions());
         int voters = options.votersAmong(cluster.replicas());
         for (int voter = 0; voter < voters && services.id() < voters; voter++) {
@@ -122,7 +116,7 @@ public final class Server implements ThreadedGuest {
     @Override
     public void receive(int from, Message message) {
         if (message instanceof Request request) {
-            serve(request, state.command(from, request), reply -> services.send(from, reply));
+            serve(from, request, reply -> services.send(from, reply));
         } else if (message instanceof Order order) {
             administer(order, reply -> services.send(from, reply));
         } else {
@@ -130,12 +124,11 @@ public final class Server implements ThreadedGuest {
         }
     }
 
-    private void serve(Request request, byte[] command, Consumer<ClientMessage> reply) {
-        Consumer<byte[]> onResult = result -> reply.accept(state.reply(request, result));
+    private void serve(int client, Request request, Consumer<ClientMessage> reply) {
         // EPERM means both "not the leader" and "stepped down after appending", so no failure is definite.
         Closure onFailure = status -> reply.accept(request.indeterminate(leader(), reason(status)));
         if (request.isRead() && options.reads() == Reads.LOCAL_STALE) {
-            onResult.accept(replica.query(command));
+            reply.accept(application.read(client, request));
         } else if (!node.isLeader() && !(request.isRead() && options.readsFromFollowers())) {
             reply.accept(request.rejected(leader(), "not the leader"));
         } else if (request.isRead() && options.reads() != Reads.LOG) {
@@ -143,14 +136,14 @@ public final class Server implements ThreadedGuest {
                 @Override
                 public void run(Status status, long index, byte[] context) {
                     if (status.isOk()) {
-                        onResult.accept(replica.query(command));
+                        reply.accept(application.read(client, request));
                     } else {
                         onFailure.run(status);
                     }
                 }
             });
         } else {
-            node.apply(new Task(ByteBuffer.wrap(command), new Replica.Proposal(onResult, onFailure)));
+            node.apply(application.task(client, request, reply, onFailure));
         }
     }
 

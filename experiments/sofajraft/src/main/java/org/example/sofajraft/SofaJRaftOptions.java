@@ -22,7 +22,8 @@ import java.time.Duration;
  * @param followerReads whether clients send reads to all servers instead of the leader
  * @param initialVoters how many servers vote at first, or 0 for all; the others wait to be added
  * @param clientTimeout how long a client waits for a response
- * @param stateMachine the name of a {@link dev.lockstep.replication.StateMachine} class
+ * @param maxOutstanding how many operations a client has in flight; later ones wait in its queue
+ * @param stateMachine the name of a {@link dev.lockstep.replication.StateMachine} class, or of a SOFAJRaft one with a {@link Codec}
  * @param preemption a thread yields before one in this many lock acquisitions; 0 for never
  * @param failOnLoggedExceptions whether an unchecked exception that the library catches and logs ends the process
  */
@@ -42,6 +43,7 @@ public record SofaJRaftOptions(
         boolean followerReads,
         int initialVoters,
         Duration clientTimeout,
+        int maxOutstanding,
         String stateMachine,
         int preemption,
         boolean failOnLoggedExceptions) {
@@ -63,6 +65,7 @@ public record SofaJRaftOptions(
             false,
             0,
             Duration.ofSeconds(1),
+            100,
             ReplicationProtocol.KEY_VALUE,
             0,
             true);

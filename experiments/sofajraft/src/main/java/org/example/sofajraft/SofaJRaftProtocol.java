@@ -4,12 +4,14 @@ import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.replication.GroupAction;
 import dev.lockstep.replication.ReplicationProtocol;
 import dev.lockstep.threads.GuestProgram;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.IntFunction;
 import org.example.sofajraft.SofaJRaftOptions.Reads;
 
@@ -56,6 +58,7 @@ public final class SofaJRaftProtocol extends ReplicationProtocol<SofaJRaftOption
                 draw.happens("follower reads", 0.4),
                 draw.happens("spare", 0.3) ? cluster.replicas() - 1 : 0,
                 options.clientTimeout(),
+                options.maxOutstanding(),
                 options.stateMachine(),
                 draw.oneOf("preemption", List.of(0, 0, 4, 32)),
                 options.failOnLoggedExceptions());
@@ -67,12 +70,17 @@ public final class SofaJRaftProtocol extends ReplicationProtocol<SofaJRaftOption
         return options.reads() == Reads.LEASE ? 0.1 : 1;
     }
 
-    /** A server exits after a disk error and recovers from its files. */
+    @Override
+    public Set<OperationKind> operationsWith(SofaJRaftOptions options) {
+        return options.stateMachine().equals(KEY_VALUE) ? operations() : null;
+    }
+
     @Override
     public int simulationCost() {
         return 20;
     }
 
+    /** A server exits after a disk error and recovers from its files. */
     @Override
     public boolean survivesFailedWrites() {
         return true;
@@ -106,7 +114,18 @@ public final class SofaJRaftProtocol extends ReplicationProtocol<SofaJRaftOption
     }
 
     @Override
+    protected int maxOutstanding(SofaJRaftOptions options) {
+        return options.maxOutstanding();
+    }
+
+    /** A SOFAJRaft state machine has no sessions, so it would apply a retried write twice. */
+    @Override
+    protected boolean retriesWrites(SofaJRaftOptions options) {
+        return !Application.isLibraryStateMachine(options.stateMachine());
+    }
+
+    @Override
     protected String stateMachine(SofaJRaftOptions options) {
-        return options.stateMachine();
+        return Application.isLibraryStateMachine(options.stateMachine()) ? KEY_VALUE : options.stateMachine();
     }
 }

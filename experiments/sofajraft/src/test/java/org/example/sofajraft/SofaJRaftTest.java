@@ -3,6 +3,8 @@ package org.example.sofajraft;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.alipay.sofa.jraft.core.StateMachineAdapter;
+import com.alipay.sofa.jraft.storage.snapshot.SnapshotReader;
 import dev.lockstep.measure.ActionOutcome;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Outcome;
@@ -147,6 +149,47 @@ class SofaJRaftTest {
     }
 
     @Test
+    void anOrdinaryStateMachineIsTestedThroughItsCodec() {
+        String snapshotsThenPowerFailure = POWER_FAILURE + """
+            administration:
+              - {at: 1950ms, action: {takeSnapshot: {server: 0}}}
+              - {at: 1950ms, action: {takeSnapshot: {server: 1}}}
+              - {at: 1950ms, action: {takeSnapshot: {server: 2}}}
+            """;
+
+        assertThat(elections(passes("stateMachine: " + Store.class.getName(), snapshotsThenPowerFailure)))
+                .isGreaterThan(1);
+        assertThat(run("stateMachine: " + ForgetfulStore.class.getName(), 0.8, snapshotsThenPowerFailure)
+                        .violations())
+                .extracting(Violation::invariant)
+                .containsExactly("linearizability");
+    }
+
+    @Test
+    void anOrdinaryStateMachineWithoutACodecIsRejected() {
+        assertThatThrownBy(() -> run("stateMachine: " + StateMachineAdapter.class.getName(), ""))
+                .hasMessageContaining("must implement " + Codec.class.getName());
+    }
+
+    @Test
+    void aLimitOnOutstandingOperationsPreventsARetryStorm() {
+        String burst = """
+            name: burst
+            protocol: sofajraft
+            nodes: 1
+            clients: 1
+            options: {clientTimeout: 100ms, maxOutstanding: %d}
+            workload: {openLoop: {rate: 500, start: 1s, stop: 1100ms, operations: {readShare: 0}}}
+            faults: [{pause: {node: 0, at: 1s, lasts: 1s}}]
+            duration: 3s
+            """;
+
+        assertThat(2 * Runner.run(Scenario.fromYaml(burst.formatted(2)), 1).events())
+                .isLessThan(
+                        Runner.run(Scenario.fromYaml(burst.formatted(100)), 1).events());
+    }
+
+    @Test
     void aRunRepeats() {
         String options = "preemption: 4, snapshotInterval: 1s";
 
@@ -157,6 +200,14 @@ class SofaJRaftTest {
     @Test
     void anIntervalThatTheLibraryCannotExpressIsRejected() {
         assertThatThrownBy(() -> run("snapshotInterval: 1500ms", "")).hasMessageContaining("must be whole seconds");
+    }
+
+    /** Loses the entries that a snapshot covers. */
+    public static final class ForgetfulStore extends Store {
+        @Override
+        public boolean onSnapshotLoad(SnapshotReader reader) {
+            return true;
+        }
     }
 
     /** A user's state machine with a bug. */
