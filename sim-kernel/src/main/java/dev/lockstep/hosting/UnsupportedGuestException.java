@@ -1,7 +1,7 @@
 package dev.lockstep.hosting;
 
 /**
- * A hosted library cannot be simulated: it opens a socket, loads native code or never stops spinning, or the JDK is not supported.
+ * A hosted library cannot be simulated: it opens a socket or loads native code, or the JDK is not supported.
  * This ends the run without a verdict.
  */
 public final class UnsupportedGuestException extends RuntimeException {

@@ -74,8 +74,8 @@ public final class GuestProgram {
     }
 
     /**
-     * Sets how much virtual time a thread may spend computing or polling without waiting, after which the run is rejected. The default is
-     * one second; 500,000 loop iterations or 1,000 polls count as a millisecond.
+     * Sets how much virtual time a thread may spend computing or polling without waiting, after which its node fails. The default is
+     * one second; 500,000 loop iterations, 10,000 lock acquisitions or 1,000 polls count as a millisecond.
      */
     public GuestProgram withSpinLimit(Duration limit) {
         if (limit.isNegative() || limit.isZero()) {

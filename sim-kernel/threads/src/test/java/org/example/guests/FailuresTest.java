@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Deadlocks, uncaught exceptions, and guests that cannot be simulated. */
 @Tag("golden") // so that CI also runs it on the second JDK
@@ -208,16 +209,24 @@ class FailuresTest {
         "library, loads native code (java.lang.System.loadLibrary)",
         "native, calls native code",
         "process, starts a process",
-        "missing, does not implement 'void Thread.dumpStack()'",
-        "loop, spins for more than 20 ms",
-        "yield, spins for more than 20 ms"
+        "missing, does not implement 'void Thread.dumpStack()'"
     })
     void whatCannotBeSimulatedIsNamedWithItsCallSiteEvenIfTheGuestCatchesEverything(String how, String reason) {
-        GuestProgram program = GuestProgram.of(Misbehaves.class, how).withSpinLimit(Duration.ofMillis(20));
+        GuestProgram program = GuestProgram.of(Misbehaves.class, how);
         assertThatThrownBy(() -> Stage.run(1, program))
                 .isInstanceOf(UnsupportedGuestException.class)
                 .hasMessageContainingAll(
                         "node 0 cannot be simulated", reason, "Misbehaves.misbehave(FailuresTest.java:");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"loop", "yield"})
+    void anEndlessSpinFailsTheNodeAtItsCallSite(String how) {
+        GuestProgram program = GuestProgram.of(Misbehaves.class, how).withSpinLimit(Duration.ofMillis(20));
+        InvariantViolation violation = catchThrowableOfType(InvariantViolation.class, () -> Stage.run(1, program));
+        assertThat(violation.invariant()).isEqualTo("node-failed");
+        assertThat(violation.detail())
+                .contains("thread \"main\" spins for more than 20 ms", "misbehave(FailuresTest.java:");
     }
 
     @Test

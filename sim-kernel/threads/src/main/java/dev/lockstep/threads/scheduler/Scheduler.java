@@ -24,6 +24,9 @@ public final class Scheduler {
     /** Reading a clock, yielding, or a wait that returns at once, in loop iterations. */
     private static final int POLL_FUEL = 500;
 
+    /** Taking a lock, in loop iterations. */
+    private static final int LOCK_FUEL = 50;
+
     private static final int MAX_THREADS = 5_000;
     private static final int MAX_SWITCHES_PER_INSTANT = 200_000;
 
@@ -85,6 +88,7 @@ public final class Scheduler {
 
     /** A point before a lock acquisition, at which the running thread may be preempted. */
     public void preemptionPoint() {
+        incarnation.runtime.fuel = Math.max(-1, incarnation.runtime.fuel - LOCK_FUEL);
         if (settings.preemptOneIn() > 0 && !ready.isEmpty() && random.nextInt(settings.preemptOneIn()) == 0) {
             giveWay();
         }
@@ -98,13 +102,13 @@ public final class Scheduler {
         }
     }
 
-    /** Lets a time slice pass. A thread that does this for too long without ever waiting is rejected. */
+    /** Lets a time slice pass. A thread that does this for too long without ever waiting fails its node. */
     public void outOfFuel() {
         GuestThread thread = running();
         if (!isOnBorrowedStack) {
             long spunNanos = thread.spunNanos + SLICE_NANOS;
             if (spunNanos > settings.spinLimitNanos()) {
-                throw incarnation.reject("it spins for more than " + settings.spinLimitNanos() / 1_000_000
+                throw livelock("spins for more than " + settings.spinLimitNanos() / 1_000_000
                         + " ms of virtual time without waiting");
             }
             for (long end = after(SLICE_NANOS); nowNanos < end; ) {
@@ -168,7 +172,7 @@ public final class Scheduler {
 
     private void suspend(GuestThread thread, int fuelAfterwards) {
         if (++switches > MAX_SWITCHES_PER_INSTANT) {
-            throw incarnation.reject("its threads keep waking each other while no time passes");
+            throw livelock("and others keep waking each other while no time passes");
         }
         monitors.suspended(thread);
         incarnation.runtime.stacks.suspend(this, thread);
@@ -180,6 +184,10 @@ public final class Scheduler {
         requireAlive();
         monitors.resumed(thread);
         incarnation.runtime.fuel = fuelAfterwards;
+    }
+
+    private Error livelock(String what) {
+        return incarnation.fail(new Livelock(running(), what));
     }
 
     void requireAlive() {
@@ -229,7 +237,7 @@ public final class Scheduler {
             throw incarnation.reject("it has more than " + MAX_THREADS + " threads");
         }
         if (running != null && ++switches > MAX_SWITCHES_PER_INSTANT) {
-            throw incarnation.reject("it keeps starting threads while no time passes");
+            throw livelock("and others keep starting threads while no time passes");
         }
         thread.hasStarted = true;
         alive.put(thread.id, thread);
