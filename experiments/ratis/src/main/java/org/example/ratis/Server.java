@@ -64,12 +64,17 @@ public final class Server implements ThreadedGuest {
         } else if (message instanceof Order order) {
             services.send(from, clients.serve(order));
         } else if (message instanceof Shutdown) {
-            isStopping = true;
-            division.getRaftServer().close();
-            System.exit(0);
+            stop();
         } else {
             rpc.receive(from, message);
         }
+    }
+
+    /** Waits for a restart that is in progress, because Ratis cannot close a server while it starts. */
+    private synchronized void stop() throws IOException {
+        isStopping = true;
+        division.getRaftServer().close();
+        System.exit(0);
     }
 
     private void boot() throws IOException, ReflectiveOperationException {
@@ -113,7 +118,7 @@ public final class Server implements ThreadedGuest {
     }
 
     /** A removed server keeps its files, so that it remembers its votes if it is added again. */
-    private void restartIfRemoved() throws Exception {
+    private synchronized void restartIfRemoved() throws Exception {
         boolean isMember = division.getRaftConf().getCurrentPeers().contains(Configuration.peer(services.id()));
         if (isMember && !transport.wasToldToShutDown()) {
             throw new IllegalStateException("the server closed itself", lastFailure);

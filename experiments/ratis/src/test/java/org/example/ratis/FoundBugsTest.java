@@ -12,12 +12,18 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** The two safety bugs in the directory {@code found}, which every supported release has. */
+/** The safety bugs in the directory {@code found}, which every supported release has. */
 class FoundBugsTest {
 
     @Test
     void aHeartbeatReplyCommitsWritesThatAreThenLost() throws IOException {
         assertThat(violatedChecks("heartbeat-commits-entries").anyMatch("linearizability"::equals))
+                .isTrue();
+    }
+
+    @Test
+    void aPartitionedLeaderServesStaleReadsWithAReadIndex() throws IOException {
+        assertThat(violatedChecks("read-index-skips-heartbeats").anyMatch("linearizability"::equals))
                 .isTrue();
     }
 

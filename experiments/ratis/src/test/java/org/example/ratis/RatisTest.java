@@ -28,6 +28,10 @@ class RatisTest {
             "faults: [{crash: {node: leader, at: 2s, restartAfter: 1s, disk: LOSE_UNSYNCED}}]";
 
     private static RunResult run(String options, String more) {
+        return run(options, more, 1);
+    }
+
+    private static RunResult run(String options, String more, long seed) {
         String yaml = """
             protocol: ratis
             nodes: 3
@@ -37,7 +41,7 @@ class RatisTest {
             duration: 6s
             checks: {linearizability: true}
             """;
-        return Runner.run(Scenario.fromYaml(yaml.formatted(options) + more), 1);
+        return Runner.run(Scenario.fromYaml(yaml.formatted(options) + more), seed);
     }
 
     private static RunResult passes(String options, String more) {
@@ -147,6 +151,23 @@ class RatisTest {
         RunResult result = passes("reads: LOG", "faults: [{stop: {node: leader, at: 1s, restartAfter: 1s}}]");
 
         assertThat(measure(result, "snapshotsInstalled")).isEqualTo(1);
+    }
+
+    @Test
+    void aRemovedServerCanBeStoppedWhileItStartsAgain() {
+        String steps = """
+            administration:
+              - {at: 1s, action: {transferLeadership: {server: 0}}}
+              - {at: 2s, action: {removeServer: {server: 0}}}
+            faults:
+              - slow: {node: 0, at: 2.1s, lasts: 3s, diskFactor: 20}
+              - trigger: {when: EMIT, type: Restarted, at: 2s, lasts: 3s, inject: [stop: {node: self, restartAfter: 1s}]}
+            """;
+
+        // the order of the two threads depends on the seed
+        for (long seed = 1; seed <= 5; seed++) {
+            assertThat(run("", steps, seed).violations()).isEmpty();
+        }
     }
 
     @Test
