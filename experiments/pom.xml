@@ -133,6 +133,24 @@
         </configuration>
       </plugin>
       <plugin>
+        <groupId>com.diffplug.spotless</groupId>
+        <artifactId>spotless-maven-plugin</artifactId>
+        <configuration>
+          <java>
+            <!-- Also the example projects, which are not modules. -->
+            <includes>
+              <include>src/main/java/**/*.java</include>
+              <include>src/test/java/**/*.java</include>
+              <include>own-protocol/src/**/*.java</include>
+              <include>microraft/src/**/*.java</include>
+              <include>ratis/src/**/*.java</include>
+              <include>sofajraft/src/**/*.java</include>
+              <include>scalecube/src/**/*.java</include>
+            </includes>
+          </java>
+        </configuration>
+      </plugin>
+      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <configuration>
