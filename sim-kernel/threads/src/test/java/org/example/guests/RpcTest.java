@@ -52,6 +52,7 @@ class RpcTest {
                 throw new IOException("thrown");
             });
             rpc.handle("Fail", (from, request) -> CompletableFuture.failedFuture(new IOException("failed")));
+            rpc.handle("Null", (from, request) -> CompletableFuture.failedFuture(new NullPointerException("detail")));
             rpc.handle("Assert", (from, request) -> CompletableFuture.failedFuture(new AssertionError("broken")));
         }
 
@@ -108,6 +109,13 @@ class RpcTest {
         assertThat(request.sizeBytes()).isEqualTo(116);
         assertThat(new RpcMessage(RpcMessage.Type.REQUEST, 1, "Echo", new byte[] {1}).contentHash())
                 .isNotEqualTo(new RpcMessage(RpcMessage.Type.REQUEST, 1, "Echo", new byte[] {2}).contentHash());
+    }
+
+    @Test
+    void aMessageThatOptimizedCodeWouldOmitIsNotSent() {
+        client.deliver(1, serve(call("Null", "")));
+
+        assertThat(completions()).singleElement().asString().endsWith("java.lang.NullPointerException");
     }
 
     @Test

@@ -9,6 +9,7 @@ import dev.lockstep.threads.RpcMessage.Type;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
@@ -43,6 +44,14 @@ public final class Rpc {
 
     /** How many of the latest requests are recognized if they arrive again. */
     private static final int REMEMBERED_REQUESTS = 16_384;
+
+    /** Optimized code throws these without a message, so a message in a reply would make the run depend on the JIT compiler. */
+    private static final List<Class<?>> LOSE_THEIR_MESSAGE = List.of(
+            NullPointerException.class,
+            ArithmeticException.class,
+            ArrayIndexOutOfBoundsException.class,
+            ArrayStoreException.class,
+            ClassCastException.class);
 
     private record Call(int peer, long id) {}
 
@@ -165,7 +174,10 @@ public final class Rpc {
                     })
                     .start();
         } else {
-            reply(call, Type.ERROR, kind, cause.toString().getBytes(UTF_8));
+            String text = LOSE_THEIR_MESSAGE.contains(cause.getClass())
+                    ? cause.getClass().getName()
+                    : cause.toString();
+            reply(call, Type.ERROR, kind, text.getBytes(UTF_8));
         }
     }
 
