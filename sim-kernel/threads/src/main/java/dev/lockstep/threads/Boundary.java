@@ -104,7 +104,7 @@ final class Boundary {
             return value;
         }
         if (value instanceof Enum<?> constant) {
-            return constantOf(counterpart(type), constant);
+            return ReflectiveStatics.valueOf(counterpart(type), constant.name());
         }
         throw fail(new IllegalArgumentException("a " + type.getName()
                 + " cannot pass between guest and host: use a record of primitives, strings, enums, arrays and lists"));
@@ -112,10 +112,6 @@ final class Boundary {
 
     private Class<?> counterpart(Class<?> type) throws ClassNotFoundException {
         return type.isPrimitive() ? type : Class.forName(type.getName(), false, target);
-    }
-
-    private Object constantOf(Class<?> type, Enum<?> constant) {
-        return ReflectiveStatics.valueOf(type, constant.name());
     }
 
     /** Lockstep's own records are copied only if they contain something that is. */

@@ -11,13 +11,18 @@ import dev.lockstep.threads.GuestProgram;
 import dev.lockstep.threads.scheduler.JdkInternals;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.concurrent.Callable;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -185,6 +190,8 @@ class FailuresTest {
                 case "library" -> System.loadLibrary("absent");
                 case "native" -> compress();
                 case "process" -> new ProcessBuilder("absent").start();
+                case "threads" -> IntStream.range(0, 6_000).forEach(i -> new Thread().start());
+                case "loader" -> new URLClassLoader(new URL[0]).close();
                 case "missing" -> Thread.dumpStack();
                 case "loop" -> {
                     while (how != null) {
@@ -208,6 +215,8 @@ class FailuresTest {
         "reflection, opens a socket (new java.net.ServerSocket)",
         "library, loads native code (java.lang.System.loadLibrary)",
         "native, calls native code",
+        "threads, has more than 5000 threads",
+        "loader, defines classes at run time",
         "process, starts a process",
         "missing, does not implement 'void Thread.dumpStack()'"
     })
@@ -227,6 +236,67 @@ class FailuresTest {
         assertThat(violation.invariant()).isEqualTo("node-failed");
         assertThat(violation.detail())
                 .contains("thread \"main\" spins for more than 20 ms", "misbehave(FailuresTest.java:");
+    }
+
+    static final class StartsSuccessors extends Script {
+        @Override
+        void run() {
+            fork("successor", this::run);
+        }
+    }
+
+    static final class PassesATokenForEver extends Script {
+        @Override
+        void run() throws Exception {
+            SynchronousQueue<String> queue = new SynchronousQueue<>();
+            fork("taker", () -> {
+                while (true) {
+                    queue.take();
+                }
+            });
+            while (true) {
+                queue.put("");
+            }
+        }
+    }
+
+    @Test
+    void threadsThatNeverLetTimePassFailTheNode() {
+        assertThat(violationOf(StartsSuccessors.class).detail()).contains("keep starting threads while no time passes");
+        assertThat(violationOf(PassesATokenForEver.class).detail())
+                .contains("keep waking each other while no time passes");
+    }
+
+    static final class InitializesInBothOrders extends Script {
+        static final class First {
+            static int value;
+
+            static {
+                LockSupport.parkNanos(1_000_000);
+                value = Second.value;
+            }
+        }
+
+        static final class Second {
+            static int value;
+
+            static {
+                LockSupport.parkNanos(1_000_000);
+                value = First.value;
+            }
+        }
+
+        @Override
+        void run() {
+            fork("other", () -> say(First.value));
+            say(Second.value);
+        }
+    }
+
+    @Test
+    void classInitializersArePartOfCycles() {
+        assertThat(violationOf(InitializesInBothOrders.class).detail())
+                .contains("waits for the initialization of", "$First by \"other\"", "$Second by \"main\"");
     }
 
     @Test
