@@ -1,10 +1,10 @@
 package dev.lockstep.cluster;
 
+import dev.lockstep.data.UnsetFields;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
 import dev.lockstep.workload.OperationKinds;
-import java.util.Objects;
 
 /** Adapts the defaults of a scenario to a step test. Whatever the scenario sets itself is left as it is. */
 final class StepScenario {
@@ -15,15 +15,15 @@ final class StepScenario {
     private StepScenario() {}
 
     static Scenario of(Scenario scenario) {
-        Scenario defaults = Scenario.builder(scenario.protocol()).unvalidated();
+        UnsetFields unset = scenario.unset();
         ScenarioBuilder builder = scenario.toBuilder().checks(checks(scenario));
-        if (scenario.name().equals(defaults.name())) {
+        if (unset.contains("name")) {
             builder.name(scenario.protocol());
         }
-        if (scenario.workload().equals(defaults.workload())) {
+        if (unset.contains("workload")) {
             builder.workload(OperationKinds.IDLE);
         }
-        if (scenario.eventLimit() == defaults.eventLimit()) {
+        if (unset.contains("eventLimit")) {
             builder.eventLimit(EVENT_LIMIT);
         }
         return builder.build();
@@ -32,10 +32,15 @@ final class StepScenario {
     private static Checks checks(Scenario scenario) {
         Checks checks = scenario.checks();
         // the watchdog would blame the protocol for messages that the test holds; each wait has a time limit instead
-        if (Objects.equals(checks.watchdog(), Checks.defaults().watchdog())) {
+        if (!checks.hasSetWatchdog()) {
             checks = checks.withoutWatchdog();
         }
-        boolean isLinearizable = scenario.clients() > 0 && scenario.deployment().isLinearizable();
-        return checks.invariants() && isLinearizable ? checks.withLinearizability() : checks;
+        if (checks.hasSetLinearizability()) {
+            return checks;
+        }
+        // a test that turns invariants off studies a broken cluster
+        return checks.invariants() && scenario.checksLinearizability()
+                ? checks.withLinearizability()
+                : checks.withoutLinearizability();
     }
 }

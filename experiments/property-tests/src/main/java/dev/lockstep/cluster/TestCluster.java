@@ -92,8 +92,8 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
     }
 
     /**
-     * Starts a scenario. Its faults and actions occur at their times, and its workload runs unless it is the default one. The
-     * cluster runs until it is closed, even beyond the scenario's duration.
+     * Starts a scenario. Its faults and actions occur at their times, and its workload runs if it sets one. The cluster
+     * runs until it is closed. So does the workload, unless the scenario sets its {@code stop} or a {@code duration}.
      */
     public static TestCluster start(Scenario scenario, long seed) {
         TestCluster cluster = new TestCluster(scenario, seed);

@@ -258,11 +258,13 @@ record ScenarioSpace(
                 .build();
     }
 
-    /** Nobody promises progress while faults last, so the watchdog stays where it cannot bark, and is left out elsewhere. */
+    /** Generated faults may stall a correct cluster, so a run that outlasts the limit on stalls has no watchdog. */
     private Checks checks() {
-        Duration watchdog = Checks.defaults().watchdog();
-        boolean canBark = watchdog != null && watchdog.compareTo(duration) < 0;
-        return new Checks(true, canBark ? null : watchdog, recovery, linearizability);
+        Checks checks = Checks.defaults();
+        Duration watchdog = checks.watchdog();
+        checks = watchdog != null && watchdog.compareTo(duration) < 0 ? checks.withoutWatchdog() : checks;
+        checks = recovery == null ? checks : checks.withRecovery(recovery);
+        return linearizability ? checks.withLinearizability() : checks;
     }
 
     private FaultPlans plans() {

@@ -55,8 +55,9 @@ public @interface Simulated {
     String recovery() default "";
 
     /**
-     * Whether the answers that clients got are checked for linearizability. If so, only closed loops are drawn: the check
-     * takes exponential time in the number of operations that are under way together.
+     * Whether responses are checked for linearizability even if the protocol does not claim it. If so, only closed loops are
+     * generated, because the search is exponential in the number of concurrent operations. To skip a claimed check, set the
+     * field {@code checks.linearizability=false}.
      */
     boolean linearizability() default false;
 

@@ -57,6 +57,8 @@ final class Assembly {
     /** The kernel's table alone has four longs, a double and four references for each node, whatever the protocol. */
     private static final long MIN_BYTES_PER_NODE = 5 * Long.BYTES + 4 * Integer.BYTES;
 
+    private static final Duration UNLIMITED = Duration.ofDays(3_650);
+
     private final Scenario scenario;
     private final long seed;
     private final Cluster cluster;
@@ -125,7 +127,7 @@ final class Assembly {
         this.hindrances = isStepped ? new Hindrances(cluster) : new Hindrances(plannedFaults, cluster);
         this.acknowledgedWrites = new AcknowledgedWrites(plannedFaults, GroupIds.of(scenario.groups(), cluster));
         this.administration = AdministrationSetup.plan(scenario, deployment, seed);
-        this.workload = new WorkloadDriver(scenario.workload(), cluster, scenario.groups(), seed, scenario.duration());
+        this.workload = new WorkloadDriver(scenario.workload(), cluster, scenario.groups(), seed, runTime());
         this.manualOperations = isStepped ? new ManualOperations(workload) : null;
         this.milestones = cluster.clients() == 0 ? null : deployment.milestones();
         this.clientMeasure = new ClientMeasure(cluster, measureFrom, loadEnd(), milestones);
@@ -147,7 +149,12 @@ final class Assembly {
     /** When clients stop to invoke operations, or the run ends. */
     private Duration loadEnd() {
         Duration stop = scenario.workload().stop();
-        return stop == null || stop.compareTo(scenario.duration()) > 0 ? scenario.duration() : stop;
+        return stop == null || stop.compareTo(runTime()) > 0 ? runTime() : stop;
+    }
+
+    /** The workload of a step test runs until the test ends, unless the user has set a duration. */
+    private Duration runTime() {
+        return isStepped && scenario.unset().contains("duration") ? UNLIMITED : scenario.duration();
     }
 
     private String regionOf(int node) {
@@ -176,7 +183,7 @@ final class Assembly {
     private boolean mayReadStale() {
         return cluster.clients() > 0
                 && deployment.protocol().servesReads()
-                && (scenario.checks().linearizability() || !deployment.isLinearizable());
+                && (scenario.checksLinearizability() || !deployment.isLinearizable());
     }
 
     Scenario scenario() {
@@ -334,7 +341,7 @@ final class Assembly {
             BiFunction<Integer, NodeFactory, NodeFactory> innermost,
             ReplicaAdder replicas,
             Consumer<NodeFactory> clients) {
-        boolean areSharing = isOneThread && !scenario.checks().linearizability();
+        boolean areSharing = isOneThread && !scenario.checksLinearizability();
         NodeFactory replicaFactory = areSharing ? deployment.replicasOfOneRun() : deployment.replica();
         DiskModel disk = scenario.disk().model();
         Map<Integer, ReplicaSettings> overridden = ReplicaSettings.ofOverridden(scenario);

@@ -2,34 +2,38 @@ package dev.lockstep.scenario;
 
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.Quantities;
+import dev.lockstep.data.RecordCopy;
+import dev.lockstep.data.UnsetFields;
 import dev.lockstep.host.NodeFailures;
 import dev.lockstep.node.Internal;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is checked while a run goes on. What does not hold is a violation and ends the run. A check that could come to no
- * answer is undecided: that is said, and never counted as held.
+ * The checks of a run. A violation ends the run. A check that reaches no conclusion is reported as undecided, and never counts as
+ * passed.
  *
- * <p>A fault of links has healed when no message waits any longer because of it: in-order links wait for their next
- * repetition first, for about as long as the outage was.
+ * <p>In {@link #defaults}, {@code watchdog} and {@code linearizability} are unset, which a scenario file writes as {@code auto}.
+ * The constructors set both.
+ *
+ * <p>A link fault has healed once no message waits because of it: in-order links first wait for their next retransmission, for
+ * about as long as the outage lasted.
  *
  * @param invariants whether the protocol's safety properties are checked after each event
- * @param watchdog while operations are under way, the longest time without progress; null for no limit
- * @param recovery longest time in which an operation that was invoked after the last fault had healed must succeed; null
- *     for no limit. Undecided if a fault never heals, or if more replicas are Byzantine than the protocol survives
- * @param synchronousHop once the last fault has healed, the longest time from the sending of a message between correct nodes
- *     to the end of its handling; an operation must then succeed within the protocol's own bound, and what the protocol
- *     promises beside must come about within bounds of its own. Null for no such limit
- * @param linearizability whether the answers that clients got are checked for linearizability when the run is over. It
- *     keeps every operation, about 100 bytes each
- * @param undecided what an undecided check means; null, which is the same as {@link UndecidedChecks#REPORT}, if it is told
- *     and no more
- * @param nodeFailures what it means when the code of a node or a client throws; null, which is the same as
- *     {@link NodeFailures#VIOLATION}, if that is a violation
- * @param restartFailedAfter how long a node that crashed because its code threw stays down; null if only a fault of the plan
- *     starts it again. Takes {@link NodeFailures#CRASH}
+ * @param watchdog the longest time that a client may go unserved while a quorum is available; null for no limit. If unset, the
+ *     limit is derived from the protocol's timeouts, and this value limits only a stall of the whole cluster
+ * @param recovery the time within which an operation that is invoked after the last fault has healed must succeed; null for no
+ *     limit. Undecided if a fault never heals, or if more replicas are Byzantine than the protocol tolerates
+ * @param synchronousHop once the last fault has healed, the longest time from sending a message between correct nodes to the end
+ *     of its handling. Operations must then succeed, and replicas converge, within the protocol's own bounds. Null for no such check
+ * @param linearizability whether responses are checked for linearizability regardless of what the protocol claims. If unset, it is
+ *     false, and they are checked if the protocol claims it
+ * @param undecided the consequence of an undecided check; null means {@link UndecidedChecks#REPORT}
+ * @param nodeFailures the consequence of an exception in a node or client; null means {@link NodeFailures#VIOLATION}
+ * @param restartFailedAfter how long a node that crashed from an exception stays down; null if only a fault restarts it. Requires
+ *     {@link NodeFailures#CRASH}
  * @param liveness progress for each client while a minority may stay faulty; null if that is not checked
+ * @param unset internal: the fields that are {@code auto}
  */
 public record Checks(
         boolean invariants,
@@ -40,7 +44,11 @@ public record Checks(
         @Nullable UndecidedChecks undecided,
         @Nullable NodeFailures nodeFailures,
         @Nullable Duration restartFailedAfter,
-        @Nullable Liveness liveness) {
+        @Nullable Liveness liveness,
+        @Internal UnsetFields unset) {
+
+    private static final String WATCHDOG = "watchdog";
+    private static final String LINEARIZABILITY = "linearizability";
 
     /** Checks without {@link #liveness}. */
     public Checks(
@@ -61,7 +69,8 @@ public record Checks(
                 undecided,
                 nodeFailures,
                 restartFailedAfter,
-                null);
+                null,
+                UnsetFields.NONE);
     }
 
     /** Checks without a bound that follows from synchrony. */
@@ -104,9 +113,10 @@ public record Checks(
         }
     }
 
-    /** Invariants on; a watchdog of two minutes, far above any election; no limit of recovery; no history. */
+    /** Checks invariants, progress and, if the protocol claims it, linearizability. */
     public static Checks defaults() {
-        return new Checks(true, Duration.ofMinutes(2), null, false);
+        UnsetFields unset = UnsetFields.automatic(WATCHDOG, LINEARIZABILITY);
+        return new Checks(true, Duration.ofMinutes(2), null, false, null, null, null, null, null, unset);
     }
 
     /** Nothing is checked. */
@@ -119,80 +129,52 @@ public record Checks(
         return nodeFailures == null ? NodeFailures.VIOLATION : nodeFailures;
     }
 
-    /** These checks without a limit of the time without progress. */
-    public Checks withoutWatchdog() {
-        return new Checks(
-                invariants,
-                null,
-                recovery,
-                linearizability,
-                synchronousHop,
-                undecided,
-                nodeFailures,
-                restartFailedAfter,
-                liveness);
+    /** Whether the user has set {@link #watchdog}, even to its default or to null. */
+    @Internal
+    public boolean hasSetWatchdog() {
+        return !unset.contains(WATCHDOG);
     }
 
-    /** None of these checks; what a failed node means stays. */
+    /** Whether the user has set {@link #linearizability}, even to false. */
+    @Internal
+    public boolean hasSetLinearizability() {
+        return !unset.contains(LINEARIZABILITY);
+    }
+
+    /** These checks without the check {@code progress}. */
+    public Checks withoutWatchdog() {
+        return RecordCopy.with(this, WATCHDOG, null);
+    }
+
+    /** No checks, with the same handling of failed nodes. */
     @Internal
     public Checks withoutAny() {
         return new Checks(false, null, null, false, null, null, nodeFailures, restartFailedAfter);
     }
 
-    /** These checks with a limit of the time without progress while operations are under way. */
+    /** These checks with a limit on the time that a client may go unserved. */
     public Checks withWatchdog(Duration longest) {
-        return new Checks(
-                invariants,
-                longest,
-                recovery,
-                linearizability,
-                synchronousHop,
-                undecided,
-                nodeFailures,
-                restartFailedAfter,
-                liveness);
+        return RecordCopy.with(this, WATCHDOG, longest);
     }
 
-    /** These checks with a limit of the time in which operations succeed again once the last fault has healed. */
+    /** These checks with a limit on the latency of operations once the last fault has healed. */
     public Checks withRecovery(Duration longest) {
-        return new Checks(
-                invariants,
-                watchdog,
-                longest,
-                linearizability,
-                synchronousHop,
-                undecided,
-                nodeFailures,
-                restartFailedAfter,
-                liveness);
+        return RecordCopy.with(this, "recovery", longest);
     }
 
-    /** These checks and that of the answers that clients got. */
+    /** These checks with linearizability, even if the protocol does not claim it. */
     public Checks withLinearizability() {
-        return new Checks(
-                invariants,
-                watchdog,
-                recovery,
-                true,
-                synchronousHop,
-                undecided,
-                nodeFailures,
-                restartFailedAfter,
-                liveness);
+        return RecordCopy.with(this, LINEARIZABILITY, true);
+    }
+
+    /** These checks without linearizability, even if the protocol claims it. */
+    public Checks withoutLinearizability() {
+        return RecordCopy.with(this, LINEARIZABILITY, false);
     }
 
     /** These checks with the bounds that follow from the longest hop between correct nodes after the last fault. */
     public Checks withSynchronousHop(Duration longest) {
-        return new Checks(
-                invariants,
-                watchdog,
-                recovery,
-                linearizability,
-                longest,
-                undecided,
-                nodeFailures,
-                restartFailedAfter,
-                liveness);
+        return RecordCopy.with(this, "synchronousHop", longest);
     }
 
     /** These checks and progress for each client of the replicas that no fault affects from a given time on. */
@@ -202,36 +184,18 @@ public record Checks(
 
     /** These checks with another liveness check, or without one if it is null. */
     public Checks withLiveness(@Nullable Liveness other) {
-        return new Checks(
-                invariants,
-                watchdog,
-                recovery,
-                linearizability,
-                synchronousHop,
-                undecided,
-                nodeFailures,
-                restartFailedAfter,
-                other);
+        return RecordCopy.with(this, "liveness", other);
     }
 
-    /** These checks with another meaning of undecided ones. */
+    /** These checks with another consequence of undecided ones. */
     public Checks withUndecided(UndecidedChecks meaning) {
-        return new Checks(
-                invariants,
-                watchdog,
-                recovery,
-                linearizability,
-                synchronousHop,
-                meaning,
-                nodeFailures,
-                restartFailedAfter,
-                liveness);
+        return RecordCopy.with(this, "undecided", meaning);
     }
 
     /**
-     * These checks with another meaning of nodes that throw.
+     * These checks with another consequence of exceptions in nodes.
      *
-     * @param restartAfter how long they stay down then; null if only a fault of the plan starts them again
+     * @param restartAfter how long such a node stays down; null if only a fault restarts it
      */
     public Checks withNodeFailures(NodeFailures meaning, @Nullable Duration restartAfter) {
         return new Checks(
@@ -243,6 +207,7 @@ public record Checks(
                 undecided,
                 meaning,
                 restartAfter,
-                liveness);
+                liveness,
+                unset);
     }
 }

@@ -148,11 +148,18 @@ final class RunChecks {
         if (invariants.isEmpty()) {
             skip(INVARIANTS, settings.invariants() ? "the protocol declares none" : "checks.invariants is false");
         }
-        if (settings.linearizability()) {
+        if (assembly.scenario().checksLinearizability()) {
             add(new LinearizableClients(assembly.cluster(), deployment.executionOrder()), obstacle);
         } else {
-            skip(LinearizableClients.NAME, "checks.linearizability is false");
+            skip(LinearizableClients.NAME, whyNoLinearizability());
         }
+    }
+
+    private String whyNoLinearizability() {
+        if (settings.hasSetLinearizability()) {
+            return "checks.linearizability is false";
+        }
+        return assembly.cluster().clients() == 0 ? "there are no clients" : "the protocol does not claim it";
     }
 
     private void addProgress() {
@@ -161,15 +168,7 @@ final class RunChecks {
             skip(Watchdog.NAME, "checks.watchdog is not set");
             return;
         }
-        int quorum = deployment.quorum();
-        add(
-                groups.perGroup(group -> new Watchdog(
-                        groups.one(),
-                        timeout,
-                        quorum,
-                        deployment.quorumRule(),
-                        node -> groups.groupOf(node) == group ? groups.within(node) : -1)),
-                null);
+        add(ProgressCheck.of(assembly, timeout), null);
     }
 
     /** Adds the checks of what must eventually hold once all faults have healed. */

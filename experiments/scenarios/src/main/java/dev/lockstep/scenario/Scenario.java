@@ -2,6 +2,7 @@ package dev.lockstep.scenario;
 
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Quantities;
+import dev.lockstep.data.UnsetFields;
 import dev.lockstep.fault.CommonRoles;
 import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.fault.FaultPlan;
@@ -57,6 +58,7 @@ import org.jspecify.annotations.Nullable;
  * @param overrides settings in which some replicas differ; null for none
  * @param ignoredSettings the settings of a preset that have no effect; null for none
  * @param preload the records that the cluster holds at the start; null for those that the workload expects, if any
+ * @param unset internal: the fields that the user has not set, among those for which a step test has its own defaults
  */
 public record Scenario(
         String name,
@@ -83,7 +85,8 @@ public record Scenario(
         @Nullable Integer logicalProcesses,
         @Nullable List<NodeOverride> overrides,
         @Nullable List<String> ignoredSettings,
-        @Nullable Preload preload) {
+        @Nullable Preload preload,
+        @Internal UnsetFields unset) {
 
     private static final int MOST_NODES = 1_000_000;
     private static final int MAX_LOGICAL_PROCESSES = 256;
@@ -166,7 +169,8 @@ public record Scenario(
                 null,
                 null,
                 null,
-                null);
+                null,
+                UnsetFields.NONE);
     }
 
     /** A scenario whose replicas have a machine each, and no pauses but those among the faults. */
@@ -324,6 +328,14 @@ public record Scenario(
     public InitialRecords initialRecords() {
         InitialRecords records = preload == null ? Preload.expectedBy(workload, groups) : preload.initialRecords();
         return records.isEmpty() || Protocols.named(protocol).supportsPreload() ? records : InitialRecords.NONE;
+    }
+
+    /** Whether a run checks linearizability: as the user has set it, or else if the protocol is meant to be linearizable. */
+    @Internal
+    public boolean checksLinearizability() {
+        return checks.hasSetLinearizability()
+                ? checks.linearizability()
+                : clients > 0 && deployment().isLinearizable();
     }
 
     /** The nodes of this scenario. */

@@ -1,6 +1,7 @@
 package dev.lockstep.scenario;
 
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.UnsetFields;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.fault.FaultPlan;
@@ -53,6 +54,7 @@ public final class ScenarioBuilder {
     private Checks checks = Checks.defaults();
     private @Nullable SharedProcess process;
     private @Nullable Pauses pauses;
+    private UnsetFields unset = UnsetFields.of("name", "workload", "duration", "eventLimit");
 
     ScenarioBuilder(String protocol) {
         this.protocol = protocol;
@@ -85,11 +87,13 @@ public final class ScenarioBuilder {
         checks = from.checks();
         process = from.process();
         pauses = from.pauses();
+        unset = from.unset();
     }
 
     /** Names the scenario. */
     public ScenarioBuilder name(String name) {
         this.name = name;
+        unset = unset.without("name");
         return this;
     }
 
@@ -157,6 +161,7 @@ public final class ScenarioBuilder {
     /** What clients ask for, and when. */
     public ScenarioBuilder workload(Workload workload) {
         this.workload = workload;
+        unset = unset.without("workload");
         return this;
     }
 
@@ -218,12 +223,14 @@ public final class ScenarioBuilder {
     /** Virtual time that the run takes. */
     public ScenarioBuilder duration(Duration duration) {
         this.duration = duration;
+        unset = unset.without("duration");
         return this;
     }
 
     /** Most events of the run. */
     public ScenarioBuilder eventLimit(long eventLimit) {
         this.eventLimit = eventLimit;
+        unset = unset.without("eventLimit");
         return this;
     }
 
@@ -248,6 +255,12 @@ public final class ScenarioBuilder {
     /** What is checked. */
     public ScenarioBuilder checks(Checks checks) {
         this.checks = checks;
+        return this;
+    }
+
+    /** Replaces the record of which fields the user has not set. */
+    ScenarioBuilder unset(UnsetFields fields) {
+        unset = fields;
         return this;
     }
 
@@ -288,6 +301,7 @@ public final class ScenarioBuilder {
                 logicalProcesses,
                 overrides,
                 ignoredSettings,
-                preload);
+                preload,
+                unset);
     }
 }

@@ -7,11 +7,13 @@ import dev.lockstep.data.FilesBeside;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Suggestions;
+import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
 import dev.lockstep.preset.Presets;
 import dev.lockstep.protocol.Protocol;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +35,11 @@ public final class ScenarioTree {
     private final ObjectNode root;
     private final @Nullable Path file;
 
-    private ScenarioTree(ObjectNode root, @Nullable Path file) {
+    /** In the tree of a scenario, which names every field: those that the user has not set. Otherwise null. */
+    private final @Nullable UnsetFields unset;
+
+    private ScenarioTree(ObjectNode root, @Nullable Path file, @Nullable UnsetFields unset) {
+        this.unset = unset;
         this.root = root;
         this.file = file;
     }
@@ -49,7 +55,7 @@ public final class ScenarioTree {
 
     /** Takes a scenario apart. */
     public static ScenarioTree of(Scenario scenario) {
-        return of(LockstepMapper.json().toTree(scenario));
+        return new ScenarioTree((ObjectNode) LockstepMapper.json().toTree(scenario), null, scenario.unset());
     }
 
     /**
@@ -61,12 +67,12 @@ public final class ScenarioTree {
         if (!(tree instanceof ObjectNode object)) {
             throw new InvalidInputException("a scenario must be an object with fields such as protocol and nodes");
         }
-        return new ScenarioTree(object.deepCopy(), null);
+        return new ScenarioTree(object.deepCopy(), null, null);
     }
 
     /** The same tree, read from this file: the tables that it names may lie beside it. */
     public ScenarioTree readFrom(Path scenarioFile) {
-        return new ScenarioTree(root, scenarioFile);
+        return new ScenarioTree(root, scenarioFile, unset);
     }
 
     /**
@@ -77,6 +83,7 @@ public final class ScenarioTree {
      */
     public ScenarioTree with(List<String> assignments) {
         ObjectNode changed = root.deepCopy();
+        UnsetFields stillUnset = unset;
         for (String assignment : assignments) {
             JsonNode before = changed.path(PROTOCOL);
             MeasuredParts.FIELDS.stream()
@@ -88,6 +95,8 @@ public final class ScenarioTree {
             }
             Presets.unset(changed, field.path());
             field.applyTo(changed);
+            stillUnset =
+                    stillUnset == null ? null : stillUnset.without(field.path().get(0));
             if (!Suggestions.isSameName(changed.path(PROTOCOL).asText(), before.asText())) {
                 // the options and actions of one protocol mean nothing to another
                 changed.remove(OPTIONS);
@@ -95,7 +104,7 @@ public final class ScenarioTree {
                 changed.remove(RANDOM_ADMINISTRATION);
             }
         }
-        return new ScenarioTree(changed, file);
+        return new ScenarioTree(changed, file, stillUnset);
     }
 
     /** Puts these administrative actions in place of those that the scenario names and of those that it would draw. */
@@ -103,7 +112,7 @@ public final class ScenarioTree {
         ObjectNode changed = root.deepCopy();
         changed.set(ADMINISTRATION, actions);
         changed.remove(RANDOM_ADMINISTRATION);
-        return new ScenarioTree(changed, file);
+        return new ScenarioTree(changed, file, unset);
     }
 
     /**
@@ -145,7 +154,7 @@ public final class ScenarioTree {
      */
     @Internal
     public ScenarioTree expanded() {
-        return new ScenarioTree(Presets.expand(root, ScenarioBuilder.DEFAULT_NODES), file);
+        return new ScenarioTree(Presets.expand(root, ScenarioBuilder.DEFAULT_NODES), file, unset);
     }
 
     /**
@@ -195,7 +204,9 @@ public final class ScenarioTree {
         if (file != null) {
             FilesBeside.resolve(rest, file);
         }
-        return FaultExpansion.bindOver(base, rest).toBuilder()
+        Scenario bound = FaultExpansion.bindOver(base, rest);
+        return bound.toBuilder()
+                .unset(Objects.requireNonNullElse(unset, bound.unset()))
                 .administration(AdministrationText.read(root.path(ADMINISTRATION), protocol))
                 .build();
     }

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.Default;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Shorthand;
+import dev.lockstep.data.UnsetFields;
 import dev.lockstep.protocol.AdministrativeAction;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -135,6 +136,13 @@ final class TypeSchemas {
         ArrayNode required = JsonNodeFactory.instance.arrayNode();
         for (RecordComponent component : type.getRecordComponents()) {
             String name = component.getName();
+            if (component.getType() == UnsetFields.class) {
+                continue;
+            } else if (UnsetFields.automaticIn(type).contains(name)) {
+                ObjectNode either = properties.putObject(name).put("default", UnsetFields.AUTO);
+                either.putArray("anyOf").add(ofComponent(component)).addObject().put("const", UnsetFields.AUTO);
+                continue;
+            }
             JsonNode defaultValue = defaults == null ? null : defaults.get(name);
             if (defaultValue != null) {
                 properties.set(name, ofComponent(component, defaultValue));

@@ -81,7 +81,7 @@ final class Tape implements DispatchListener, Observer {
      */
     void focusOn(Scenario scenario, ViolationFacts expected) {
         focusNanos = Objects.requireNonNullElse(expected.occurredNanos(), Long.MAX_VALUE);
-        if (scenario.checks().linearizability()) {
+        if (scenario.checksLinearizability()) {
             operations = new OperationLog(capacity, expected.keys(), focusNanos);
         }
     }

@@ -51,21 +51,17 @@ final class ExploredChecks {
                 requested.undecided() != null || PINS_OF_QUIET_RUNS.stream().anyMatch(pins::has);
 
         // a file can switch linearizability off only where it is presumed, as the protocol reports no execution order
-        boolean declined = pins.statedChecks().contains("linearizability")
-                && !base.deployment().hasExecutionOrder();
+        boolean declined =
+                requested.hasSetLinearizability() && !base.deployment().hasExecutionOrder();
         this.linearizability =
                 requested.linearizability() || (!declined && base.deployment().isLinearizable());
         this.clientsMayGiveUp = base.deployment().isLinearizable()
                 && (pins.hasTimeoutOf(base.options())
                         || guarantee(base.deployment(), INSTANT).isEmpty());
         this.mayShareExecution = sharesExecution(base)
-                && !pins.statedChecks().contains("linearizability")
                 && !pins.has("checks.linearizability")
-                && (!requested.linearizability() || StartingPoint.isFromName(base));
-        boolean isDefault =
-                Objects.equals(requested.watchdog(), Checks.defaults().watchdog());
-        boolean isStated = pins.statedChecks().contains("watchdog") || pins.has("checks.watchdog");
-        this.watchdog = isDefault && !isStated ? null : requested.watchdog();
+                && (!requested.hasSetLinearizability() || StartingPoint.isFromName(base));
+        this.watchdog = requested.hasSetWatchdog() ? requested.watchdog() : null;
     }
 
     /** Replicas share their execution only in runs that do not check linearizability, so a few runs must not, to test that code. */

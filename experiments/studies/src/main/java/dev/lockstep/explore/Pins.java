@@ -15,9 +15,8 @@ import java.util.List;
  * What users have said of a scenario, which stays as it is in every run.
  *
  * @param assignments as of {@code --set}: {@code path=value}
- * @param statedChecks the fields of {@code checks} that a scenario file sets, even if to their defaults
  */
-public record Pins(List<String> assignments, List<String> statedChecks) {
+public record Pins(List<String> assignments) {
 
     /** Nothing is said. */
     public static final Pins NONE = new Pins(List.of());
@@ -26,19 +25,13 @@ public record Pins(List<String> assignments, List<String> statedChecks) {
     private static final List<String> OF_CLUSTER =
             List.of("nodes", "clients", OPTIONS, "network", "costs", "disk", "eventLimit");
 
-    /** Copies the lists. */
+    /** Copies the list. */
     public Pins {
         assignments = List.copyOf(assignments);
-        statedChecks = List.copyOf(statedChecks);
-    }
-
-    /** Assignments without a scenario file. */
-    public Pins(List<String> assignments) {
-        this(assignments, List.of());
     }
 
     /**
-     * What a file sets of the cluster, the protocol and the checks. Its load, faults, administration and duration are
+     * What a file sets of the cluster and the protocol. Its load, faults, administration and duration are
      * generated.
      *
      * @param file what it says, and no more
@@ -62,9 +55,7 @@ public record Pins(List<String> assignments, List<String> statedChecks) {
         assignments.stream()
                 .filter(assignment -> !Presets.isAssignment(assignment))
                 .forEach(said::add);
-        List<String> checks = new ArrayList<>();
-        tree.path("checks").fieldNames().forEachRemaining(checks::add);
-        return new Pins(said, checks);
+        return new Pins(said);
     }
 
     private static void collect(String path, JsonNode named, JsonNode value, List<String> said) {
@@ -91,11 +82,9 @@ public record Pins(List<String> assignments, List<String> statedChecks) {
 
     /** These pins without the assignment to one field. */
     Pins without(String field) {
-        return new Pins(
-                assignments.stream()
-                        .filter(assignment -> !assignment.startsWith(field + "="))
-                        .toList(),
-                statedChecks);
+        return new Pins(assignments.stream()
+                .filter(assignment -> !assignment.startsWith(field + "="))
+                .toList());
     }
 
     /** Whether one of the durations in these options is pinned. */
@@ -109,7 +98,7 @@ public record Pins(List<String> assignments, List<String> statedChecks) {
         FaultModel.durations(options)
                 .forEach((path, value) -> all.add(OPTIONS + "." + path + "=" + DurationText.format(value)));
         all.addAll(assignments);
-        return new Pins(all, statedChecks);
+        return new Pins(all);
     }
 
     /** Drawn options with those that are said in their place; those of the scenario if they do not go together. */

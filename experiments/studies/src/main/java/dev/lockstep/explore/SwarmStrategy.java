@@ -1,7 +1,6 @@
 package dev.lockstep.explore;
 
 import com.google.common.collect.Comparators;
-import dev.lockstep.data.RecordCopy;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.network.NetworkConfig;
@@ -137,7 +136,7 @@ final class SwarmStrategy implements Strategy {
                 .build();
         return checks.omitsLinearizability(draw)
                 ? scenario.toBuilder()
-                        .checks((Checks) RecordCopy.with(scenario.checks(), "linearizability", false))
+                        .checks(scenario.checks().withoutLinearizability())
                         .build()
                 : scenario;
     }

@@ -56,7 +56,7 @@ final class Plain {
         }
         Stream<R> parts = value.getClass() != plain.getClass()
                 ? Stream.empty()
-                : Arrays.stream(value.getClass().getRecordComponents()).flatMap(component -> {
+                : RecordEdit.fields(value).flatMap(component -> {
                     Object part = RecordEdit.value(value, component);
                     Object plainPart = RecordEdit.value(plain, component);
                     Stream<?> simpler = Objects.equals(part, plainPart)
@@ -81,7 +81,7 @@ final class Plain {
 
     /** Names of the components that are as they say is plain. */
     static List<String> defaults(Record value) {
-        return Arrays.stream(value.getClass().getRecordComponents())
+        return RecordEdit.fields(value)
                 .filter(component -> Objects.equals(RecordEdit.value(value, component), defaultOf(component)))
                 .map(RecordComponent::getName)
                 .toList();
@@ -89,7 +89,7 @@ final class Plain {
 
     private static <R extends Record> Stream<R> plainerComponents(
             R value, Function<RecordComponent, @Nullable Object> plainOf) {
-        return Arrays.stream(value.getClass().getRecordComponents()).flatMap(component -> {
+        return RecordEdit.fields(value).flatMap(component -> {
             Object part = RecordEdit.value(value, component);
             Object plain = plainOf.apply(component);
             if (part == null || part.equals(plain)) {
@@ -119,7 +119,7 @@ final class Plain {
     }
 
     private static Complexity ofComponents(Record value, Function<RecordComponent, @Nullable Object> plainOf) {
-        return Complexity.sum(Arrays.stream(value.getClass().getRecordComponents())
+        return Complexity.sum(RecordEdit.fields(value)
                 .map(component -> ofPart(RecordEdit.value(value, component), plainOf.apply(component)))
                 .toList());
     }

@@ -1,15 +1,23 @@
 package dev.lockstep.shrink;
 
 import dev.lockstep.data.RecordCopy;
+import dev.lockstep.data.UnsetFields;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads and replaces components of records. */
 final class RecordEdit {
 
     private RecordEdit() {}
+
+    /** The components that users can set. */
+    static Stream<RecordComponent> fields(Record owner) {
+        return Arrays.stream(owner.getClass().getRecordComponents())
+                .filter(component -> component.getType() != UnsetFields.class);
+    }
 
     /** The value of a component. */
     static @Nullable Object value(Record owner, RecordComponent component) {
@@ -22,7 +30,7 @@ final class RecordEdit {
 
     /** The same for the component of a name. */
     static <R extends Record> Optional<R> with(R owner, String name, @Nullable Object value) {
-        return Arrays.stream(owner.getClass().getRecordComponents())
+        return fields(owner)
                 .filter(component -> component.getName().equals(name))
                 .findFirst()
                 .flatMap(component -> with(owner, component, value));

@@ -24,7 +24,7 @@ public final class RecordCopy {
         type.components().forEach(each -> values.add(type.value(each, original)));
         values.set(type.names().indexOf(component), value);
         try {
-            return (R) type.create(values);
+            return (R) type.create(values, type.unset(original).without(component));
         } catch (InvocationTargetException e) {
             if (e.getCause() instanceof IllegalArgumentException rejected) {
                 throw rejected;

@@ -74,15 +74,33 @@ final class RecordDeserializer extends StdDeserializer<Object> {
                 throw JsonMappingException.wrapWithPath(unknown, handledType(), field);
             }
         }
+        return readFields(tree, context, base);
+    }
+
+    private Object readFields(JsonNode tree, DeserializationContext context, @Nullable Object base) throws IOException {
         List<@Nullable Object> values = new ArrayList<>();
+        UnsetFields unset = type.unset(base);
         for (RecordComponent component : type.components()) {
-            values.add(component(component, tree.get(component.getName()), context, base));
+            String name = component.getName();
+            JsonNode node = tree.get(name);
+            if (node != null && isAutomatic(name, node)) {
+                values.add(component(component, null, context, type.defaults()));
+                unset = unset.withAutomatic(name);
+            } else {
+                values.add(component(component, node, context, base));
+                unset = node == null ? unset : unset.without(name);
+            }
         }
         try {
-            return type.create(values);
+            return type.create(values, unset);
         } catch (InvocationTargetException e) {
-            throw refused(parser, e);
+            throw refused(context.getParser(), e);
         }
+    }
+
+    private boolean isAutomatic(String field, JsonNode value) {
+        return UnsetFields.AUTO.equalsIgnoreCase(value.textValue())
+                && UnsetFields.automaticIn(handledType()).contains(field);
     }
 
     private Object readShorthand(JsonNode tree, DeserializationContext context) throws IOException {

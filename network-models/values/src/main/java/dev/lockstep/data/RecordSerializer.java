@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.SerializerProvider;
 import com.fasterxml.jackson.databind.ser.std.StdSerializer;
 import java.io.IOException;
 import java.lang.reflect.RecordComponent;
+import java.util.Set;
 
 /**
  * Writes a record as an object of its components, without those that are null, or as its only component; a record of a
@@ -44,10 +45,13 @@ final class RecordSerializer extends StdSerializer<Object> {
     private void writeComponents(Object value, JsonGenerator generator, SerializerProvider provider)
             throws IOException {
         Object defaults = type.defaults();
+        Set<String> automatic = type.unset(value).automaticNames();
         generator.writeStartObject();
         for (RecordComponent component : type.components()) {
             Object part = type.value(component, value);
-            if (part != null) {
+            if (automatic.contains(component.getName())) {
+                generator.writeStringField(component.getName(), UnsetFields.AUTO);
+            } else if (part != null) {
                 generator.writeFieldName(component.getName());
                 provider.defaultSerializeValue(part, generator);
             } else if (defaults != null && type.value(component, defaults) != null) {

@@ -12,6 +12,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,7 @@ final class RecordType {
 
     private final Class<?> type;
     private final List<RecordComponent> components;
+    private final @Nullable RecordComponent unset;
     private final List<String> names;
     private final Constructor<?> constructor;
     private final @Nullable Method defaults;
@@ -36,17 +38,19 @@ final class RecordType {
 
     private RecordType(Class<?> type) {
         this.type = type;
-        this.components = List.of(type.getRecordComponents());
+        List<RecordComponent> all = List.of(type.getRecordComponents());
+        boolean tracksFields = !all.isEmpty() && all.get(all.size() - 1).getType() == UnsetFields.class;
+        this.components = tracksFields ? all.subList(0, all.size() - 1) : all;
+        this.unset = tracksFields ? all.get(components.size()) : null;
         this.names = components.stream().map(RecordComponent::getName).toList();
-        Class<?>[] parameters =
-                components.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
+        Class<?>[] parameters = all.stream().map(RecordComponent::getType).toArray(Class<?>[]::new);
         try {
             this.constructor = type.getDeclaredConstructor(parameters);
         } catch (NoSuchMethodException e) {
             throw new IllegalStateException(type.getName() + " has no canonical constructor", e);
         }
         constructor.setAccessible(true);
-        components.forEach(component -> component.getAccessor().setAccessible(true));
+        all.forEach(component -> component.getAccessor().setAccessible(true));
         this.defaults = staticMethod(type, "defaults", type);
         this.presets = staticMethod(type, "presets", SortedMap.class);
     }
@@ -68,6 +72,7 @@ final class RecordType {
         }
     }
 
+    /** The components that are fields, which {@link UnsetFields} is not. */
     List<RecordComponent> components() {
         return components;
     }
@@ -96,9 +101,24 @@ final class RecordType {
         }
     }
 
+    /** The unset fields of a record; none if it is null or does not track them. */
+    UnsetFields unset(@Nullable Object owner) {
+        return unset == null || owner == null
+                ? UnsetFields.NONE
+                : (UnsetFields) Objects.requireNonNull(value(unset, owner));
+    }
+
     Object create(List<@Nullable Object> values) throws InvocationTargetException {
+        return create(values, UnsetFields.NONE);
+    }
+
+    Object create(List<@Nullable Object> values, UnsetFields unsetFields) throws InvocationTargetException {
+        @Nullable Object[] arguments = Arrays.copyOf(values.toArray(), constructor.getParameterCount());
+        if (unset != null) {
+            arguments[values.size()] = unsetFields;
+        }
         try {
-            return constructor.newInstance(values.toArray());
+            return constructor.newInstance(arguments);
         } catch (InstantiationException | IllegalAccessException e) {
             throw new IllegalStateException("cannot build a " + type.getName(), e);
         }
