@@ -10,6 +10,10 @@ if errorlevel 1 (
   echo lockstep: Java is missing or too old: install a JDK, 17 or newer, and set JAVA_HOME to its home directory>&2
   exit /b 2
 )
+set "HAS_COLLECTOR="
+set | findstr /i /b "JAVA_TOOL_OPTIONS= JDK_JAVA_OPTIONS= _JAVA_OPTIONS= LOCKSTEP_JAVA_OPTS=" | findstr /r "+Use[A-Za-z0-9]*GC" >nul && set "HAS_COLLECTOR=yes"
+rem .mvn\jvm.config names a collector, and the JVM rejects two.
+if defined HAS_COLLECTOR set "MAVEN_OPTS=-XX:-UseParallelGC %MAVEN_OPTS%"
 if not exist "%HERE%pom.xml" (
   set "CLASSPATH=%HERE%..\lib\lockstep.jar"
   if exist "%HERE%..\lib\lockstep.jar" goto start
@@ -39,7 +43,7 @@ for /f "usebackq delims=" %%c in ("%STATE%\libraries") do set "CLASSPATH=%HERE%e
 :start
 rem Whoever names a collector has the last word.
 set "COLLECTOR=-XX:+UseParallelGC"
-if defined LOCKSTEP_JAVA_OPTS if not "%LOCKSTEP_JAVA_OPTS:GC=%"=="%LOCKSTEP_JAVA_OPTS%" set "COLLECTOR="
+if defined HAS_COLLECTOR set "COLLECTOR="
 rem Spark uses the direct buffers of the JDK.
 set "OPENS=--add-opens=java.base/sun.nio.ch=ALL-UNNAMED --add-opens=java.base/java.nio=ALL-UNNAMED"
 "%JAVA%" -XX:+IgnoreUnrecognizedVMOptions --enable-native-access=ALL-UNNAMED %OPENS% %COLLECTOR% %LOCKSTEP_JAVA_OPTS% "-Dlockstep.command=%~0" dev.lockstep.cli.Lockstep %*
