@@ -7,6 +7,7 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
+import dev.lockstep.check.Invariant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
@@ -30,6 +31,20 @@ class ArchitectureTest {
     Stream<DynamicTest> dependenciesFollowTheArrowsOfTheDesign() {
         return ours.arrows().stream()
                 .map(rule -> DynamicTest.dynamicTest(rule.getDescription(), () -> rule.check(OUR_CLASSES)));
+    }
+
+    /** Without a count of its own, a check can pass although nothing in the run could have violated it. */
+    @Test
+    void everyInvariantReportsWhatItExamined() {
+        // the parts of raft-safety and pbft-safety are counted by the whole
+        List<String> parts = List.of("RaftInvariant", "PbftInvariant");
+
+        assertThat(OUR_CLASSES.stream().filter(type -> type.isAssignableTo(Invariant.class) && !type.isInterface()))
+                .hasSizeGreaterThan(30)
+                .filteredOn(type -> type.getClassHierarchy().stream()
+                        .noneMatch(owner -> parts.contains(owner.getSimpleName())
+                                || owner.tryGetMethod("examined").isPresent()))
+                .isEmpty();
     }
 
     @TestFactory

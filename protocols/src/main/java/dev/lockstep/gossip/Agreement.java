@@ -1,7 +1,9 @@
 package dev.lockstep.gossip;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.node.ProtocolEvent;
 import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 
 /** Something that nodes come to agree on if nobody disturbs them, as an observer of their events sees it. */
 public interface Agreement {
@@ -20,6 +22,16 @@ public interface Agreement {
     /** Whether nodes can come to agree as things are. Where they cannot, nothing is said about whether they do. */
     default boolean isPossible() {
         return true;
+    }
+
+    /**
+     * What the nodes have had to agree on so far, such as updates. Without any, the agreement holds trivially and is reported as
+     * not run.
+     *
+     * @return null if there is always something to agree on
+     */
+    default @Nullable Examined examined() {
+        return null;
     }
 
     /** What is wrong where there is none: the end of a sentence that begins with a time. */

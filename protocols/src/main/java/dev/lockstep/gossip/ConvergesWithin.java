@@ -1,5 +1,6 @@
 package dev.lockstep.gossip;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.node.ProtocolEvent;
@@ -22,6 +23,8 @@ public final class ConvergesWithin implements Invariant {
     private final long boundNanos;
     private long undisturbedSinceNanos;
     private long endNanos;
+    private boolean isCounted;
+    private long quietPeriods;
 
     /**
      * A check for one run.
@@ -43,11 +46,18 @@ public final class ConvergesWithin implements Invariant {
     }
 
     @Override
+    public Examined examined() {
+        Examined subjects = agreement.examined();
+        return quietPeriods == 0 || subjects == null ? Examined.of(quietPeriods, "quiet periods") : subjects;
+    }
+
+    @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         check(timeNanos);
         // others learn of a join or leave before it completes, so the request already disturbs
         if (agreement.observe(node, event) || event instanceof AdministrationEvent.Requested) {
             undisturbedSinceNanos = Math.max(undisturbedSinceNanos, timeNanos);
+            isCounted = false;
         }
     }
 
@@ -55,11 +65,14 @@ public final class ConvergesWithin implements Invariant {
     public void finish(long endNanos) {
         this.endNanos = endNanos;
         check(endNanos);
+        if (hasConverged()) {
+            countQuietPeriod();
+        }
     }
 
     @Override
     public List<Undecided> undecided() {
-        if (endNanos >= undisturbedSinceNanos && agreement.holds()) {
+        if (hasConverged()) {
             return List.of();
         }
         String reason = agreement.isPossible()
@@ -70,13 +83,27 @@ public final class ConvergesWithin implements Invariant {
         return List.of(new Undecided(name, "the end of the run", 0, reason));
     }
 
+    private boolean hasConverged() {
+        return endNanos >= undisturbedSinceNanos && agreement.holds();
+    }
+
+    private void countQuietPeriod() {
+        quietPeriods += isCounted ? 0 : 1;
+        isCounted = true;
+    }
+
     private void check(long timeNanos) {
-        if (timeNanos - undisturbedSinceNanos > boundNanos && !agreement.holds()) {
-            if (!agreement.isPossible()) {
-                // from when it is, it takes its full time
-                undisturbedSinceNanos = timeNanos;
-                return;
-            }
+        if (timeNanos - undisturbedSinceNanos <= boundNanos) {
+            return;
+        }
+        boolean holds = agreement.holds();
+        if (!holds && !agreement.isPossible()) {
+            // from when it is, it takes its full time
+            undisturbedSinceNanos = timeNanos;
+            return;
+        }
+        countQuietPeriod();
+        if (!holds) {
             throw violation("more than " + boundNanos / NANOS_PER_SECOND
                             + " s after the last fault or other disturbance at "
                             + undisturbedSinceNanos / NANOS_PER_SECOND + " s, " + agreement.problem())

@@ -1,5 +1,6 @@
 package dev.lockstep.gossip;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
@@ -23,6 +24,11 @@ public final class EverybodyHears implements Agreement {
 
     public EverybodyHears(Cluster cluster) {
         replicas = cluster.replicas();
+    }
+
+    @Override
+    public Examined examined() {
+        return replicas > 1 ? Examined.of(holders.size(), "updates") : Examined.nothing("there is only one replica");
     }
 
     @Override

@@ -27,8 +27,9 @@ public interface Invariant extends Observer {
 
     /**
      * How much the property has examined so far. If that is nothing at the end, it is reported as not run instead of passed.
+     * Count only what could have violated the property, not the events that merely update its state.
      *
-     * @return null to let the host count the events that match {@link #interests}
+     * @return null to let the host count the events that match {@link #interests}; if those are all events, the count is unknown
      */
     default @Nullable Examined examined() {
         return null;

@@ -1,5 +1,6 @@
 package dev.lockstep.replication;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
@@ -12,10 +13,18 @@ final class NothingGoesBack implements Invariant {
     private final TreeMap<Integer, Long> terms = new TreeMap<>();
     private final TreeMap<Integer, Long> ledTerms = new TreeMap<>();
     private final TreeMap<Integer, Long> commitIndexes = new TreeMap<>();
+    private long compared;
 
     @Override
     public String name() {
         return "nothing-goes-back";
+    }
+
+    @Override
+    public Examined examined() {
+        return compared > 0
+                ? Examined.of(compared, "terms and commit indexes")
+                : Examined.nothing("no server reported its term or commit index twice");
     }
 
     @Override
@@ -46,6 +55,7 @@ final class NothingGoesBack implements Invariant {
 
     private void checkTerm(TreeMap<Integer, Long> latest, int node, long term) {
         Long before = latest.put(node, term);
+        compared += before == null ? 0 : 1;
         if (before != null && term < before) {
             throw violation("node " + node + " went from term " + before + " to " + term)
                     .rule("term-decreased")
@@ -56,6 +66,7 @@ final class NothingGoesBack implements Invariant {
 
     private void checkCommitIndex(int node, long commitIndex) {
         Long before = commitIndexes.put(node, commitIndex);
+        compared += before == null ? 0 : 1;
         if (before != null && commitIndex < before) {
             throw violation("node " + node + " had committed up to " + before + ", and now up to " + commitIndex)
                     .rule("commit-index-decreased")

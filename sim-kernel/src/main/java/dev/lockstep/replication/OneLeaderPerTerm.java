@@ -1,5 +1,6 @@
 package dev.lockstep.replication;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.node.ProtocolEvent;
 import java.util.TreeMap;
@@ -8,6 +9,7 @@ import java.util.TreeMap;
 final class OneLeaderPerTerm implements Invariant {
 
     private final TreeMap<Long, Integer> leaders = new TreeMap<>();
+    private long elections;
 
     @Override
     public String name() {
@@ -15,8 +17,16 @@ final class OneLeaderPerTerm implements Invariant {
     }
 
     @Override
+    public Examined examined() {
+        return elections > 0
+                ? Examined.of(elections, "elections")
+                : Examined.nothing("no server reported that it became leader");
+    }
+
+    @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof ReplicaEvent.BecameLeader elected) {
+            elections++;
             Integer before = leaders.putIfAbsent(elected.term(), node);
             if (before != null && before != node) {
                 throw violation("node " + before + " and node " + node + " both led in term " + elected.term())

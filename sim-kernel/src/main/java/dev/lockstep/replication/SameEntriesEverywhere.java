@@ -1,5 +1,6 @@
 package dev.lockstep.replication;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.host.NodeLifecycle;
@@ -21,10 +22,16 @@ final class SameEntriesEverywhere implements Invariant {
 
     private final TreeMap<Long, Entry> entries = new TreeMap<>();
     private final TreeMap<Integer, Long> positions = new TreeMap<>();
+    private long appliedEntries;
 
     @Override
     public String name() {
         return "same-entries-everywhere";
+    }
+
+    @Override
+    public Examined examined() {
+        return Examined.of(appliedEntries, "applied entries");
     }
 
     @Override
@@ -42,6 +49,7 @@ final class SameEntriesEverywhere implements Invariant {
     }
 
     private void onApplied(int node, Applied applied) {
+        appliedEntries++;
         long index = applied.index();
         long previous = advance(node, index);
         Entry first = entries.putIfAbsent(index, new Entry(applied, node, previous));

@@ -1,5 +1,6 @@
 package dev.lockstep.replication;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.replication.ReplicaEvent.SnapshotInstalled;
@@ -10,10 +11,21 @@ import java.util.TreeMap;
 final class SameSnapshotsEverywhere implements Invariant {
 
     private final TreeMap<Long, Long> hashes = new TreeMap<>();
+    private long compared;
 
     @Override
     public String name() {
         return "same-snapshots-everywhere";
+    }
+
+    @Override
+    public Examined examined() {
+        return compared > 0
+                ? Examined.of(compared, "snapshots")
+                : Examined.nothing(
+                        hashes.isEmpty()
+                                ? "no snapshot was taken or installed"
+                                : "no two snapshots had the same index");
     }
 
     @Override
@@ -27,6 +39,7 @@ final class SameSnapshotsEverywhere implements Invariant {
 
     private void check(int node, String what, long index, long hash) {
         Long before = hashes.putIfAbsent(index, hash);
+        compared += before == null ? 0 : 1;
         if (before != null && before != hash) {
             throw violation("node " + node + " " + what + " a snapshot of index " + index
                             + " that differs from another one")

@@ -1,7 +1,9 @@
 package dev.lockstep.replication;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.host.DiskFate;
@@ -40,6 +42,23 @@ class ReplicationInvariantsTest {
 
     private static Applied entry(long index) {
         return new Applied(index, index, index);
+    }
+
+    private List<Examined> examined() {
+        return invariants.stream().map(Invariant::examined).toList();
+    }
+
+    @Test
+    void eachCountsOnlyWhatCouldHaveViolatedIt() {
+        legal(0, BOOT, new Status(1, 0), CRASH, BOOT);
+        assertThat(examined()).extracting(Examined::count).containsExactly(0L, 0L, 0L, 0L);
+
+        legal(0, new BecameLeader(1), entry(1), entry(2), new SnapshotTaken(2, 9), new Status(1, 2));
+        assertThat(examined()).extracting(Examined::count).containsExactly(1L, 2L, 0L, 1L);
+        assertThat(examined()).extracting(Examined::reason).contains("no two snapshots had the same index");
+
+        legal(1, new SnapshotInstalled(2, 9));
+        assertThat(examined()).extracting(Examined::count).containsExactly(1L, 2L, 1L, 1L);
     }
 
     @Test

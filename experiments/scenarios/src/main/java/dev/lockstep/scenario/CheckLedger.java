@@ -6,6 +6,7 @@ import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
+import dev.lockstep.node.ProtocolEvent;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -32,6 +33,8 @@ record CheckLedger(
         List<Undecided> undecided) {
 
     private static final String CUT_SHORT = "a violation ended the run";
+    private static final String NOT_COUNTED =
+            "it may have checked nothing; implement Invariant.examined() to report that";
 
     /**
      * The ledger of a run that reached its end.
@@ -105,10 +108,16 @@ record CheckLedger(
         }
     }
 
-    /** An entry with the given status, unless the invariant examined nothing. */
+    /**
+     * An entry with the given status, unless the invariant examined nothing. If it neither counts nor selects its events, the
+     * number that it received says nothing about what it checked, so the entry has no count.
+     */
     private static CheckResult entry(Invariant invariant, CheckActivity activity, CheckStatus status, String reason) {
-        Examined examined = query(invariant, () -> Optional.ofNullable(invariant.examined()))
-                .orElseGet(() -> Examined.of(activity.deliveredTo(invariant), "events"));
+        Optional<Examined> reported = query(invariant, () -> Optional.ofNullable(invariant.examined()));
+        Examined examined = reported.orElseGet(() -> Examined.of(activity.deliveredTo(invariant), "events"));
+        if (reported.isEmpty() && examined.count() > 0 && invariant.interests().contains(ProtocolEvent.class)) {
+            return CheckResult.uncounted(invariant.name(), status, reason.isEmpty() ? NOT_COUNTED : reason);
+        }
         return examined.count() == 0
                 ? new CheckResult(invariant.name(), CheckStatus.NOT_RUN, 0L, examined.unit(), examined.reason())
                 : new CheckResult(invariant.name(), status, examined.count(), examined.unit(), reason);

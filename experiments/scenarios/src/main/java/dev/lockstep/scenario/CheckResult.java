@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name name of the check
  * @param status its outcome
- * @param examined how many items it examined; null if that is unknown, as in results stored without this count
+ * @param examined how many items it examined; null if that is unknown, as for an invariant that does not count
  * @param unit what was counted, such as {@code operations}; empty if nothing was
- * @param reason why it did not pass; empty if it did
+ * @param reason why it did not pass; if it did, empty or a caveat
  */
 public record CheckResult(
         String name, CheckStatus status, @Nullable Long examined, String unit, String reason) {

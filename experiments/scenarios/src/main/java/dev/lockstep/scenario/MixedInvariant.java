@@ -115,8 +115,17 @@ final class MixedInvariant implements Invariant {
         return List.copyOf(all);
     }
 
+    /** The largest count: the instances see the same events, but the property may not apply under some options. */
     @Override
     public @Nullable Examined examined() {
-        return instances.get(0).examined();
+        Examined most = null;
+        for (Invariant instance : instances) {
+            Examined examined = instance.examined();
+            if (examined == null) {
+                return null;
+            }
+            most = most == null || examined.count() > most.count() ? examined : most;
+        }
+        return most;
     }
 }

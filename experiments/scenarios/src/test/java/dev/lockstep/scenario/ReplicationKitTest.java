@@ -14,6 +14,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -72,6 +73,26 @@ class ReplicationKitTest {
 
     private static String stateMachine(Class<? extends StateMachine> type) {
         return "options: {stateMachine: '" + type.getName() + "'}";
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 3", "2, 6"})
+    void aLibraryWithoutSnapshotsDoesNotPassTheirCheck(int groups, int nodes) {
+        List<CheckResult> checks = Runner.run(
+                        Scenario.fromYaml("{protocol: fixed-leader, groups: %d, nodes: %d, clients: 2, duration: 2s}"
+                                .formatted(groups, nodes)),
+                        1)
+                .checks();
+
+        assertThat(checks)
+                .contains(
+                        new CheckResult("one-leader-per-term", CheckStatus.PASSED, (long) groups, "elections", ""),
+                        new CheckResult(
+                                "same-snapshots-everywhere",
+                                CheckStatus.NOT_RUN,
+                                0L,
+                                "",
+                                "no snapshot was taken or installed"));
     }
 
     @Test

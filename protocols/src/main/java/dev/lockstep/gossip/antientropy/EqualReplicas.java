@@ -1,5 +1,6 @@
 package dev.lockstep.gossip.antientropy;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.gossip.Agreement;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
@@ -17,18 +18,29 @@ final class EqualReplicas implements Agreement {
     /** Number of replicas that are up with each digest. */
     private final SortedMap<Long, Integer> counts = new TreeMap<>();
 
+    private long divergences;
+
     EqualReplicas(Cluster cluster) {
         digests = new long[cluster.replicas()];
         isUp = new boolean[cluster.replicas()];
     }
 
     @Override
+    public Examined examined() {
+        return divergences > 0
+                ? Examined.of(divergences, "divergences")
+                : Examined.nothing("the replicas never differed");
+    }
+
+    @Override
     public boolean observe(int node, ProtocolEvent event) {
         if (event instanceof AntiEntropyEvent.DigestChanged changed) {
+            boolean wereEqual = holds();
             forget(node);
             isUp[node] = true;
             digests[node] = changed.digest();
             counts.merge(changed.digest(), 1, Integer::sum);
+            divergences += wereEqual && !holds() ? 1 : 0;
             return false;
         } else if (event instanceof NodeLifecycle.Crashed && node < digests.length) {
             forget(node);

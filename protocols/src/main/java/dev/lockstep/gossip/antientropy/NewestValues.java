@@ -1,5 +1,6 @@
 package dev.lockstep.gossip.antientropy;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.gossip.Agreement;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
@@ -30,6 +31,11 @@ final class NewestValues implements Agreement {
     NewestValues(Cluster cluster) {
         replicas = cluster.replicas();
         values = new ReplicaVersions(cluster);
+    }
+
+    @Override
+    public Examined examined() {
+        return replicas > 1 ? Examined.of(keys.size(), "written keys") : Examined.nothing("there is only one replica");
     }
 
     @Override

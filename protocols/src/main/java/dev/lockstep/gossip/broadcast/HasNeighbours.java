@@ -1,10 +1,12 @@
 package dev.lockstep.gossip.broadcast;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.gossip.Agreement;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 
 /** Whether each node that is up has a neighbour that is up, if there are others. Crashes and starts disturb that. */
 final class HasNeighbours implements Agreement {
@@ -15,6 +17,11 @@ final class HasNeighbours implements Agreement {
 
     HasNeighbours(Cluster cluster) {
         views = new ActiveViews(cluster);
+    }
+
+    @Override
+    public @Nullable Examined examined() {
+        return views.size() > 1 ? null : Examined.nothing("there is only one replica");
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.lockstep.gossip.broadcast;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.gossip.Agreement;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
@@ -14,8 +15,15 @@ final class LiveNeighbours implements Agreement {
     /** The nodes to examine again, which is put off until the result is needed. */
     private final BitSet changed = new BitSet();
 
+    private long crashes;
+
     LiveNeighbours(Cluster cluster) {
         views = new ActiveViews(cluster);
+    }
+
+    @Override
+    public Examined examined() {
+        return Examined.of(crashes, "crashes");
     }
 
     @Override
@@ -23,6 +31,7 @@ final class LiveNeighbours implements Agreement {
         if (!views.follow(node, event)) {
             return false;
         }
+        crashes += event instanceof NodeLifecycle.Crashed ? 1 : 0;
         boolean isLifecycle = event instanceof NodeLifecycle;
         changed.set(isLifecycle ? 0 : node, isLifecycle ? views.size() : node + 1);
         return isLifecycle;

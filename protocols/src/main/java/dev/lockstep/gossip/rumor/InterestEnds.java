@@ -2,6 +2,7 @@ package dev.lockstep.gossip.rumor;
 
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.gossip.Delivery;
 import dev.lockstep.gossip.Taken;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
@@ -20,6 +21,7 @@ final class InterestEnds implements Invariant {
     private final Cluster cluster;
     private long lastNewsNanos;
     private long quietPeriods;
+    private boolean hasRumor;
 
     InterestEnds(Cluster cluster, Synchrony synchrony, Duration bound) {
         this.cluster = cluster;
@@ -34,6 +36,9 @@ final class InterestEnds implements Invariant {
 
     @Override
     public Examined examined() {
+        if (!hasRumor) {
+            return Examined.of(0, "rumors");
+        }
         return quietPeriods > 0
                 ? Examined.of(quietPeriods, "quiet periods")
                 : Examined.nothing("the run never went " + boundNanos / NANOS_PER_SECOND
@@ -42,6 +47,7 @@ final class InterestEnds implements Invariant {
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
+        hasRumor |= event instanceof Delivery;
         if (event instanceof Taken || event instanceof NodeLifecycle) {
             endQuietPeriod(timeNanos);
             lastNewsNanos = Math.max(lastNewsNanos, timeNanos);
@@ -63,7 +69,7 @@ final class InterestEnds implements Invariant {
     }
 
     private void endQuietPeriod(long timeNanos) {
-        quietPeriods += isDue(timeNanos) ? 1 : 0;
+        quietPeriods += hasRumor && isDue(timeNanos) ? 1 : 0;
     }
 
     /** A sole survivor gets no feedback, so it never learns that a rumor is old. */

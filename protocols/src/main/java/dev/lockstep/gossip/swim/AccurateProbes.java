@@ -55,6 +55,9 @@ final class AccurateProbes implements Invariant {
 
     @Override
     public Examined examined() {
+        if (joinedNanos.length == 1) {
+            return Examined.nothing("there is only one replica");
+        }
         if (views != null && !hasHelpers(views)) {
             return Examined.nothing("too few members or too short a period to guarantee an indirect probe");
         }

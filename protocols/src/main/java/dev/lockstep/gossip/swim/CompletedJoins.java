@@ -1,5 +1,6 @@
 package dev.lockstep.gossip.swim;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.gossip.Agreement;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
@@ -14,9 +15,17 @@ final class CompletedJoins implements Agreement {
     /** The contact of each replica that is joining. */
     private final Map<Integer, Integer> contacts = new TreeMap<>();
 
+    private long attempts;
+
+    @Override
+    public Examined examined() {
+        return Examined.of(attempts, "join attempts");
+    }
+
     @Override
     public boolean observe(int node, ProtocolEvent event) {
         if (event instanceof MemberEvent.Contacting contacting) {
+            attempts++;
             contacts.put(node, contacting.contact());
             return true;
         } else if (event instanceof SwimEvent.Joined

@@ -1,5 +1,6 @@
 package dev.lockstep.gossip.swim;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.gossip.Agreement;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
@@ -11,9 +12,15 @@ final class NoSuspects implements Agreement {
     private final int[] suspects;
     private final BitSet members = new BitSet();
     private final BitSet suspecting = new BitSet();
+    private long suspicions;
 
     NoSuspects(Cluster cluster) {
         suspects = new int[cluster.replicas()];
+    }
+
+    @Override
+    public Examined examined() {
+        return Examined.of(suspicions, "suspicions");
     }
 
     @Override
@@ -22,6 +29,7 @@ final class NoSuspects implements Agreement {
             return false;
         }
         if (event instanceof SwimEvent.BeliefChanged changed) {
+            suspicions += changed.now() == Status.SUSPECT ? 1 : 0;
             suspects[node] += (changed.now() == Status.SUSPECT ? 1 : 0) - (changed.before() == Status.SUSPECT ? 1 : 0);
         } else if (event instanceof SwimEvent.Joined || event instanceof SwimEvent.Departed) {
             members.set(node, event instanceof SwimEvent.Joined);

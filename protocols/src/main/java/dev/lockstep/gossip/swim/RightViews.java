@@ -1,10 +1,12 @@
 package dev.lockstep.gossip.swim;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.gossip.Agreement;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whether the views of all members are right: for each member that is up, which others it takes for absent (dead or gone),
@@ -38,6 +40,11 @@ final class RightViews implements Agreement {
         absentTo = new BitSet[replicas];
         absent.set(0, replicas);
         acquaintances = new Acquaintances(replicas, membersAtFirst);
+    }
+
+    @Override
+    public @Nullable Examined examined() {
+        return replicas > 1 ? null : Examined.nothing("there is only one replica");
     }
 
     @Override

@@ -58,7 +58,7 @@ public final class ParticipantsKeepUp implements Invariant {
     public Examined examined() {
         return haveClientsLied && quietPeriods == 0
                 ? Examined.nothing("a client is Byzantine")
-                : Examined.of(quietPeriods, "quiet periods");
+                : Examined.of(quietPeriods, "quiet periods after an execution");
     }
 
     @Override
@@ -85,7 +85,7 @@ public final class ParticipantsKeepUp implements Invariant {
             return;
         }
         isJudged = true;
-        quietPeriods++;
+        quietPeriods += Stream.of(participants).anyMatch(one -> one.executed > 0) ? 1 : 0;
         for (int replica = 0; replica < participants.length; replica++) {
             Participant one = participants[replica];
             Participant primary = participants[quorums.primary(one.view)];

@@ -1,5 +1,6 @@
 package dev.lockstep.pbft.invariants;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
@@ -41,6 +42,7 @@ public final class PbftInvariants implements Invariant {
 
     private boolean voided;
     private boolean exceeded;
+    private long checkedEvents;
 
     private PbftInvariants(PbftOptions options, Cluster cluster, Quorums quorums) {
         replicas = quorums.replicas();
@@ -95,6 +97,11 @@ public final class PbftInvariants implements Invariant {
     }
 
     @Override
+    public Examined examined() {
+        return Examined.of(checkedEvents, "state changes");
+    }
+
+    @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (!(event instanceof PbftEvent pbftEvent)) {
             follow(node, event);
@@ -122,6 +129,9 @@ public final class PbftInvariants implements Invariant {
 
     private void check(int node, PbftEvent event) {
         PbftInvariant[] interested = byEvent.get(event.getClass());
+        // requests and recovered states are only recorded, for the checks of later events
+        boolean isRecorded = event instanceof PbftEvent.Asked || event instanceof PbftEvent.Recovered;
+        checkedEvents += isRecorded || interested.length == 0 ? 0 : 1;
         try {
             for (PbftInvariant invariant : interested) {
                 if (!exceeded || !invariant.isStep()) {

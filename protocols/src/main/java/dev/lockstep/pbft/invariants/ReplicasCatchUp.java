@@ -1,5 +1,6 @@
 package dev.lockstep.pbft.invariants;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.host.NodeLifecycle;
@@ -29,6 +30,8 @@ public final class ReplicasCatchUp implements Invariant {
     private long front;
     private long undisturbedSinceNanos;
     private boolean isJudged;
+    private long lastChecked;
+    private long checkpoints;
 
     /**
      * A check for one run.
@@ -45,6 +48,11 @@ public final class ReplicasCatchUp implements Invariant {
     @Override
     public String name() {
         return "replicas-catch-up";
+    }
+
+    @Override
+    public Examined examined() {
+        return Examined.of(checkpoints, "stable checkpoints");
     }
 
     @Override
@@ -76,7 +84,7 @@ public final class ReplicasCatchUp implements Invariant {
 
     @Override
     public void finish(long endNanos) {
-        if (isDue(endNanos)) {
+        if (isDue(endNanos) || behind() == NONE) {
             requireCaughtUp();
         }
     }
@@ -100,6 +108,10 @@ public final class ReplicasCatchUp implements Invariant {
     }
 
     private void requireCaughtUp() {
+        if (front > lastChecked && !faulty.areTooMany()) {
+            lastChecked = front;
+            checkpoints++;
+        }
         int behind = behind();
         if (behind != NONE) {
             throw violation("replica " + behind + " has the stable checkpoint " + stable[behind] + " and others "

@@ -2,6 +2,7 @@ package dev.lockstep.raft.invariants;
 
 import static dev.lockstep.raft.RaftMessage.NOBODY;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.node.ProtocolEvent;
@@ -36,6 +37,7 @@ public final class MembersCatchUp implements Invariant {
 
     private long largestSnapshotBytes;
     private long endNanos;
+    private long compared;
 
     /** A check for one run. */
     public MembersCatchUp(RaftOptions options, int servers, Configuration initial, Synchrony synchrony) {
@@ -49,6 +51,13 @@ public final class MembersCatchUp implements Invariant {
     @Override
     public String name() {
         return "members-catch-up";
+    }
+
+    @Override
+    public Examined examined() {
+        return compared > 0
+                ? Examined.of(compared, "commit indexes")
+                : Examined.nothing("the run ended before members had to know of a committed entry");
     }
 
     @Override
@@ -110,6 +119,7 @@ public final class MembersCatchUp implements Invariant {
             return;
         }
         for (int server = 0; server < commitIndexes.length; server++) {
+            compared += members.isMember(server) && due.index > 0 ? 1 : 0;
             if (members.isMember(server)
                     && commitIndexes[server] < due.index
                     && timeNanos - movedNanos[server] > patienceNanos) {

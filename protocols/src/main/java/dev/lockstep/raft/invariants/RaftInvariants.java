@@ -1,5 +1,6 @@
 package dev.lockstep.raft.invariants;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
@@ -39,6 +40,7 @@ public final class RaftInvariants implements Invariant {
     private final long[] resting;
 
     private final Cluster cluster;
+    private long checkedEvents;
 
     /** The first loss of a disk, in words; null if there was none. */
     private @Nullable String diskLoss;
@@ -119,6 +121,11 @@ public final class RaftInvariants implements Invariant {
     }
 
     @Override
+    public Examined examined() {
+        return Examined.of(checkedEvents, "state changes");
+    }
+
+    @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof RaftEvent raftEvent) {
             logs.follow(node, raftEvent);
@@ -186,7 +193,10 @@ public final class RaftInvariants implements Invariant {
         if (!audience.isRoutine) {
             resting[place] &= ~audience.members;
         }
-        for (long left = audience.members & ~resting[place]; left != 0; left &= left - 1) {
+        long awake = audience.members & ~resting[place];
+        // at time 0, servers only report their initial state
+        checkedEvents += awake == 0 || timeNanos == 0 ? 0 : 1;
+        for (long left = awake; left != 0; left &= left - 1) {
             if (invariants[Long.numberOfTrailingZeros(left)].restsAfter(timeNanos, node, event)) {
                 resting[place] |= Long.lowestOneBit(left);
             }

@@ -2,6 +2,7 @@ package dev.lockstep.raft.invariants;
 
 import static dev.lockstep.raft.RaftMessage.NOBODY;
 
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.node.ProtocolEvent;
@@ -27,6 +28,8 @@ public final class SteadyLeadership implements Invariant {
 
     private final int servers;
     private long endNanos;
+    private boolean wasDue;
+    private long quietPeriods;
 
     /** A check for one run. */
     public SteadyLeadership(RaftOptions options, int servers, Configuration initial, Synchrony synchrony) {
@@ -41,9 +44,13 @@ public final class SteadyLeadership implements Invariant {
     }
 
     @Override
+    public Examined examined() {
+        return Examined.of(quietPeriods, "quiet periods");
+    }
+
+    @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        boolean isDue = system.isDue(timeNanos);
-        if (isDue) {
+        if (isDue(timeNanos)) {
             requireLeader();
             if (event instanceof RaftEvent.RoleChanged changed) {
                 requireNoElection(node, changed);
@@ -55,7 +62,7 @@ public final class SteadyLeadership implements Invariant {
     @Override
     public void finish(long endNanos) {
         this.endNanos = endNanos;
-        if (system.isDue(endNanos)) {
+        if (isDue(endNanos)) {
             requireLeader();
         }
     }
@@ -63,6 +70,14 @@ public final class SteadyLeadership implements Invariant {
     @Override
     public List<Undecided> undecided() {
         return system.isDue(endNanos) ? List.of() : List.of(system.undecided(name(), endNanos));
+    }
+
+    /** Whether the cluster must have a leader now. Counts each period in which it must. */
+    private boolean isDue(long timeNanos) {
+        boolean isDue = system.isDue(timeNanos);
+        quietPeriods += isDue && !wasDue ? 1 : 0;
+        wasDue = isDue;
+        return isDue;
     }
 
     private void requireLeader() {
