@@ -18,6 +18,7 @@ class FoundBugsTest {
 
     @ParameterizedTest
     @CsvSource({
+        "half-of-the-voters-commit, 1, 0.5 0.7 0.9",
         "removed-leader-votes, 1, 0.5 0.7 0.9",
         "removed-leader-loses-a-write, 34, 0.5 0.7 0.9",
         "snapshot-without-leader, 1315, 0.5 0.7 0.9",
