@@ -57,6 +57,17 @@ class ExaminedCountsTest {
     }
 
     @Test
+    void aCheckThatAppliesOnlyUnderTheOptionsOfSomeReplicasHasRun() {
+        List<CheckResult> checks = run("""
+                protocol: anti-entropy, nodes: 3, clients: 1, workload: {openLoop: {rate: 20}}, duration: 3s,
+                options: {certificates: {lifetime: 1m}},
+                overrides: [{nodes: [1], options: {certificates: {lifetime: 0s}}}]
+                """);
+
+        assertThat(passedInvariants(checks)).contains("versions-advance");
+    }
+
+    @Test
     void anInvariantThatNeitherCountsNorSelectsItsEventsPassesWithACaveatAndNoCount() {
         CheckResult check = entry(ProtocolEvent.class, 1000);
 
