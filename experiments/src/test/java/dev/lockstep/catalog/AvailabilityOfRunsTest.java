@@ -53,12 +53,15 @@ class AvailabilityOfRunsTest {
         }
         assertThat(gaps).hasSize(2);
         double down = gaps.get(0) + gaps.get(1);
-        double load = responses[responses.length - 1]
-                - recorder.history().entries().get(0).invokedNanos() / 1e9;
+        long inTime = recorder.history().entries().stream()
+                .filter(entry -> entry.completion() == History.Completion.OK)
+                .filter(entry -> entry.completedNanos() - entry.invokedNanos() <= 1_000_000_000)
+                .count();
         assertThat(metric(result, "downtimeSeconds")).isCloseTo(down, within(1e-6));
         assertThat(metric(result, "longestDowntimeSeconds"))
                 .isCloseTo(Math.max(gaps.get(0), gaps.get(1)), within(1e-6));
-        assertThat(metric(result, "availability")).isCloseTo(1 - down / load, within(1e-9));
+        assertThat(metric(result, "availability"))
+                .isCloseTo(inTime / (double) result.operations().invoked(), within(1e-4));
         assertThat(result.faultImpacts().get(2).outageSeconds()).isZero();
     }
 
@@ -84,7 +87,9 @@ class AvailabilityOfRunsTest {
         RunResult result = run(
                 variant + ";faults=[crash: {node: 1, at: 7s}, crash: {node: 2, at: 7s}, crash: {node: 0, at: 11s}]");
         assertThat(metric(result, "downtimeSeconds")).isCloseTo(8, within(0.3));
-        assertThat(metric(result, "availability")).isCloseTo(6 / 14.0, within(0.03));
+        assertThat(metric(result, "worstClientAvailability")).isCloseTo(0.45, within(0.07));
+        assertThat(metric(result, "availability")).isCloseTo(variant.startsWith("groups") ? 0.82 : 0.45, within(0.05));
+        assertThat(metric(result, "longestUnservedSeconds")).isCloseTo(8, within(0.3));
         assertThat(result.faultImpacts().get(0).outageSeconds()).isCloseTo(8, within(0.3));
         assertThat(result.faultImpacts().get(0).throughputLost()).isTrue();
     }
@@ -110,6 +115,13 @@ class AvailabilityOfRunsTest {
         assertThat(metric(result, "downtimeSeconds"))
                 .isBetween(0.3, 0.5)
                 .isLessThan(metric(result, "outageThresholdSeconds"));
+    }
+
+    @Test
+    void theDeadlineIsAnInput() {
+        assertThat(metric(run(WAN + ";duration=3s"), "availability")).isEqualTo(1);
+        assertThat(metric(run(WAN + ";duration=3s;deadline=20ms"), "availability"))
+                .isZero();
     }
 
     @Test

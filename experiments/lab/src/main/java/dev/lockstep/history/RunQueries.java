@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.NameOrder;
+import dev.lockstep.measure.Availability;
 import dev.lockstep.sweep.RunFigures;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -32,7 +33,8 @@ final class RunQueries {
                 count(DISTINCT r.run) AS runs, count(DISTINCT r.run) FILTER (NOT held) AS failed,
                 avg(f.value) FILTER (held AND f.name = ?) AS throughput,
                 avg(f.value) FILTER (held AND f.name = ?) AS p50,
-                avg(f.value) FILTER (held AND f.name = ?) AS p99
+                avg(f.value) FILTER (held AND f.name = ?) AS p99,
+                avg(f.value) FILTER (held AND f.name = ?) AS availability
             FROM stored.run r LEFT JOIN stored.figure f USING (run)
             WHERE session = ? GROUP BY scenario_hash ORDER BY min(number) LIMIT ?
             """;
@@ -69,11 +71,13 @@ final class RunQueries {
                         row.getLong("failed"),
                         SessionQueries.number(row, "throughput"),
                         SessionQueries.number(row, "p50"),
-                        SessionQueries.number(row, "p99")),
+                        SessionQueries.number(row, "p99"),
+                        SessionQueries.number(row, "availability")),
                 SETTINGS,
                 RunFigures.OPERATIONS_PER_SECOND,
                 RunFigures.LATENCY_P50,
                 RunFigures.LATENCY_P99,
+                Availability.FRACTION,
                 session,
                 limit);
     }

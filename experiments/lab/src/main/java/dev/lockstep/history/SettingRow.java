@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param operationsPerSecond throughput
  * @param latencyP50Millis median of latency
  * @param latencyP99Millis its 99th percentile
+ * @param availability fraction of the requests that succeeded within the deadline
  */
 @Internal
 public record SettingRow(
@@ -26,4 +27,5 @@ public record SettingRow(
         long failed,
         @Nullable Double operationsPerSecond,
         @Nullable Double latencyP50Millis,
-        @Nullable Double latencyP99Millis) {}
+        @Nullable Double latencyP99Millis,
+        @Nullable Double availability) {}

@@ -121,7 +121,7 @@ final class TrendSeries {
     }
 
     /** The metrics that are quotients of sums over all runs. */
-    private static Map<String, Double> derived(List<Batch> batches, Map<String, Values> merged) {
+    private Map<String, Double> derived(List<Batch> batches, Map<String, Values> merged) {
         Map<String, Double> derived = new LinkedHashMap<>();
         double events = batches.stream().mapToDouble(Batch::events).sum();
         if (events > 0) {
@@ -131,12 +131,22 @@ final class TrendSeries {
         }
         Map<String, Double> shares = MetricValues.outcomeShares(Maps.transformValues(merged, Values::sum));
         if (!shares.isEmpty()) {
-            derived.put(
-                    TrendRules.ERROR_SHARE,
-                    shares.getOrDefault("failedShare", 0.0) + shares.getOrDefault("abandonedShare", 0.0));
+            double errors = sum(merged, "operationsFailed") + sum(merged, "operationsAbandoned");
+            double others = sum(merged, "operationsSucceeded") + sum(merged, "operationsPending");
+            derived.put(TrendRules.ERROR_SHARE, errors / (errors + others));
             // old runs did not store all shares
             derived.putAll(shares);
+            if (batches.stream().anyMatch(batch -> batch.revision() != revision)) {
+                // it includes overdue operations, which old runs did not count
+                derived.remove("failedShare");
+                redefined.add("failedShare");
+            }
         }
         return derived;
+    }
+
+    private static double sum(Map<String, Values> merged, String name) {
+        Values values = merged.get(name);
+        return values == null ? 0 : values.sum();
     }
 }

@@ -176,8 +176,12 @@ async function runs() {
 
 const setting = (row, isShown = () => true) => Object.entries(row.parameters).filter(([name]) => isShown(name))
   .map(([name, value]) => name === "arm" ? value : name + "=" + value).join(" ");
-const figureColumns = [{name: "op/s", figure: true}, {name: "p50 (ms)", figure: true, optional: true}, {name: "p99 (ms)", figure: true}];
-const figureCells = figures => [figures.operationsPerSecond, figures.latencyP50Millis, figures.latencyP99Millis].map(value => number(value));
+const figureColumns = [{name: "op/s", figure: true}, {name: "p50 (ms)", figure: true, optional: true}, {name: "p99 (ms)", figure: true},
+  {name: "availability (%)", figure: true}];
+// rounded down, so that a run with an unserved request never shows 100 %
+const percent = fraction => typeof fraction === "number" ? (Math.floor(fraction * 1e4 + 1e-9) / 100).toFixed(2) : number(fraction);
+const figureCells = figures => [...[figures.operationsPerSecond, figures.latencyP50Millis, figures.latencyP99Millis].map(value => number(value)),
+  percent(figures.availability)];
 const firstOf = (listed, all) => listed < all ? h("p", {}, "The first " + number(listed) + " of " + number(all) + " runs.") : null;
 
 function settingsOf(one, settings) {

@@ -51,6 +51,23 @@ class TrendQueriesTest {
         assertThat(trend.warnings()).singleElement().asString().contains("downtimeSeconds");
     }
 
+    @Test
+    void correctedDefinitionsOfAvailabilityAndFailuresAreNoRegression() {
+        record("nodes: 3", "nodes: 3");
+        HistoryStore.open(file()).close();
+        try (Database database = Database.open(file())) {
+            database.execute("UPDATE stored.run SET finished_at = TIMESTAMP '2020-01-01' WHERE" + FIRST_RUN);
+            database.execute("UPDATE stored.figure SET value = 6 WHERE name = 'metricsRevision' AND" + FIRST_RUN);
+            database.execute(
+                    "UPDATE stored.figure SET value = 0.5 WHERE name IN ('availability', 'failedShare') AND NOT"
+                            + FIRST_RUN);
+        }
+        Trend trend = trends("availability", "failed").get(0);
+
+        assertThat(trend.alerts()).isEmpty();
+        assertThat(trend.warnings()).hasSize(2).allMatch(warning -> warning.contains("different definition"));
+    }
+
     private void record(String... variants) {
         try (Recorder recorder = RecordedRuns.begin(file(), variants.length)) {
             for (String fields : variants) {

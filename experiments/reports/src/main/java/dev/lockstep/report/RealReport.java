@@ -47,6 +47,9 @@ public final class RealReport {
             "latencyP50Millis",
             "latencyP99Millis",
             "latencyMaxMillis",
+            "availability",
+            "worstClientAvailability",
+            "longestUnservedSeconds",
             "operationsSucceeded",
             "operationsFailed",
             "operationsAbandoned");

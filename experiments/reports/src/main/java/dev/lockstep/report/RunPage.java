@@ -40,7 +40,8 @@ public final class RunPage {
             facts.row("latency p50, ms", RunReport.millis(latency, latency.p50Millis()));
             facts.row("latency p99, ms", RunReport.millis(latency, latency.p99Millis()));
         }
-        RunSentences.availability(result).ifPresent(text -> facts.row("availability", text));
+        RunSentences.availability(result).ifPresent(text -> facts.row("availability", text.replace(" %", "\u00a0%")));
+        RunSentences.unserved(result).ifPresent(text -> facts.row("unserved", text));
         return facts.toTable();
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.data.DurationText;
 import dev.lockstep.data.FigureText;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.Degradation;
@@ -12,10 +13,14 @@ import dev.lockstep.scenario.CheckVerdict;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.sweep.Estimate;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /** What a run says in words rather than in tables, for terminals and pages alike. */
 final class RunSentences {
@@ -48,21 +53,58 @@ final class RunSentences {
                 counts.pending());
     }
 
-    /** Availability and the outages behind it; empty if the result has no such metrics. */
+    /** The fraction of requests served in time, where it is lowest, and the start-up; empty if the result has no such metrics. */
     static Optional<String> availability(RunResult result) {
         Number fraction = result.measures().get(Availability.FRACTION);
-        Number outages = result.measures().get(Availability.OUTAGES);
-        if (fraction == null || outages == null) {
+        Number deadline = result.measures().get(Availability.DEADLINE);
+        if (fraction == null || deadline == null) {
             return Optional.empty();
         }
-        // rounded down, so that a run with an outage never shows 100 %
-        String percent = Figures.thousandths(Math.floor(fraction.doubleValue() * 100_000) / 1_000) + " %: ";
-        if (outages.longValue() == 0) {
-            return Optional.of(percent + "no outage longer than " + seconds(result, Availability.THRESHOLD));
+        String text = percent(fraction, 3) + " served within "
+                + DurationText.format(Duration.ofNanos(Math.round(deadline.doubleValue() * 1e9)));
+        if (fraction.doubleValue() < 1) {
+            List<String> parts = new ArrayList<>();
+            addPercent(parts, "reads", result.measures().get(Availability.READS));
+            addPercent(parts, "writes", result.measures().get(Availability.WRITES));
+            addPercent(parts, "worst client", result.measures().get(Availability.WORST_CLIENT));
+            text += " (" + String.join(", ", parts) + ")";
         }
-        return Optional.of(percent + "down " + seconds(result, Availability.DOWNTIME) + "; " + Figures.of(outages)
-                + (outages.longValue() == 1 ? " outage" : " outages") + ", longest "
+        Number startup = result.measures().get(Availability.STARTUP);
+        Number ordinary = result.measures().get(Availability.THRESHOLD);
+        if (startup != null && ordinary != null && startup.doubleValue() > ordinary.doubleValue()) {
+            text += "; start-up took " + seconds(result, Availability.STARTUP) + " and counts in latency, not here";
+        }
+        return Optional.of(text);
+    }
+
+    /** The longest wait of a client, and the outages; empty if the result has no such metrics. */
+    static Optional<String> unserved(RunResult result) {
+        Number outages = result.measures().get(Availability.OUTAGES);
+        if (outages == null) {
+            return Optional.empty();
+        }
+        // results of older versions have only the outages
+        String client = result.measures().containsKey(Availability.LONGEST_UNSERVED)
+                ? "a client for up to " + seconds(result, Availability.LONGEST_UNSERVED) + "; "
+                : "";
+        if (outages.longValue() == 0) {
+            return Optional.of(client + "no outage longer than " + seconds(result, Availability.THRESHOLD));
+        }
+        return Optional.of(client + "down " + seconds(result, Availability.DOWNTIME) + " in "
+                + Figures.counted(outages.longValue(), "outage") + ", longest "
                 + seconds(result, Availability.LONGEST));
+    }
+
+    private static void addPercent(List<String> parts, String label, @Nullable Number fraction) {
+        if (fraction != null) {
+            parts.add(label + " " + percent(fraction, 1));
+        }
+    }
+
+    /** Rounded down, so that a run with an unserved request never shows 100 %. */
+    private static String percent(Number fraction, int decimals) {
+        return BigDecimal.valueOf(fraction.doubleValue()).movePointRight(2).setScale(decimals, RoundingMode.DOWN)
+                + " %";
     }
 
     private static String seconds(RunResult result, String metric) {

@@ -213,7 +213,9 @@ final class RunSummary {
                                 latency.p99Millis(),
                                 latency.maxMillis())));
         add(labelled("throughput", FigureText.fixed(result.operationsPerSecond(), 1) + " successful operations/s"));
-        add(labelled("availability", RunSentences.availability(result).orElse("not measured")));
+        fit(labelled("availability", RunSentences.availability(result).orElse("not measured")), 2)
+                .forEach(this::add);
+        RunSentences.unserved(result).ifPresent(text -> add(labelled("unserved", text)));
         fit(RunSentences.counts(result.operations()), 2).forEach(this::add);
     }
 

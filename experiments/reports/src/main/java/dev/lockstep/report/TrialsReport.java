@@ -4,6 +4,7 @@ import com.google.common.collect.ImmutableSortedMap;
 import com.google.common.collect.Maps;
 import com.google.common.primitives.Doubles;
 import dev.lockstep.data.NameOrder;
+import dev.lockstep.measure.Availability;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
@@ -172,7 +173,8 @@ public record TrialsReport(
     private static final String LATENCY_P99 = "latencyP99Millis";
 
     /** What users of the system feel, before what its makers want to know. */
-    private static final List<String> OF_OPERATIONS = List.of(OPERATIONS, LATENCY_P50, LATENCY_P99);
+    private static final List<String> OF_OPERATIONS =
+            List.of(Availability.FRACTION, OPERATIONS, LATENCY_P50, LATENCY_P99);
 
     /**
      * Sums up trials, of which there is at least one.

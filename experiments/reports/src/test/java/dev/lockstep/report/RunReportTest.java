@@ -17,6 +17,8 @@ class RunReportTest {
                 1);
 
         assertThat(RunReport.latency(result).toString()).contains(Figures.NONE).doesNotContain("0.00");
-        assertThat(RunSentences.availability(result).orElseThrow()).startsWith("0.000 %: down ");
+        assertThat(RunSentences.availability(result).orElseThrow())
+                .startsWith("0.000 % served within 1s")
+                .doesNotContain("start-up");
     }
 }

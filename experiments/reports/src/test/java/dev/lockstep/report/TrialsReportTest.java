@@ -52,9 +52,11 @@ class TrialsReportTest {
         List<String> lines = print(TrialsReport.of(null, results, new TreeMap<>(measured)));
         List<String> names = lines.stream()
                 .map(line -> line.strip().split(" ")[0])
-                .filter(name -> name.matches("latency.*|operations.*|measured"))
+                .filter(name -> name.matches("availability|latency.*|operationsSucceeded|measured"))
                 .toList();
-        assertThat(names).containsExactly("latencyP50Millis", "latencyP99Millis", "operationsSucceeded", "measured");
+        assertThat(names)
+                .containsExactly(
+                        "availability", "latencyP50Millis", "latencyP99Millis", "operationsSucceeded", "measured");
         assertThat(lines)
                 .anySatisfy(line ->
                         assertThat(line.strip().split(" +")).containsExactly("measured", "aMeasure", "bMeasure"))

@@ -1,5 +1,9 @@
 package dev.lockstep.measure;
 
+import com.google.common.base.CaseFormat;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultEvent;
+import dev.lockstep.fault.Trigger;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
@@ -7,23 +11,49 @@ import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.DurationSpread;
 import dev.lockstep.protocol.Measure;
+import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Availability as clients observe it, for any protocol and host; {@code docs/availability.md} has the definition. A <em>wait</em>
- * is an interval in which a group has an unserved operation and none succeeds. An <em>outage</em> is a wait that is longer
- * than the {@link OutageThreshold}.
+ * Availability as clients observe it, for any protocol and host; {@code docs/availability.md} has the definitions.
+ * {@link RequestAvailability} counts the requests, and this class follows the {@link Waiter waits} of clients and groups. An
+ * <em>outage</em> is a wait of a group that is longer than the {@link OutageThreshold}.
  */
 @Internal
 public final class Availability implements Measure {
 
-    /** Fraction of the time under load in which the worst group had no outage. */
+    /** Fraction of the requests that succeeded within the deadline. */
     public static final String FRACTION = "availability";
+
+    /** That fraction of the read-only requests. */
+    public static final String READS = "readAvailability";
+
+    /** That fraction of all other requests. */
+    public static final String WRITES = "writeAvailability";
+
+    /** The lowest such fraction of any client. */
+    public static final String WORST_CLIENT = "worstClientAvailability";
+
+    /** The kinds of operation that have {@link #ofKind a metric of their own}. */
+    public static final List<String> KINDS = List.of("get", "put", "append", "compare-and-set", "delete");
+
+    /** The longest wait of any client. */
+    public static final String LONGEST_UNSERVED = "longestUnservedSeconds";
+
+    /** The longest {@link Startup} of any group. */
+    public static final String STARTUP = "startupSeconds";
+
+    /** The {@link Deadline}. */
+    public static final String DEADLINE = "deadlineSeconds";
+
+    /** Number of requests that were pending at the end and had missed the deadline. */
+    public static final String OVERDUE = "operationsOverdue";
 
     /** Total length of the outages of the worst group. */
     public static final String DOWNTIME = "downtimeSeconds";
@@ -41,7 +71,7 @@ public final class Availability implements Measure {
     public static final long NEVER = Long.MAX_VALUE;
 
     private static final double NANOS_PER_SECOND = 1e9;
-    private static final long NONE = -1;
+    private static final long NONE = Waiter.NONE;
 
     /** The threshold is final only at the end. To bound memory, longer lists of waits are filtered by its current value. */
     private static final int MAX_UNFILTERED_WAITS = 16_384;
@@ -52,17 +82,18 @@ public final class Availability implements Measure {
     private final long measuredFromNanos;
     private final OutageThreshold threshold;
     private final Group[] groups;
-
-    /** By client: its most recent operation while that is pending, or NONE. */
-    private final long[] pendingId;
+    private final Client[] clients;
+    private final Deadline deadline;
+    private final Startup startup;
+    private final OutageCounter counter = new OutageCounter();
+    private final RequestAvailability requests;
 
     /** Finished waits that may be outages, as the components of {@link Outage} and a backlog flag. */
     private long[] waits = new long[16 * LONGS_PER_WAIT];
 
     private int used;
-    private long firstInvokedNanos = NEVER;
     private long lastEventNanos;
-    private boolean hasSuccess;
+    private long longestUnservedNanos;
 
     /**
      * One outage of one group.
@@ -83,60 +114,58 @@ public final class Availability implements Measure {
      * @param groupCount clients are assigned to this many groups round-robin
      * @param regionOf the region of a client, by node id
      * @param measuredFrom time before this is warm-up
+     * @param deadline the latency within which a request must succeed
      */
-    public Availability(Cluster cluster, int groupCount, IntFunction<String> regionOf, Duration measuredFrom) {
+    public Availability(
+            Cluster cluster,
+            int groupCount,
+            IntFunction<String> regionOf,
+            Duration measuredFrom,
+            Workload workload,
+            Duration deadline) {
         this.cluster = cluster;
         this.measuredFromNanos = measuredFrom.toNanos();
+        this.deadline = Deadline.of(deadline);
         this.threshold = new OutageThreshold(cluster, groupCount, regionOf);
+        this.startup = new Startup(groupCount);
+        this.requests = new RequestAvailability(
+                cluster.clients(), groupCount, this.deadline, new ThinkTimes(workload), startup, measuredFromNanos);
         this.groups = new Group[groupCount];
-        this.pendingId = new long[cluster.clients()];
+        this.clients = new Client[cluster.clients()];
         Arrays.setAll(groups, Group::new);
-        Arrays.fill(pendingId, NONE);
+        Arrays.setAll(clients, client -> new Client(groups[client % groupCount]));
+    }
+
+    /** The name of the availability metric of one of the {@link #KINDS}, such as {@code compareAndSetAvailability}. */
+    public static String ofKind(String kind) {
+        return CaseFormat.LOWER_HYPHEN.to(CaseFormat.LOWER_CAMEL, kind + "-availability");
     }
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
-        return List.of(ClientEvent.class, NodeLifecycle.Crashed.class);
+        return List.of(ClientEvent.class, NodeLifecycle.Crashed.class, FaultEvent.Began.class);
     }
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        if (!cluster.isClient(node)) {
-            return;
-        }
-        int client = node - cluster.replicas();
-        Group group = groups[client % groups.length];
-        if (event instanceof ClientEvent clientEvent) {
+        if (event instanceof FaultEvent.Began began) {
+            if (!(began.fault() instanceof Trigger || began.fault() instanceof Fault.Heal)) {
+                startup.faultBegan(timeNanos);
+                counter.faultBegan(timeNanos);
+            }
+        } else if (cluster.isClient(node)) {
             // on real threads, events of different clients can arrive slightly out of order
             lastEventNanos = Math.max(lastEventNanos, timeNanos);
-            threshold.observe(lastEventNanos, client, clientEvent);
-            follow(lastEventNanos, group, client, clientEvent);
-        } else if (event instanceof NodeLifecycle.Crashed) {
-            threshold.crashed(client);
-            if (pendingId[client] > group.newestSucceededId) {
-                lastEventNanos = Math.max(lastEventNanos, timeNanos);
-                pendingId[client] = NONE;
-                group.clientCrashed(lastEventNanos);
+            int client = node - cluster.replicas();
+            if (event instanceof ClientEvent clientEvent) {
+                threshold.observe(lastEventNanos, client, clientEvent);
+                clients[client].observe(lastEventNanos, clientEvent);
+                requests.observe(lastEventNanos, client, clientEvent);
+            } else if (event instanceof NodeLifecycle.Crashed) {
+                threshold.crashed(client);
+                clients[client].crashed(lastEventNanos);
+                requests.crashed(lastEventNanos, client);
             }
-        }
-    }
-
-    private void follow(long timeNanos, Group group, int client, ClientEvent event) {
-        long id = event.operationId();
-        if (event instanceof ClientEvent.Invoked) {
-            firstInvokedNanos = Math.min(firstInvokedNanos, timeNanos);
-            pendingId[client] = id;
-            group.invoked(timeNanos, id);
-            return;
-        }
-        if (pendingId[client] == id) {
-            pendingId[client] = NONE;
-        }
-        if (event instanceof ClientEvent.Succeeded) {
-            hasSuccess = true;
-            group.succeeded(timeNanos, id);
-        } else {
-            group.failed(timeNanos, id);
         }
     }
 
@@ -156,9 +185,11 @@ public final class Availability implements Measure {
         long backlogNanos = threshold.backlogNanos();
         for (Group group : groups) {
             long thresholdNanos = group.hasBacklog() ? backlogNanos : plainNanos;
-            group.unfinished(endNanos).stream()
-                    .filter(wait -> wait.nanos() > thresholdNanos)
-                    .forEach(all::add);
+            group.unfinished(endNanos, group.newestPendingAtAnyClient() != NONE, (from, until, resumed) -> {
+                if (until - group.measured(from) > thresholdNanos) {
+                    all.add(new Outage(group.index, group.measured(from), until, resumed));
+                }
+            });
         }
         all.sort(Comparator.comparingLong(Outage::fromNanos));
         return all;
@@ -167,46 +198,55 @@ public final class Availability implements Measure {
     @Override
     public void report(long endNanos, Report report) {
         List<Outage> outages = outages(endNanos);
+        boolean wasUnderLoad = lastEventNanos >= Math.max(startup.firstInvokedNanos(), measuredFromNanos);
+        if (!wasUnderLoad && outages.isEmpty()) {
+            return;
+        }
+        requests.report(endNanos, report);
+        report.put(DEADLINE, deadline.nanos() / NANOS_PER_SECOND);
+        startup.longestNanos().ifPresent(nanos -> report.put(STARTUP, nanos / NANOS_PER_SECOND));
+        report.put(LONGEST_UNSERVED, longestUnservedNanos(endNanos) / NANOS_PER_SECOND);
+        reportOutages(outages, report);
+    }
+
+    private long longestUnservedNanos(long endNanos) {
+        long[] longest = {longestUnservedNanos};
+        for (Client client : clients) {
+            client.unfinished(
+                    endNanos,
+                    client.newestPendingId != NONE,
+                    (from, until, resumed) -> longest[0] = Math.max(longest[0], until - client.group.measured(from)));
+        }
+        return longest[0];
+    }
+
+    private void reportOutages(List<Outage> outages, Report report) {
         long[] downNanos = new long[groups.length];
-        long longestNanos = 0;
-        long untilNanos = lastEventNanos;
         DurationSpread spread = new DurationSpread();
         for (Outage outage : outages) {
             downNanos[outage.group] += outage.nanos();
-            longestNanos = Math.max(longestNanos, outage.nanos());
-            untilNanos = Math.max(untilNanos, outage.untilNanos);
             spread.add(outage.nanos());
         }
-        long worstNanos = Arrays.stream(downNanos).max().orElseThrow();
-        long loadNanos = untilNanos - measured(firstInvokedNanos);
-        if (loadNanos < 0) {
-            return; // no operation was invoked
-        }
-        report.put(FRACTION, hasSuccess ? 1 - worstNanos / (double) Math.max(1, loadNanos) : 0);
-        report.put(DOWNTIME, worstNanos / NANOS_PER_SECOND);
-        report.put(LONGEST, longestNanos / NANOS_PER_SECOND);
-        report.put(OUTAGES, (long) outages.size());
+        report.put(DOWNTIME, Arrays.stream(downNanos).max().orElseThrow() / NANOS_PER_SECOND);
+        report.put(LONGEST, spread.percentileSeconds(100));
+        report.put(OUTAGES, counter.count(outages, groups.length));
         report.put(THRESHOLD, threshold.nanos() / NANOS_PER_SECOND);
         report.put(DOWNTIME + "P50", spread.percentileSeconds(50));
         report.put(DOWNTIME + "P95", spread.percentileSeconds(95));
     }
 
-    private long measured(long timeNanos) {
-        return Math.max(timeNanos, measuredFromNanos);
-    }
-
-    private void store(int group, long fromNanos, long untilNanos, long resumedNanos) {
-        if (untilNanos - measured(fromNanos) <= OutageThreshold.MIN_NANOS) {
+    private void store(Group group, long fromNanos, long untilNanos, long resumedNanos) {
+        if (untilNanos - fromNanos <= OutageThreshold.MIN_NANOS) {
             return;
         }
         if (used == waits.length) {
             makeRoom();
         }
-        waits[used++] = group;
-        waits[used++] = measured(fromNanos);
+        waits[used++] = group.index;
+        waits[used++] = fromNanos;
         waits[used++] = untilNanos;
         waits[used++] = resumedNanos;
-        waits[used++] = groups[group].hasBacklog() ? 1 : 0;
+        waits[used++] = group.hasBacklog() ? 1 : 0;
     }
 
     private void makeRoom() {
@@ -231,63 +271,87 @@ public final class Availability implements Measure {
         used = retained;
     }
 
-    /**
-     * The current wait of one group. Ids increase in invocation order, and an operation no longer counts once a newer one has
-     * succeeded, so a success ends all waiting unless the newest operation is still pending.
-     */
-    private final class Group {
+    /** Follows its own waits, and passes its events on to its group. */
+    private final class Client extends Waiter {
 
-        private final int index;
-        private long waitingSinceNanos = NONE;
-        private long newestPendingId = NONE;
-        private long newestSucceededId = NONE;
-        private long lastFailureNanos;
-        private long lastSuccessNanos = NONE;
+        final Group group;
 
-        /** The operation that ended idle time after the last failure, or NONE. That time is down only if it fails too. */
-        private long afterIdleId = NONE;
+        Client(Group group) {
+            this.group = group;
+        }
 
-        private long afterIdleNanos;
+        void observe(long timeNanos, ClientEvent event) {
+            long id = event.operationId();
+            if (event instanceof ClientEvent.Invoked) {
+                startup.invoked(group.index, timeNanos);
+                invoked(timeNanos, id);
+                if (!isLeftBehind()) {
+                    group.invoked(timeNanos, id);
+                    group.newestClient = this;
+                }
+            } else if (event instanceof ClientEvent.Succeeded) {
+                startup.succeeded(group.index, timeNanos);
+                succeeded(timeNanos, id);
+                group.succeeded(timeNanos, id);
+                group.ignoreClientLeftBehind();
+            } else {
+                failed(timeNanos, id);
+                group.failed(timeNanos, id);
+            }
+        }
+
+        void crashed(long timeNanos) {
+            boolean wasAwaited = newestPendingId > group.newestSucceededId;
+            unfinished(timeNanos, newestPendingId != NONE, this::waited);
+            forget();
+            if (wasAwaited) {
+                group.failed(timeNanos, group.newestPendingId);
+                group.newestPendingId = group.newestPendingAtAnyClient();
+            }
+        }
+
+        /**
+         * Whether the group has served others while this client waited for longer than the threshold. Its requests then say
+         * nothing about the group: otherwise each gap between the requests of the others would be an outage.
+         */
+        boolean isLeftBehind() {
+            return waitingSinceNanos != NONE && group.lastSuccessNanos - waitingSinceNanos > threshold.recentNanos();
+        }
+
+        @Override
+        void waited(long fromNanos, long untilNanos, long resumedNanos) {
+            longestUnservedNanos = Math.max(longestUnservedNanos, untilNanos - group.measured(fromNanos));
+        }
+    }
+
+    private final class Group extends Waiter {
+
+        final int index;
+
+        /** The client of the newest pending operation. */
+        @Nullable
+        Client newestClient;
 
         Group(int index) {
             this.index = index;
         }
 
-        void invoked(long timeNanos, long id) {
-            if (waitingSinceNanos == NONE) {
-                waitingSinceNanos = timeNanos;
-            } else if (newestPendingId == NONE && timeNanos - lastFailureNanos > OutageThreshold.MIN_NANOS) {
-                afterIdleId = id;
-                afterIdleNanos = timeNanos;
-            }
-            newestPendingId = id;
-        }
-
-        void failed(long timeNanos, long id) {
-            if (id > newestSucceededId) {
-                lastFailureNanos = timeNanos;
-                afterIdleId = NONE;
-                newestPendingId = id == newestPendingId ? NONE : newestPendingId;
+        @Override
+        void waited(long fromNanos, long untilNanos, long resumedNanos) {
+            if (!startup.isSettling(index, untilNanos)) {
+                store(this, measured(fromNanos), untilNanos, resumedNanos);
             }
         }
 
-        void clientCrashed(long timeNanos) {
-            failed(timeNanos, newestPendingId);
-            newestPendingId = newestPendingAtAnyClient();
+        /** This time, or the end of the start-up or the warm-up if that is later. */
+        long measured(long timeNanos) {
+            return Math.max(timeNanos, Math.max(measuredFromNanos, startup.endNanos(index)));
         }
 
-        void succeeded(long timeNanos, long id) {
-            if (afterIdleId != NONE && id >= afterIdleId) {
-                store(index, waitingSinceNanos, lastFailureNanos, timeNanos);
-                store(index, afterIdleNanos, timeNanos, timeNanos);
-            } else if (waitingSinceNanos != NONE) {
-                store(index, waitingSinceNanos, timeNanos, timeNanos);
+        void ignoreClientLeftBehind() {
+            if (newestClient != null && newestClient.isLeftBehind()) {
+                forget();
             }
-            afterIdleId = NONE;
-            lastSuccessNanos = timeNanos;
-            newestSucceededId = Math.max(newestSucceededId, id);
-            newestPendingId = newestPendingId > id ? newestPendingId : NONE;
-            waitingSinceNanos = newestPendingId == NONE ? NONE : timeNanos;
         }
 
         /** Whether the wait began at a success and operations have piled up. All groups share one sequence of ids. */
@@ -296,23 +360,10 @@ public final class Availability implements Measure {
                     && (newestPendingId - newestSucceededId) / groups.length >= OutageThreshold.BACKLOG;
         }
 
-        List<Outage> unfinished(long endNanos) {
-            if (waitingSinceNanos == NONE) {
-                return List.of();
-            }
-            if (afterIdleId != NONE) {
-                return List.of(
-                        new Outage(index, measured(waitingSinceNanos), lastFailureNanos, NEVER),
-                        new Outage(index, measured(afterIdleNanos), endNanos, NEVER));
-            }
-            long untilNanos = newestPendingAtAnyClient() == NONE ? lastFailureNanos : endNanos;
-            return List.of(new Outage(index, measured(waitingSinceNanos), untilNanos, NEVER));
-        }
-
-        private long newestPendingAtAnyClient() {
+        long newestPendingAtAnyClient() {
             long newest = NONE;
-            for (int client = index; client < pendingId.length; client += groups.length) {
-                newest = Math.max(newest, pendingId[client]);
+            for (int client = index; client < clients.length; client += groups.length) {
+                newest = Math.max(newest, clients[client].newestPendingId);
             }
             return newest > newestSucceededId ? newest : NONE;
         }

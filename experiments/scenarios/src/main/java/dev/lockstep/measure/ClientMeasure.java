@@ -96,7 +96,7 @@ public final class ClientMeasure implements Observer {
 
     private void observe(long timeNanos, int node, ClientEvent clientEvent) {
         if (clientEvent instanceof ClientEvent.Invoked asked) {
-            underWay.add(asked.operationId(), asked.operation(), timeNanos);
+            underWay.add(asked.operationId(), node - cluster.replicas(), asked.operation(), timeNanos);
             if (timeNanos >= fromNanos) {
                 invoked++;
                 oneByOne.invoked(node - cluster.replicas(), clientEvent.operationId());

@@ -12,20 +12,23 @@ final class OperationsUnderWay {
     private final PendingOperations places = new PendingOperations();
     private Operation[] operations = new Operation[64];
     private long[] startNanos = new long[64];
+    private int[] clients = new int[64];
     private int[] free = new int[64];
     private int freeCount;
     private int used;
 
     /** Adds an operation that is not there. */
-    void add(long operationId, Operation operation, long timeNanos) {
+    void add(long operationId, int client, Operation operation, long timeNanos) {
         int place = freeCount > 0 ? free[--freeCount] : used++;
         if (place == operations.length) {
             operations = Arrays.copyOf(operations, 2 * place);
             startNanos = Arrays.copyOf(startNanos, 2 * place);
+            clients = Arrays.copyOf(clients, 2 * place);
             free = Arrays.copyOf(free, 2 * place);
         }
         operations[place] = operation;
         startNanos[place] = timeNanos;
+        clients[place] = client;
         places.add(operationId, place);
     }
 
@@ -36,6 +39,16 @@ final class OperationsUnderWay {
             free[freeCount++] = place;
         }
         return place;
+    }
+
+    /** The places of all operations. */
+    int[] places() {
+        return places.times().mapToInt(Math::toIntExact).toArray();
+    }
+
+    /** The index of the client that invoked the operation at a place. */
+    int client(int place) {
+        return clients[place];
     }
 
     /** What the operation at a place asks for. */

@@ -33,6 +33,7 @@ final class OutageThreshold {
     private static final double BACKLOG_FACTOR = 1.5;
 
     private static final double PERCENTILE = 90;
+    private static final int SAMPLES_PER_REFRESH = 4_096;
     private static final int DIGITS = 2;
     private static final long NONE = -1;
 
@@ -45,6 +46,9 @@ final class OutageThreshold {
 
     /** Whether some client has two samples: a single one may span an outage. */
     private boolean isFastestReliable;
+
+    private long samples;
+    private long recentNanos = MIN_NANOS;
 
     OutageThreshold(Cluster cluster, int groups, IntFunction<String> regionOf) {
         hasGroups = groups > 1;
@@ -74,12 +78,21 @@ final class OutageThreshold {
                 fastestNanos = Math.min(fastestNanos, nanos);
                 isFastestReliable |= sampler.hasSample;
                 sampler.hasSample = true;
+                samples++;
+                if (Long.bitCount(samples) == 1 || samples % SAMPLES_PER_REFRESH == 0) {
+                    recentNanos = nanos();
+                }
             }
         }
     }
 
     void crashed(int client) {
         samplers[client].operationId = NONE;
+    }
+
+    /** A recent value of {@link #nanos}, which is cheap enough for every event. */
+    long recentNanos() {
+        return recentNanos;
     }
 
     /** The threshold, given the operations so far. */

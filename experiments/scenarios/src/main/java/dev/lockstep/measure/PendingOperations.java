@@ -2,6 +2,7 @@ package dev.lockstep.measure;
 
 import dev.lockstep.random.Mix;
 import java.util.Arrays;
+import java.util.stream.LongStream;
 
 /**
  * The operations under way with the time of their invocation: a map from long to long with linear probing, so that
@@ -43,6 +44,11 @@ public final class PendingOperations {
 
     boolean contains(long operationId) {
         return times[find(operationId)] != ABSENT;
+    }
+
+    /** The times of all operations, in no particular order. */
+    LongStream times() {
+        return Arrays.stream(times).filter(time -> time != ABSENT);
     }
 
     int size() {

@@ -1,5 +1,6 @@
 package dev.lockstep.metric;
 
+import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.NodeFailureMeasure;
 import dev.lockstep.measure.PhaseLatency;
 import dev.lockstep.measure.StaleReads;
@@ -139,20 +140,23 @@ public final class CommonMetrics {
             Metric.seconds("outageMaxSeconds", "Longest outage that clients saw after a fault.")
                     .lowerIsBetter()
                     .absentWhen("no fault occurred under load")
-                    .revised(1),
+                    .revised(2),
             Metric.seconds("recoveryMaxSeconds", "Longest time after a fault until throughput was back.")
                     .lowerIsBetter()
                     .absentWhen("no fault occurred under load, or throughput did not come back")
-                    .revised(1),
+                    .revised(2),
             Metric.seconds(
                             "peakRecoverySeconds",
                             "Longest time from the end of a load peak until its backlog was cleared.")
                     .lowerIsBetter()
                     .absentWhen("there was no peak, or a backlog was not cleared"),
-            Metric.fraction("failedShare", "Fraction of the invoked operations that failed.")
+            Metric.fraction(
+                            "failedShare",
+                            "Fraction of the invoked operations that failed, were abandoned or were overdue at the end.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
-                    .alsoNamed("failed"),
+                    .alsoNamed("failed")
+                    .revised(1),
             Metric.fraction("abandonedShare", "Fraction of the invoked operations that were abandoned.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
@@ -163,27 +167,30 @@ public final class CommonMetrics {
                     .alsoNamed("pending"),
             Metric.fraction(
                             "availability",
-                            "Fraction of the time under load without an outage, in the worst group;"
-                                    + " 0 if nothing succeeded.")
+                            "Fraction of the requests after start-up that succeeded within the deadline; 0 if none did.")
                     .higherIsBetter()
-                    .absentWhen("no operation was invoked"),
+                    .absentWhen("no operation was invoked")
+                    .revised(1),
             Metric.seconds("downtimeSeconds", "Total length of the outages that clients saw, in the worst group.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
-                    .revised(1),
+                    .revised(2),
             Metric.seconds("longestDowntimeSeconds", "Longest outage that clients saw.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
-                    .revised(1),
+                    .revised(2),
             Metric.seconds("downtimeSecondsP50", "Median length of an outage; 0 if there was none.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
-                    .revised(1),
+                    .revised(2),
             Metric.seconds("downtimeSecondsP95", "95th percentile of the length of an outage; 0 if there was none.")
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
+                    .revised(2),
+            Metric.count("outages", "Outages that clients saw; repeated interruptions with one cause count as one.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation was invoked")
                     .revised(1),
-            Metric.count("outages", "Outages that clients saw.").lowerIsBetter().absentWhen("no operation was invoked"),
             Metric.seconds(
                             "outageThresholdSeconds",
                             "Longest wait that counts as ordinary latency and not as an outage.")
@@ -209,7 +216,35 @@ public final class CommonMetrics {
                     .absentWhen("no stale read was measured"),
             Metric.millis(StaleReads.P99, "99th percentile of that time.")
                     .lowerIsBetter()
-                    .absentWhen("no stale read was measured"));
+                    .absentWhen("no stale read was measured"),
+            availabilityOf(Availability.READS, "read"),
+            availabilityOf(Availability.WRITES, "write"),
+            availabilityOfKind("get"),
+            availabilityOfKind("put"),
+            availabilityOfKind("append"),
+            availabilityOfKind("compare-and-set"),
+            availabilityOfKind("delete"),
+            Metric.fraction(Availability.WORST_CLIENT, "Lowest availability of any client.")
+                    .higherIsBetter()
+                    .absentWhen("no operation was invoked"),
+            Metric.seconds(
+                            Availability.LONGEST_UNSERVED,
+                            "Longest time after start-up that a client waited without any success.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation was invoked"),
+            Metric.seconds(
+                            Availability.STARTUP,
+                            "Time from the first request to the first success or fault, in the slowest group.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation succeeded, in one of the groups or at all"),
+            Metric.count(Availability.OVERDUE, "Pending operations that had missed the deadline at the end of the run.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation was invoked"),
+            Metric.seconds(
+                            Availability.DEADLINE,
+                            "Latency within which a request must succeed to count for availability.")
+                    .neutral()
+                    .absentWhen("no operation was invoked"));
 
     /** Reported if a scenario treats an exception in a node as a crash. */
     public static final Metric NODE_FAILURES = Metric.count(
@@ -253,6 +288,16 @@ public final class CommonMetrics {
                     .absentWhen("no operation was invoked"));
 
     private CommonMetrics() {}
+
+    private static Metric availabilityOfKind(String kind) {
+        return availabilityOf(Availability.ofKind(kind), kind);
+    }
+
+    private static Metric availabilityOf(String name, String kind) {
+        return Metric.fraction(name, "Availability of " + kind + " requests.")
+                .higherIsBetter()
+                .absentWhen("no such request was counted");
+    }
 
     /** The metrics of one phase of a protocol's operations. */
     static List<Metric> ofPhase(String phase) {

@@ -1,5 +1,6 @@
 package dev.lockstep.metric;
 
+import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.Degradation;
 import dev.lockstep.measure.HeldThroughput;
 import dev.lockstep.measure.LatencySummary;
@@ -36,6 +37,7 @@ public final class MetricValues {
         values.putAll(of(result.latency()));
         putSteady(result.steadyLatency(), values);
         values.putAll(of(result.operations()));
+        values.computeIfAbsent(Availability.OVERDUE, result.measures()::get);
         values.putAll(outcomeShares(values));
         putSteadiness(result, values);
         putCosts(result, values);
@@ -94,7 +96,7 @@ public final class MetricValues {
         }
     }
 
-    /** The fraction of operations with each outcome, derived from their counts; empty if none was invoked. */
+    /** The fraction of operations with each outcome, derived from their counts; empty if none was invoked. Abandoned and overdue operations also count as failed. */
     public static Map<String, Double> outcomeShares(Map<String, ? extends Number> values) {
         Map<String, Double> shares = new LinkedHashMap<>();
         double invoked =
@@ -103,6 +105,8 @@ public final class MetricValues {
             for (String outcome : OUTCOMES) {
                 shares.put(outcome.toLowerCase(Locale.ROOT) + "Share", count(values, outcome) / invoked);
             }
+            double timedOut = count(values, "Abandoned") + count(values, "Overdue");
+            shares.put("failedShare", (count(values, "Failed") + timedOut) / invoked);
         }
         return shares;
     }

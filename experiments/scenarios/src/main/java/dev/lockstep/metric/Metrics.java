@@ -50,8 +50,20 @@ public final class Metrics {
     /** Fraction of the invoked operations that succeeded. */
     public static final Metric SUCCESS_RATIO = common("succeededShare");
 
-    /** Fraction of the time under load without an outage. */
+    /** Fraction of the requests that succeeded within the deadline. */
     public static final Metric AVAILABILITY = common("availability");
+
+    /** Fraction of the read-only requests that succeeded within the deadline. */
+    public static final Metric READ_AVAILABILITY = common("readAvailability");
+
+    /** Fraction of the other requests that succeeded within the deadline. */
+    public static final Metric WRITE_AVAILABILITY = common("writeAvailability");
+
+    /** The lowest availability of any client. */
+    public static final Metric WORST_CLIENT_AVAILABILITY = common("worstClientAvailability");
+
+    /** Longest time that any client went unserved, in seconds. */
+    public static final Metric LONGEST_UNSERVED = common("longestUnservedSeconds");
 
     /** Total length of the outages that clients saw, in seconds. */
     public static final Metric DOWNTIME = common("downtimeSeconds");

@@ -18,6 +18,7 @@ import dev.lockstep.measure.ActionOutcome;
 import dev.lockstep.measure.AdministrationLog;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.ClientMeasure;
+import dev.lockstep.measure.Deadline;
 import dev.lockstep.measure.LoadStep;
 import dev.lockstep.measure.NodeFailureMeasure;
 import dev.lockstep.measure.PeakRecovery;
@@ -134,7 +135,13 @@ final class Assembly {
         this.successes = plannedFaults.faults().isEmpty() && !isStepped ? null : new SuccessTimeline();
         List<Long> steps = Stairs.bounds(scenario.workload(), scenario.duration());
         this.stairs = steps.isEmpty() || cluster.clients() == 0 ? null : new StairsMeasure(steps);
-        this.availability = new Availability(cluster, scenario.groups(), this::regionOf, measureFrom);
+        this.availability = new Availability(
+                cluster,
+                scenario.groups(),
+                this::regionOf,
+                measureFrom,
+                scenario.workload(),
+                Objects.requireNonNullElse(scenario.deadline(), Deadline.DEFAULT));
         this.measures = withOurs(deployment.measures());
         this.network = new ModeledNetwork(scenario.network(), cluster, seed);
         this.cores = scenario.process() == null ? null : new SharedCores(scenario.process(), scenario.nodes(), seed);

@@ -58,6 +58,7 @@ import org.jspecify.annotations.Nullable;
  * @param overrides settings in which some replicas differ; null for none
  * @param ignoredSettings the settings of a preset that have no effect; null for none
  * @param preload the records that the cluster holds at the start; null for those that the workload expects, if any
+ * @param deadline the latency within which a request must succeed to count for availability; null for 1 s. It only affects metrics
  * @param unset internal: the fields that the user has not set, among those for which a step test has its own defaults
  */
 public record Scenario(
@@ -86,6 +87,7 @@ public record Scenario(
         @Nullable List<NodeOverride> overrides,
         @Nullable List<String> ignoredSettings,
         @Nullable Preload preload,
+        @Nullable Duration deadline,
         @Internal UnsetFields unset) {
 
     private static final int MOST_NODES = 1_000_000;
@@ -108,6 +110,9 @@ public record Scenario(
         overrides = overrides == null || overrides.isEmpty() ? null : List.copyOf(overrides);
         ignoredSettings = ignoredSettings == null || ignoredSettings.isEmpty() ? null : List.copyOf(ignoredSettings);
         Quantities.requirePositive("duration", duration);
+        if (deadline != null) {
+            Quantities.requirePositive("deadline", deadline);
+        }
         if (eventLimit < 1) {
             throw new IllegalArgumentException("eventLimit=" + eventLimit + " must be at least 1");
         }
@@ -166,6 +171,7 @@ public record Scenario(
                 checks,
                 process,
                 pauses,
+                null,
                 null,
                 null,
                 null,

@@ -51,6 +51,7 @@ public final class ScenarioBuilder {
     private @Nullable List<NodeOverride> overrides;
     private @Nullable List<String> ignoredSettings;
     private @Nullable Preload preload;
+    private @Nullable Duration deadline;
     private Checks checks = Checks.defaults();
     private @Nullable SharedProcess process;
     private @Nullable Pauses pauses;
@@ -84,6 +85,7 @@ public final class ScenarioBuilder {
         overrides = from.overrides();
         ignoredSettings = from.ignoredSettings();
         preload = from.preload();
+        deadline = from.deadline();
         checks = from.checks();
         process = from.process();
         pauses = from.pauses();
@@ -227,6 +229,12 @@ public final class ScenarioBuilder {
         return this;
     }
 
+    /** The latency within which a request must succeed to count for availability; null for 1 s. */
+    public ScenarioBuilder deadline(@Nullable Duration latency) {
+        this.deadline = latency;
+        return this;
+    }
+
     /** Most events of the run. */
     public ScenarioBuilder eventLimit(long eventLimit) {
         this.eventLimit = eventLimit;
@@ -302,6 +310,7 @@ public final class ScenarioBuilder {
                 overrides,
                 ignoredSettings,
                 preload,
+                deadline,
                 unset);
     }
 }

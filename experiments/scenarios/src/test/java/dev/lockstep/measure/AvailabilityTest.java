@@ -2,6 +2,10 @@ package dev.lockstep.measure;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultEvent;
+import dev.lockstep.fault.LinkFault;
+import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
@@ -9,7 +13,11 @@ import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Outcome;
+import dev.lockstep.workload.ClosedLoop;
+import dev.lockstep.workload.Workload;
+import dev.lockstep.workload.Workloads;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -54,7 +62,10 @@ class AvailabilityTest {
     void oneLostOperationDoesNotTurnIdleTimeIntoDowntime() {
         invoke(0);
         serve(1, 5_000);
-        assertThat(report(60_000)).containsEntry("availability", 1.0).containsEntry("downtimeSecondsP50", 0.0);
+        assertThat(report(60_000))
+                .containsEntry("availability", 50 / 51.0)
+                .containsEntry("longestUnservedSeconds", 0.002)
+                .containsEntry("downtimeSecondsP50", 0.0);
     }
 
     @Test
@@ -72,17 +83,19 @@ class AvailabilityTest {
 
     @Test
     void anOutageDoesNotBecomeItsOwnThreshold() {
+        fault(0);
         succeed(8_000, invoke(0));
         assertThat(report(10_000)).containsEntry("downtimeSeconds", 8.0).containsEntry("availability", 0.0);
     }
 
     @Test
     void aLongRunOfSlowOperationsHasOnlyItsRealOutage() {
+        fault(0);
         succeed(20_000, invoke(0));
         for (int at = 20_000; at < 80_000_000; at += 2_000) {
             succeed(at + 1_500, invoke(at));
         }
-        assertThat(report(80_000_000)).containsEntry("downtimeSeconds", 20.0);
+        assertThat(report(80_000_000)).containsEntry("downtimeSeconds", 20.0).containsEntry("availability", 0.0);
     }
 
     @Test
@@ -92,8 +105,152 @@ class AvailabilityTest {
         assertThat(report(10_000)).containsEntry("downtimeSeconds", 7.0).containsEntry("availability", 0.0);
     }
 
+    @Test
+    void lateFailedAndAbandonedRequestsAreNotServed() {
+        serve(0, 400);
+        succeed(2_000, invoke(1_000));
+        succeed(4_001, invoke(3_000));
+        emit(5_001, new ClientEvent.Failed(invoke(5_000), "no quorum"));
+        emit(6_500, new ClientEvent.Abandoned(invoke(6_000), "timeout"));
+        assertThat(report(7_000)).containsEntry("availability", 5 / 8.0);
+    }
+
+    @Test
+    void aPendingRequestCountsOnceItIsOverdue() {
+        serve(0, 300);
+        invoke(1_000);
+        assertThat(report(2_000)).containsEntry("availability", 1.0).containsEntry("operationsOverdue", 0L);
+        assertThat(report(2_001)).containsEntry("availability", 0.75).containsEntry("operationsOverdue", 1L);
+        assertThat(report(2_001)).containsEntry("availability", 0.75);
+    }
+
+    @Test
+    void aRequestThatIsLostWithItsClientCountsOnlyIfItWasOverdue() {
+        serve(0, 300);
+        invoke(1_000);
+        invoke(2_400);
+        emit(2_500, new NodeLifecycle.Crashed(DiskFate.KEEP));
+        assertThat(report(60_000)).containsEntry("availability", 0.75).containsEntry("longestUnservedSeconds", 1.5);
+    }
+
+    @Test
+    void kindsAndClientsHaveTheirOwnAvailability() {
+        serve(0, 300);
+        client = 2;
+        serve(300, 400);
+        emit(1_000, new ClientEvent.Invoked(nextId++, new KeyValueOperation.Delete("k")));
+        assertThat(report(9_000))
+                .containsEntry("availability", 0.8)
+                .containsEntry("readAvailability", 1.0)
+                .containsEntry("getAvailability", 1.0)
+                .containsEntry("writeAvailability", 0.0)
+                .containsEntry("deleteAvailability", 0.0)
+                .doesNotContainKey("putAvailability")
+                .containsEntry("worstClientAvailability", 0.5)
+                .containsEntry("longestUnservedSeconds", 8.0);
+    }
+
+    @Test
+    void startUpIsReportedSeparately() {
+        emit(500, new ClientEvent.Failed(invoke(0), "no leader"));
+        long first = invoke(1_000);
+        long second = invoke(2_000);
+        succeed(5_000, first);
+        succeed(5_500, second);
+        serve(6_000, 7_000);
+        assertThat(report(7_000))
+                .containsEntry("startupSeconds", 5.0)
+                .containsEntry("availability", 1.0)
+                .containsEntry("longestUnservedSeconds", 0.5)
+                .containsEntry("outages", 0L);
+    }
+
+    @Test
+    void aFaultEndsTheStartUp() {
+        long first = invoke(0);
+        fault(1_000);
+        succeed(5_000, first);
+        serve(6_000, 6_300);
+        assertThat(report(7_000))
+                .containsEntry("startupSeconds", 1.0)
+                .containsEntry("availability", 0.75)
+                .containsEntry("downtimeSeconds", 4.0);
+    }
+
+    @Test
+    void aClientThatIsNeverServedIsNotExcusedByTheStartUp() {
+        invoke(0);
+        client = 2;
+        serve(998, 5_000);
+        assertThat(report(5_000))
+                .containsEntry("worstClientAvailability", 0.0)
+                .containsEntry("longestUnservedSeconds", 4.0);
+    }
+
+    @Test
+    void aGroupThatNeverServesHasNoStartUp() {
+        availability = measure(2, 0, Workloads.openLoop(10));
+        serve(0, 300);
+        client = 2;
+        emit(301, new ClientEvent.Failed(invoke(300), "no leader"));
+        assertThat(report(400))
+                .containsEntry("availability", 0.75)
+                .containsEntry("worstClientAvailability", 0.0)
+                .doesNotContainKey("startupSeconds");
+    }
+
+    @Test
+    void aClosedLoopCountsTheRequestsThatAnOutageDisplaced() {
+        availability = measure(1, 0, ClosedLoop.defaults());
+        for (int at = 0; at < 30_000; at += 10) {
+            succeed(at + 10, invoke(at));
+        }
+        succeed(40_000, invoke(30_000));
+        assertThat(report(40_000)).containsEntry("availability", 0.75);
+    }
+
+    @Test
+    void theGapsBetweenTheRequestsOfOthersAreNoOutageWhileOneClientWaits() {
+        serve(0, 2_000);
+        for (int at = 2_000; at < 30_000; at += 200) {
+            client = 2;
+            invoke(at);
+            client = 1;
+            succeed(at + 102, invoke(at + 100));
+        }
+        assertThat(report(30_000))
+                .containsEntry("downtimeSeconds", 0.102)
+                .containsEntry("longestUnservedSeconds", 28.0);
+    }
+
+    @Test
+    void shortInterruptionsCountOncePerFaultAndLongOnesEach() {
+        serve(0, 10_000);
+        for (int at : new int[] {10_000, 15_000}) {
+            fault(at);
+            succeed(at + 500, invoke(at));
+            succeed(at + 2_500, invoke(at + 2_000));
+        }
+        assertThat(report(20_000)).containsEntry("outages", 2L).containsEntry("downtimeSeconds", 2.0);
+        succeed(22_000, invoke(20_000));
+        assertThat(report(22_000)).containsEntry("outages", 3L);
+    }
+
     private static Availability measuredFrom(long millis) {
-        return new Availability(new Cluster(1, 2), 1, node -> "", Duration.ofMillis(millis));
+        return measure(1, millis, Workloads.openLoop(10));
+    }
+
+    private static Availability measure(int groups, long fromMillis, Workload workload) {
+        return new Availability(
+                new Cluster(1, 2), groups, node -> "", Duration.ofMillis(fromMillis), workload, Deadline.DEFAULT);
+    }
+
+    private void fault(long at) {
+        Fault partition = new LinkFault.Partition(
+                Duration.ofMillis(at),
+                Duration.ofSeconds(1),
+                List.of(List.of(NodeTarget.node(0)), List.of(NodeTarget.node(1))));
+        availability.observe(at * MILLI, -1, new FaultEvent.Began(0, partition));
     }
 
     private void serve(long from, long until) {

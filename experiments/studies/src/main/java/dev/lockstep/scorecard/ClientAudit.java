@@ -1,6 +1,7 @@
 package dev.lockstep.scorecard;
 
 import dev.lockstep.host.Observer;
+import dev.lockstep.measure.Deadline;
 import dev.lockstep.measure.SuccessTimeline;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
@@ -49,7 +50,7 @@ final class ClientAudit implements Observer {
     private final long faultNanos;
     private final long healedNanos;
     private final long loadStopNanos;
-    private final long deadlineNanos;
+    private final Deadline deadline;
     private final Map<Long, Invocation> pending = new HashMap<>();
     private final Map<String, Write> writes = new LinkedHashMap<>();
     private final SuccessTimeline genuineSuccesses = new SuccessTimeline();
@@ -70,7 +71,7 @@ final class ClientAudit implements Observer {
         faultNanos = schedule.faultStart().toNanos();
         healedNanos = schedule.healed().toNanos();
         loadStopNanos = schedule.loadStop().toNanos();
-        deadlineNanos = schedule.deadline().toNanos();
+        deadline = Deadline.of(schedule.deadline());
     }
 
     @Override
@@ -96,7 +97,7 @@ final class ClientAudit implements Observer {
                     && succeed(invocation, succeeded.outcome().value(), timeNanos)) {
                 genuineSuccesses.observe(timeNanos, node, event);
                 noteFirstResponse(invocation.nanos, timeNanos);
-                servedInFault += isCounted(invocation.nanos) && timeNanos - invocation.nanos <= deadlineNanos ? 1 : 0;
+                servedInFault += isCounted(invocation.nanos) && deadline.isMet(invocation.nanos, timeNanos) ? 1 : 0;
             }
         }
     }
@@ -114,7 +115,7 @@ final class ClientAudit implements Observer {
 
     /** Whether an operation's whole deadline is within the fault, so that healing cannot rescue it. */
     private boolean isCounted(long invokedNanos) {
-        return invokedNanos >= faultNanos && invokedNanos + deadlineNanos <= healedNanos;
+        return invokedNanos >= faultNanos && invokedNanos + deadline.nanos() <= healedNanos;
     }
 
     /** Returns false if the result is a value that no client wrote. */

@@ -1,6 +1,7 @@
 package dev.lockstep.scorecard;
 
 import com.google.common.collect.Comparators;
+import dev.lockstep.measure.Deadline;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
 import java.util.List;
@@ -13,7 +14,8 @@ import java.util.List;
  */
 public record Schedule(Duration unit) {
 
-    private static final Duration SHORTEST_UNIT = Duration.ofSeconds(2);
+    /** With this unit, the {@link #deadline} is the default of a scenario. */
+    private static final Duration SHORTEST_UNIT = Deadline.DEFAULT.multipliedBy(2);
 
     static Schedule of(List<Scenario> scenarios) {
         return new Schedule(scenarios.stream()

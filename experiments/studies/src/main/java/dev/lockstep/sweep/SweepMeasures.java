@@ -1,6 +1,7 @@
 package dev.lockstep.sweep;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.measure.Availability;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ScenarioTree;
@@ -9,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Selects the metrics that a sweep or comparison shows. */
 @Internal
@@ -19,6 +21,7 @@ public final class SweepMeasures {
 
     private static final List<String> COMPARED = List.of(
             RunFigures.OPERATIONS_PER_SECOND,
+            Availability.FRACTION,
             RunFigures.SUCCEEDED_SHARE,
             RunFigures.LATENCY_P50,
             RunFigures.LATENCY_P99,
@@ -31,7 +34,7 @@ public final class SweepMeasures {
     private SweepMeasures() {}
 
     /**
-     * Those that a comparison looks at: the ones that were asked for, or else those of throughput, latency and cost.
+     * Those that a comparison looks at: the ones that were asked for, or else those of throughput, availability, latency and cost.
      *
      * @param found the figures that some run has
      */
@@ -39,7 +42,13 @@ public final class SweepMeasures {
         if (!asked.isEmpty()) {
             return asked.stream().distinct().toList();
         }
-        return found.contains(RunFigures.OPERATIONS_PER_SECOND) ? COMPARED : COMPARED_WITHOUT_OPERATIONS;
+        if (!found.contains(RunFigures.OPERATIONS_PER_SECOND)) {
+            return COMPARED_WITHOUT_OPERATIONS;
+        }
+        // the oldest stored sweeps have no availability
+        return COMPARED.stream()
+                .filter(name -> found.contains(name) || !name.equals(Availability.FRACTION))
+                .toList();
     }
 
     /**
@@ -106,7 +115,7 @@ public final class SweepMeasures {
         return asked.isEmpty() ? USUAL : asked.stream().distinct().toList();
     }
 
-    /** Those that were asked for, or else those of throughput and latency that any cell has. */
+    /** Those that were asked for, or else those of throughput, latency and availability that any cell has. */
     public static List<String> shown(List<String> asked, SweepResult result) {
         if (!asked.isEmpty()) {
             return asked.stream().distinct().toList();
@@ -118,6 +127,8 @@ public final class SweepMeasures {
             found.removeAll(result.plan().metrics().names());
             return List.copyOf(found);
         }
-        return USUAL.stream().filter(found::contains).toList();
+        return Stream.concat(USUAL.stream(), Stream.of(Availability.FRACTION))
+                .filter(found::contains)
+                .toList();
     }
 }

@@ -46,6 +46,7 @@ class GeneratesEverythingTest {
             "protocol",
             "options",
             "checks",
+            "deadline",
             "eventLimit",
             "ignoredSettings",
             "faults",

@@ -94,6 +94,9 @@ class SweepExecutionTest {
                 "outageMaxSeconds",
                 "recoveryMaxSeconds",
                 "peakRecoverySeconds",
+                "appendAvailability",
+                "compareAndSetAvailability",
+                "deleteAvailability",
                 "staleReadShare",
                 "stalenessP50Millis",
                 "stalenessP99Millis"));

@@ -1,0 +1,167 @@
+package dev.lockstep.measure;
+
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.Measure;
+import dev.lockstep.protocol.Operation;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The fraction of requests that succeed within the {@link Deadline}: overall, by kind of operation and by client. */
+final class RequestAvailability {
+
+    private static final int READS = Availability.KINDS.size();
+    private static final int WRITES = READS + 1;
+
+    private final int groups;
+    private final Deadline deadline;
+    private final ThinkTimes thinkTimes;
+    private final Startup startup;
+    private final long measuredFromNanos;
+    private final OperationsUnderWay pending = new OperationsUnderWay();
+    private final Tallies counted;
+
+    /** By group that has not served yet: the requests that failed in its start-up. They count if it never serves. */
+    private final Map<Integer, Tallies> provisional = new TreeMap<>();
+
+    /** By client: when it crashed. */
+    private final Map<Integer, TreeSet<Long>> crashes = new TreeMap<>();
+
+    RequestAvailability(
+            int clients,
+            int groups,
+            Deadline deadline,
+            ThinkTimes thinkTimes,
+            Startup startup,
+            long measuredFromNanos) {
+        this.groups = groups;
+        this.deadline = deadline;
+        this.thinkTimes = thinkTimes;
+        this.startup = startup;
+        this.measuredFromNanos = measuredFromNanos;
+        this.counted = new Tallies(clients);
+    }
+
+    /** The {@link Startup} must have seen the event. */
+    void observe(long timeNanos, int client, ClientEvent event) {
+        if (event instanceof ClientEvent.Invoked invoked) {
+            pending.add(invoked.operationId(), client, invoked.operation(), timeNanos);
+            return;
+        }
+        int place = pending.remove(event.operationId());
+        if (place == OperationsUnderWay.ABSENT || isExcused(place, timeNanos, measuredFromNanos)) {
+            return;
+        }
+        int group = client % groups;
+        boolean isServed =
+                event instanceof ClientEvent.Succeeded && deadline.isMet(pending.startNanos(place), timeNanos);
+        if (isServed || !isExcused(place, timeNanos, startup.provisionalEndNanos(group))) {
+            count(counted, client, place, isServed, timeNanos);
+        } else if (!startup.hasServed(group)) {
+            Tallies ofGroup = provisional.get(group);
+            if (ofGroup == null) {
+                ofGroup = new Tallies(counted.byClient.length / groups + 1);
+                provisional.put(group, ofGroup);
+            }
+            count(ofGroup, client / groups, place, false, timeNanos);
+        }
+    }
+
+    void crashed(long timeNanos, int client) {
+        crashes.computeIfAbsent(client, first -> new TreeSet<>()).add(timeNanos);
+    }
+
+    /** Whether a request from the start-up or the warm-up ended within one deadline of the end of that period. */
+    private boolean isExcused(int place, long endNanos, long periodEndNanos) {
+        return pending.startNanos(place) < periodEndNanos && deadline.isMet(periodEndNanos, endNanos);
+    }
+
+    private void count(Tallies tallies, int index, int place, boolean isServed, long endNanos) {
+        long startNanos = pending.startNanos(place);
+        long nanos = endNanos - (isServed ? startNanos : countedFromNanos(place));
+        long thinkNanos = thinkTimes.nanosAt(startNanos);
+        Operation operation = pending.operation(place);
+        tallies.byClient[index].add(isServed, nanos, thinkNanos);
+        tallies.byKind[operation.isReadOnly() ? READS : WRITES].add(isServed, nanos, thinkNanos);
+        int kind = Availability.KINDS.indexOf(operation.kind());
+        if (kind >= 0) {
+            tallies.byKind[kind].add(isServed, nanos, thinkNanos);
+        }
+    }
+
+    private long countedFromNanos(int place) {
+        long startupEndNanos = startup.endNanos(pending.client(place) % groups);
+        return Math.max(pending.startNanos(place), Math.max(measuredFromNanos, startupEndNanos));
+    }
+
+    /** Reports the fractions at this time. The run may continue. */
+    void report(long endNanos, Measure.Report report) {
+        Tallies all = new Tallies(counted.byClient.length);
+        all.include(counted, 0, 1);
+        provisional.forEach((group, tallies) -> {
+            if (!startup.hasServed(group)) {
+                all.include(tallies, group, groups);
+            }
+        });
+        report.put(Availability.OVERDUE, countOverdue(all, endNanos));
+        RequestTally overall = new RequestTally().include(all.byKind[READS]).include(all.byKind[WRITES]);
+        report.put(Availability.FRACTION, overall.fraction());
+        List<String> names = new ArrayList<>(
+                Availability.KINDS.stream().map(Availability::ofKind).toList());
+        names.addAll(List.of(Availability.READS, Availability.WRITES));
+        for (int kind = 0; kind < names.size(); kind++) {
+            report.putIf(!all.byKind[kind].isEmpty(), names.get(kind), all.byKind[kind].fraction());
+        }
+        report.put(
+                Availability.WORST_CLIENT,
+                Arrays.stream(all.byClient)
+                        .filter(client -> !client.isEmpty())
+                        .mapToDouble(RequestTally::fraction)
+                        .min()
+                        .orElse(0));
+    }
+
+    /** Counts the pending requests that were overdue at the end of the run, or when their client crashed. */
+    private long countOverdue(Tallies tallies, long endNanos) {
+        long overdue = 0;
+        for (int place : pending.places()) {
+            int client = pending.client(place);
+            TreeSet<Long> crashNanos = crashes.get(client);
+            Long lostNanos = crashNanos == null ? null : crashNanos.ceiling(pending.startNanos(place));
+            long untilNanos = lostNanos == null ? endNanos : lostNanos;
+            if (!deadline.isMet(countedFromNanos(place), untilNanos)) {
+                count(tallies, client, place, false, untilNanos);
+                // like the other counts of operations, this one excludes the warm-up
+                overdue += pending.startNanos(place) >= measuredFromNanos ? 1 : 0;
+            }
+        }
+        return overdue;
+    }
+
+    private static final class Tallies {
+
+        /** The {@link Availability#KINDS}, then all reads, then all writes. */
+        final RequestTally[] byKind = new RequestTally[WRITES + 1];
+
+        final RequestTally[] byClient;
+
+        Tallies(int clients) {
+            byClient = new RequestTally[clients];
+            Arrays.setAll(byKind, kind -> new RequestTally());
+            Arrays.setAll(byClient, client -> new RequestTally());
+        }
+
+        /** Adds tallies whose client {@code i} is client {@code first + i * stride} here. */
+        void include(Tallies other, int first, int stride) {
+            for (int kind = 0; kind < byKind.length; kind++) {
+                byKind[kind].include(other.byKind[kind]);
+            }
+            for (int client = first; client < byClient.length; client += stride) {
+                byClient[client].include(other.byClient[client / stride]);
+            }
+        }
+    }
+}

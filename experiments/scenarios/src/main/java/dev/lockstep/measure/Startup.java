@@ -1,0 +1,74 @@
+package dev.lockstep.measure;
+
+import static dev.lockstep.measure.Availability.NEVER;
+
+import java.util.Arrays;
+import java.util.OptionalLong;
+
+/**
+ * The start-up of each group: from its first request to its first success, or to the first fault of the run if that is earlier. A
+ * group that never serves has no start-up: all of its waiting is downtime.
+ */
+final class Startup {
+
+    private static final long SETTLING_NANOS = 1_000_000_000;
+
+    private final long[] firstInvokedNanos;
+    private final long[] firstSuccessNanos;
+    private long firstFaultNanos = NEVER;
+
+    Startup(int groups) {
+        firstInvokedNanos = new long[groups];
+        Arrays.fill(firstInvokedNanos, NEVER);
+        firstSuccessNanos = firstInvokedNanos.clone();
+    }
+
+    void invoked(int group, long timeNanos) {
+        firstInvokedNanos[group] = Math.min(firstInvokedNanos[group], timeNanos);
+    }
+
+    void succeeded(int group, long timeNanos) {
+        firstSuccessNanos[group] = Math.min(firstSuccessNanos[group], timeNanos);
+    }
+
+    void faultBegan(long timeNanos) {
+        firstFaultNanos = Math.min(firstFaultNanos, timeNanos);
+    }
+
+    boolean hasServed(int group) {
+        return firstSuccessNanos[group] != NEVER;
+    }
+
+    /** The end of the start-up, provided that the group serves at some time; NEVER while it is in progress. */
+    long provisionalEndNanos(int group) {
+        return Math.min(firstSuccessNanos[group], firstFaultNanos);
+    }
+
+    /** The end of the start-up; 0 if the group has not served. */
+    long endNanos(int group) {
+        return hasServed(group) ? provisionalEndNanos(group) : 0;
+    }
+
+    /** Whether clients may still be finding the first leader: just after the first success, and before any fault. */
+    boolean isSettling(int group, long timeNanos) {
+        return timeNanos < firstFaultNanos && timeNanos - firstSuccessNanos[group] <= SETTLING_NANOS;
+    }
+
+    /** The first request of any group, or NEVER. */
+    long firstInvokedNanos() {
+        return Arrays.stream(firstInvokedNanos).min().orElseThrow();
+    }
+
+    /** The longest start-up; empty if a group with requests has not served. */
+    OptionalLong longestNanos() {
+        long longest = 0;
+        for (int group = 0; group < firstInvokedNanos.length; group++) {
+            if (hasServed(group)) {
+                longest = Math.max(longest, endNanos(group) - firstInvokedNanos[group]);
+            } else if (firstInvokedNanos[group] != NEVER) {
+                return OptionalLong.empty();
+            }
+        }
+        return OptionalLong.of(longest);
+    }
+}

@@ -1,0 +1,43 @@
+package dev.lockstep.measure;
+
+import dev.lockstep.random.Mix;
+import dev.lockstep.workload.ClosedLoop;
+import dev.lockstep.workload.Phases;
+import dev.lockstep.workload.Workload;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.LongStream;
+
+/** The mean think time in each closed-loop phase of a workload. */
+final class ThinkTimes {
+
+    /** The think time of a phase whose requests do not wait for responses. */
+    static final long OPEN_LOOP = -1;
+
+    private static final int SAMPLES = 256;
+
+    private final long[] startNanos;
+    private final long[] meanNanos;
+
+    ThinkTimes(Workload workload) {
+        List<Workload> phases = workload instanceof Phases several ? several.phases() : List.of(workload);
+        startNanos = phases.stream().mapToLong(phase -> phase.start().toNanos()).toArray();
+        meanNanos = phases.stream()
+                .mapToLong(phase -> phase instanceof ClosedLoop closed ? meanNanos(closed) : OPEN_LOOP)
+                .toArray();
+    }
+
+    private static long meanNanos(ClosedLoop phase) {
+        var thinkNanos = phase.thinkTime().nanos();
+        return (long) LongStream.rangeClosed(1, SAMPLES)
+                .mapToDouble(sample -> Math.max(0, thinkNanos.sample(Mix.mix64(sample))))
+                .average()
+                .orElseThrow();
+    }
+
+    /** The mean think time of the phase at this time, or {@link #OPEN_LOOP}. */
+    long nanosAt(long timeNanos) {
+        int found = Arrays.binarySearch(startNanos, timeNanos);
+        return meanNanos[found >= 0 ? found : Math.max(0, -found - 2)];
+    }
+}
