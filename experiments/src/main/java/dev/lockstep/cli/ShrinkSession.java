@@ -1,5 +1,8 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.data.DurationText;
+import dev.lockstep.data.InvalidInputException;
+import java.util.concurrent.CancellationException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.shrink.NotReproducedException;
 import dev.lockstep.shrink.ScenarioText;
@@ -45,7 +48,8 @@ public final class ShrinkSession {
     public int shrink(Path file, Capsule capsule, Path folder) {
         session.status("seed " + capsule.seed() + "   scenario "
                 + capsule.resolvedScenario().name());
-        Shrinker shrinker = new Shrinker(limits);
+        Shrinker shrinker = new Shrinker(limits)
+                .boundingFirstRun(session.command().commandLine().getParseResult().hasMatchedOption("--budget"));
         session.onInterrupt(shrinker::stop);
         try {
             long startNanos = System.nanoTime();
@@ -57,6 +61,12 @@ public final class ShrinkSession {
             session.messages().println("nothing to shrink: " + e.getMessage());
             capsule.jdkDifference().ifPresent(session.messages()::println);
             return e.isAnotherFailure() ? ExitCode.FAILED : ExitCode.HELD;
+        } catch (CancellationException e) {
+            if (session.isInterrupted()) {
+                throw e;
+            }
+            throw new InvalidInputException(
+                    "--budget " + DurationText.format(limits.longest()) + " ended before the failure was reproduced", e);
         }
     }
 

@@ -29,7 +29,7 @@ public record FaultPlan(List<Fault> faults) {
     public static final FaultPlan NONE = new FaultPlan(List.of());
 
     /** Repetition stops with an error here, before a mistyped unit exhausts the heap. */
-    private static final int MAX_REPEATED = 100_000;
+    static final int MAX_REPEATED = 100_000;
 
     /** Copies the list. */
     public FaultPlan {

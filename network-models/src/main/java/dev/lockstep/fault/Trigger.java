@@ -65,6 +65,7 @@ public record Trigger(
         Quantities.requireNotNegative("delay", delay);
         inject = List.copyOf(inject);
         Quantities.requireNotEmpty("inject", inject);
+        requireFew(times, inject.size());
         for (int i = 0; i < inject.size(); i++) {
             requireInjectable("inject[" + i + "]", inject.get(i), when);
         }
@@ -77,6 +78,16 @@ public record Trigger(
     @Internal
     public static boolean canInject(Class<?> kind) {
         return kind != NodeFault.Byzantine.class && kind != DataFault.RestoreBackup.class && kind != Trigger.class;
+    }
+
+    /** Rejects a trigger that could inject more faults than a repetition may yield. */
+    @Internal
+    public static void requireFew(int times, int faultsPerFiring) {
+        long total = (long) times * faultsPerFiring;
+        if (total > FaultPlan.MAX_REPEATED) {
+            throw new IllegalArgumentException("inject=" + faultsPerFiring + " faults with times=" + times
+                    + " must not yield more than " + FaultPlan.MAX_REPEATED + " faults, but yields " + total);
+        }
     }
 
     private static void requireInjectable(String field, Fault fault, TriggerPoint when) {

@@ -1,5 +1,6 @@
 package dev.lockstep.doctor;
 
+import dev.lockstep.execution.ChildJvm;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -37,7 +38,7 @@ public final class JvmSide implements Side {
         // whoever ends the program by Ctrl-C does not come to close()
         errors.toFile().deleteOnExit();
         this.process =
-                new ProcessBuilder(command).redirectError(errors.toFile()).start();
+                ChildJvm.builder(command).redirectError(errors.toFile()).start();
         this.in = new DataInputStream(new BufferedInputStream(process.getInputStream()));
         this.out = new DataOutputStream(process.getOutputStream());
         try {

@@ -1,5 +1,6 @@
 package dev.lockstep.scenario;
 
+import dev.lockstep.data.HeapLimit;
 import static dev.lockstep.scenario.FaultSyntax.GROUPS;
 import static dev.lockstep.scenario.FaultSyntax.LASTS;
 import static dev.lockstep.scenario.FaultSyntax.NODE;
@@ -37,6 +38,10 @@ import java.util.Objects;
 public final class FaultExpansion {
 
     private static final String FAULTS = "faults";
+    private static final int MAX_FAULTS = 1_000_000;
+
+    /** A run holds each fault as a record, as an entry of the injector, as a window with its text, and as JSON. */
+    private static final int MIN_BYTES_PER_FAULT = 500;
 
     private final Scenario scenario;
     private final FaultTargets targets;
@@ -91,8 +96,17 @@ public final class FaultExpansion {
 
     private FaultPlan entries(String path, JsonNode list) {
         List<Fault> faults = new ArrayList<>();
+        long total = 0;
         for (int i = 0; i < list.size(); i++) {
-            faults.addAll(entry(path + "[" + i + "]", list.get(i)).faults());
+            for (Fault fault : entry(path + "[" + i + "]", list.get(i)).faults()) {
+                faults.add(fault);
+                total += fault instanceof Trigger trigger ? 1 + trigger.times() * trigger.inject().size() : 1;
+            }
+            if (total > MAX_FAULTS) {
+                throw new InvalidInputException(path + " must not yield more than " + MAX_FAULTS
+                        + " faults, but its first " + (i + 1) + " entries yield " + total);
+            }
+            HeapLimit.require(path + " with " + total + " faults", total * MIN_BYTES_PER_FAULT);
         }
         return new FaultPlan(faults);
     }
@@ -133,6 +147,12 @@ public final class FaultExpansion {
         }
         if (kind.type() == Trigger.class && fields.get(FaultSyntax.INJECT) instanceof ArrayNode list) {
             FaultPlan faults = new FaultExpansion(scenario, true).entries(path + "." + FaultSyntax.INJECT, list);
+            try {
+                // before the faults are copied, which takes seconds
+                Trigger.requireFew(fields.path("times").asInt(1), faults.size());
+            } catch (IllegalArgumentException e) {
+                throw ScenarioTree.errorUnder(path, e);
+            }
             fields.set(FaultSyntax.INJECT, toTree(faults));
         }
         return fields;

@@ -1,5 +1,7 @@
 package dev.lockstep.cli.failure;
 
+import java.util.concurrent.CancellationException;
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.explore.CorpusStore;
 import dev.lockstep.explore.Finding;
@@ -26,6 +28,9 @@ import org.jspecify.annotations.Nullable;
 final class HuntSession implements HuntListener {
 
     private static final long NANOS_PER_SECOND = 1_000_000_000L;
+
+    /** The pilot run may take a quarter of the budget. */
+    private static final int BUDGET_PER_PILOT = 4;
 
     private final HuntPlan plan;
     private final HuntKeeper keeper;
@@ -69,7 +74,7 @@ final class HuntSession implements HuntListener {
         return artifacts.report(explorer.trail(), isComplete);
     }
 
-    /** Exploration does not report faults without effect, so one ordinary run exposes a misspelled type or an idle trigger. */
+    /** Exploration does not report faults without effect, so one ordinary run exposes a type that is never sent or an idle trigger. */
     private void reportUnmatchedFaults() {
         boolean namesTypes = plan.scenario().faults().faults().stream()
                 .anyMatch(fault -> fault instanceof Trigger
@@ -82,9 +87,14 @@ final class HuntSession implements HuntListener {
         Run run = Runner.prepare(plan.scenario(), seed);
         long startNanos = System.nanoTime();
         Duration budget = plan.budget();
-        RunResult result = run.execute(run.stoppingWhen(
-                () -> isStopped || (budget != null && System.nanoTime() - startNanos > budget.toNanos())));
-        FaultNotes.of(result.faults()).forEach(note -> messages.println("seed " + seed + ": " + note));
+        long limitNanos = budget == null ? Long.MAX_VALUE : budget.toNanos() / BUDGET_PER_PILOT;
+        try {
+            RunResult result = run.execute(
+                    ProgressListener.cancellingWhen(() -> isStopped || System.nanoTime() - startNanos > limitNanos));
+            FaultNotes.of(result.faults()).forEach(note -> messages.println("seed " + seed + ": " + note));
+        } catch (CancellationException stopped) {
+            messages.println("note: the run that looks for faults without effect was stopped early");
+        }
         messages.flush();
     }
 

@@ -59,6 +59,8 @@ public final class SweepCommand extends Subcommand {
     /** More runs than this take hours or days, and are not always meant. */
     private static final int MOST_RUNS = 1_000_000;
 
+    private static final int MANY_RUNS = 1_000;
+
     @Parameters(
             paramLabel = "SCENARIO",
             description = "A scenario file, a sweep file, or a name from 'lockstep list experiments'. Options"
@@ -189,6 +191,7 @@ public final class SweepCommand extends Subcommand {
         Optional.ofNullable(source.get().experiment()).ifPresent(sweep::experiment);
         problems.attempt(() -> design.addTo(sweep, file));
         wanted.ifPresent(sweep::seeds);
+        sweep.beforeBinding(cells -> announce(cells, wanted.map(Seeds::count).orElse(1)));
         analysis.addTo(sweep);
         problems.check(() -> Optional.ofNullable(distribution.shard()).ifPresent(sweep::shard));
         problems.attempt(() -> sweep.parallel(workers.count()));
@@ -217,6 +220,14 @@ public final class SweepCommand extends Subcommand {
             problems.addAll(SweepMeasures.unknown(measures, source.get().tree(), axes));
         }
         throw problems.exception();
+    }
+
+    /** Shows that a large sweep has started: its heading follows the check of all cells, and JSON has none. */
+    private void announce(int cells, int seedCount) {
+        if (cells > Sweep.MANY_CELLS || (session.isJson() && (long) cells * seedCount >= MANY_RUNS)) {
+            session.messages().printf(Locale.ROOT, "preparing   %d x %d runs (cells x seeds)%n", cells, seedCount);
+            session.messages().flush();
+        }
     }
 
     /** Takes from the file of a sweep what no option says. */

@@ -1,5 +1,6 @@
 package dev.lockstep.cost;
 
+import dev.lockstep.execution.ChildJvm;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.Scenario;
 import java.io.IOException;
@@ -58,7 +59,7 @@ public final class CostProcesses {
 
     private static ProcessCosts measureOnce(byte[] request) {
         try {
-            Process process = new ProcessBuilder(command())
+            Process process = ChildJvm.builder(command())
                     .redirectError(ProcessBuilder.Redirect.INHERIT)
                     .start();
             try {

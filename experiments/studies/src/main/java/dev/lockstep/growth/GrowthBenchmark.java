@@ -38,7 +38,7 @@ public final class GrowthBenchmark {
      * @throws IllegalArgumentException if the assignments are valid at no size
      */
     public static GrowthBenchmark of(Protocol<?> protocol, List<String> assignments, Duration budget) {
-        return new GrowthBenchmark(new PlanSizing(protocol, assignments).plan(), budget, UsageMeter::measure);
+        return new GrowthBenchmark(new PlanSizing(protocol, assignments, budget).plan(), budget, UsageMeter::measure);
     }
 
     /**

@@ -1,5 +1,9 @@
 package dev.lockstep.growth;
 
+import dev.lockstep.kernel.Simulation;
+import java.util.concurrent.CancellationException;
+import dev.lockstep.scenario.StopWatch;
+import java.time.Duration;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.protocol.Protocol;
@@ -12,7 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Chooses n and the load for a protocol. It counts the work of calm short runs, so the choice is the same on every machine. */
+/** Chooses n and the load for a protocol. It counts the work of calm short runs, so the choice is the same on every machine that completes them within the budget. */
 final class PlanSizing {
 
     private static final List<Integer> NODE_COUNTS = List.of(4, 10, 30, 100);
@@ -26,9 +30,12 @@ final class PlanSizing {
 
     private final Protocol<?> protocol;
     private final List<String> assignments;
+    private final double budgetSeconds;
     private final Map<GrowthPlan, Long> work = new HashMap<>();
 
-    PlanSizing(Protocol<?> protocol, List<String> assignments) {
+    /** {@code budget} is the CPU time after which a pilot run is stopped. */
+    PlanSizing(Protocol<?> protocol, List<String> assignments, Duration budget) {
+        this.budgetSeconds = budget.toNanos() / 1e9;
         this.protocol = protocol;
         this.assignments = assignments;
     }
@@ -74,21 +81,28 @@ final class PlanSizing {
     }
 
     private long work(GrowthPlan plan) {
-        return work.computeIfAbsent(plan, PlanSizing::pilot);
+        return work.computeIfAbsent(plan, this::pilot);
     }
 
     /** A pilot that is rejected or stops early counts as unaffordable. The benchmark itself reports why. */
-    private static long pilot(GrowthPlan plan) {
+    private long pilot(GrowthPlan plan) {
         Scenario scenario;
         try {
             scenario = plan.scenario(Condition.CALM, LinkOrdering.IN_ORDER, Size.SHORT, 0);
         } catch (IllegalArgumentException rejected) {
             return Long.MAX_VALUE;
         }
+        StopWatch watch = StopWatch.start();
         Run run = Runner.prepare(scenario.toBuilder().eventLimit(MOST_WORK).build(), UsageMeter.SEED);
-        return run.findViolation(ProgressListener.NONE).isPresent()
-                ? Long.MAX_VALUE
-                : Usage.work(
-                        run.simulation().events(), run.simulation().traffic().bytes());
+        // on this thread alone, whose CPU time is measured
+        Simulation simulation = run.simulation();
+        try {
+            return run.findViolation(ProgressListener.cancellingWhen(() -> watch.cpuSeconds() > budgetSeconds))
+                            .isPresent()
+                    ? Long.MAX_VALUE
+                    : Usage.work(simulation.events(), simulation.traffic().bytes());
+        } catch (CancellationException overBudget) {
+            return Long.MAX_VALUE;
+        }
     }
 }

@@ -26,6 +26,7 @@ final class UsageMeter implements ProgressListener {
     }
 
     private final Simulation simulation;
+    private final long durationNanos;
     private final double budgetSeconds;
     private final StopWatch watch = StopWatch.start();
     private double progress;
@@ -33,7 +34,8 @@ final class UsageMeter implements ProgressListener {
     private double peakMebibytes;
     private boolean isOver;
 
-    private UsageMeter(Simulation simulation, Duration budget) {
+    private UsageMeter(Simulation simulation, Duration duration, Duration budget) {
+        this.durationNanos = duration.toNanos();
         this.simulation = simulation;
         this.budgetSeconds = budget.toNanos() / 1e9;
     }
@@ -43,7 +45,7 @@ final class UsageMeter implements ProgressListener {
         double before = HeapSampler.liveMebibytes();
         Run run = Runner.prepare(scenario, SEED);
         Simulation simulation = run.simulation();
-        UsageMeter meter = new UsageMeter(simulation, budget);
+        UsageMeter meter = new UsageMeter(simulation, scenario.duration(), budget);
         RunResult result =
                 run.execute(ProgressListener.both(ProgressListener.cancellingWhen(Thread::interrupted), meter));
         if (!result.held()) {
@@ -65,6 +67,14 @@ final class UsageMeter implements ProgressListener {
                 meter.progress,
                 meter.cpuSeconds,
                 Math.max(0, meter.peakMebibytes - before));
+    }
+
+    /** Reports can be far apart in a slow run. */
+    @Override
+    public void poll() {
+        if (!isOver && watch.cpuSeconds() > budgetSeconds) {
+            reached(simulation.nowNanos(), durationNanos, simulation.events());
+        }
     }
 
     @Override

@@ -45,6 +45,8 @@ public record SaturationPlan(Scenario scenario, Seeds seeds, List<String> bounds
                     + ", and 1e9 operations per second");
         }
         new RateLattice(rate, precision);
+        // a rate that is sustained, and one that is not
+        seeds.requireRoom(2);
     }
 
     /** These bounds, and {@link #MOST_SUCCEED} unless one of them says how many must succeed or may fail. */

@@ -113,6 +113,8 @@ public final class ScorecardBuilder {
     /** The plan; rejects an environment that one of the protocols cannot run in. */
     public ScorecardPlan build() {
         protocols.values().forEach(this::requireOperations);
+        // one trial without faults, one of capacity, and one for each size and disruption
+        seeds.requireRoom(protocols.size() * (2 + sizes.size() + Disruption.values().length));
         List<String> notes = new ArrayList<>(unusedParts());
         OpenLoop load = load(notes);
         List<Contender> contenders =

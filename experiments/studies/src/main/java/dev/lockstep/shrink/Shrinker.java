@@ -1,5 +1,6 @@
 package dev.lockstep.shrink;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.FaultModel;
 import dev.lockstep.scenario.ProgressListener;
@@ -34,11 +35,19 @@ public final class Shrinker {
     private static final int FEW_OPERATIONS = 6;
 
     private final ShrinkLimits limits;
+    private boolean boundsFirstRun;
     private volatile boolean isStopped;
 
     /** A shrinker that keeps to these limits with each failure. */
     public Shrinker(ShrinkLimits limits) {
         this.limits = limits;
+    }
+
+    /** Whether the run that reproduces the failure counts toward the time limit, and is cancelled at it. Default: false. */
+    @Internal
+    public Shrinker boundingFirstRun(boolean isBounded) {
+        boundsFirstRun = isBounded;
+        return this;
     }
 
     /** Ends shrinking soon, from any thread: what it has come to so far is its result. */
@@ -57,8 +66,9 @@ public final class Shrinker {
     public Shrunk shrink(Scenario resolved, long seed, Violation violation, ShrinkListener listener) {
         // what it was to show has nothing to do with what it shows in the end
         Scenario scenario = resolved.toBuilder().description("").build();
-        Capsule original = original(scenario, seed, violation);
-        long startNanos = System.nanoTime();
+        long firstNanos = System.nanoTime();
+        Capsule original = original(scenario, seed, violation, firstNanos);
+        long startNanos = boundsFirstRun ? firstNanos : System.nanoTime();
         Descent descent = new Descent(scenario, original, listener);
         try (CandidateRunner runner = new CandidateRunner(
                 scenario,
@@ -82,10 +92,12 @@ public final class Shrinker {
         }
     }
 
-    private Capsule original(Scenario scenario, long seed, Violation violation) {
+    private Capsule original(Scenario scenario, long seed, Violation violation, long startNanos) {
         Run run = Runner.prepare(scenario, seed);
+        BooleanSupplier isOver = () -> isStopped
+                || (boundsFirstRun && System.nanoTime() - startNanos > limits.longest().toNanos());
         Violation found = run.findViolation(ProgressListener.cancellingWhen(
-                        () -> isStopped && run.simulation().events() > SHORT_RUN_EVENTS))
+                        () -> isOver.getAsBoolean() && run.simulation().events() > SHORT_RUN_EVENTS))
                 .orElseThrow(() -> new NotReproducedException(
                         "the failure no longer reproduces; the capsule has a violation of " + violation.invariant(),
                         false));

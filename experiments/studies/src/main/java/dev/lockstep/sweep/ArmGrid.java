@@ -93,6 +93,7 @@ public final class ArmGrid {
         if (!tooMany.isEmpty()) {
             throw new InvalidSweepException(tooMany);
         }
+        seeds.requireRoom(all.stream().mapToInt(axis -> axis.values().size()).reduce(1, Math::multiplyExact));
         ScenarioTree base = arms.values().iterator().next();
         return new SweepExecution(new SweepPlan(base, all, seeds, cells()), workers, SingleRun.SIMULATED);
     }

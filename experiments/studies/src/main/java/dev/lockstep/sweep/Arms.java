@@ -78,6 +78,7 @@ public final class Arms {
      * @param workers how many runs take place at the same time, at least 1
      */
     public SweepExecution prepare(Seeds seeds, int workers) {
+        seeds.requireRoom(names.size() - alone);
         List<Cell> cells = new ArrayList<>();
         for (int arm = 0; arm < names.size(); arm++) {
             cells.add(Cell.of(arm, Map.of(AXIS, names.get(arm)), scenarios.get(arm)));

@@ -1,5 +1,7 @@
 package dev.lockstep.sweep;
 
+import dev.lockstep.node.Internal;
+import dev.lockstep.data.HeapLimit;
 import dev.lockstep.data.InvalidInputException;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -15,6 +17,9 @@ public final class Seeds {
     private static final Pattern RANGE = Pattern.compile("(-?\\d+)(?:\\.\\.(-?\\d+))?");
     private static final String FORM = " must be a seed, a range such as 1..50, or a list of them such as 1,5,9..12";
     private static final BigInteger MOST = BigInteger.valueOf(SweepPlan.MOST_RUNS);
+
+    /** A few boxed metrics in a map. */
+    private static final int MIN_BYTES_PER_RUN = 200;
 
     /** Seeds that follow each other. */
     private record Range(long first, long last) {
@@ -94,6 +99,20 @@ public final class Seeds {
             rest -= size;
         }
         throw new IllegalArgumentException("index=" + index + " must be below count=" + count);
+    }
+
+    /**
+     * Rejects seeds that make more runs than a sweep may have, or whose results cannot fit the heap.
+     *
+     * @param minRunsPerSeed how many runs each seed has at least, all of whose metrics the caller keeps in memory
+     */
+    @Internal
+    public void requireRoom(int minRunsPerSeed) {
+        long runs = (long) count * minRunsPerSeed;
+        if (runs > SweepPlan.MOST_RUNS) {
+            throw refused(text(), " must make at most " + MOST + " runs, but makes at least " + runs);
+        }
+        HeapLimit.require("--seeds " + text(), runs * MIN_BYTES_PER_RUN);
     }
 
     /** As many other seeds: those behind the highest of these, or else those below the lowest. */

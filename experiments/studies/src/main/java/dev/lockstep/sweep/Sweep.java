@@ -1,5 +1,6 @@
 package dev.lockstep.sweep;
 
+import java.util.function.IntConsumer;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.CatalogEntry;
@@ -16,6 +17,10 @@ import org.jspecify.annotations.Nullable;
 /** Sets up a sweep. Nothing is checked before {@link #plan} or {@link #run}, which then tell everything at once. */
 public final class Sweep {
 
+    /** Binding this many cells takes a noticeable time. */
+    @Internal
+    public static final int MANY_CELLS = 300;
+
     private static final int MOST_WORKERS = 1_024;
 
     private final ScenarioTree base;
@@ -27,6 +32,7 @@ public final class Sweep {
     private @Nullable String until;
     private Seeds seeds = Seeds.range(1, 1);
     private Shard shard = Shard.WHOLE;
+    private IntConsumer sizeListener = cells -> {};
     private int workers = Runtime.getRuntime().availableProcessors();
 
     private Sweep(ScenarioTree base) {
@@ -119,6 +125,13 @@ public final class Sweep {
         return this;
     }
 
+    /** Passes the number of cells, before constraints, to a listener before they are bound, which can take a minute. */
+    @Internal
+    public Sweep beforeBinding(IntConsumer listener) {
+        sizeListener = listener;
+        return this;
+    }
+
     /** Gives each cell these seeds. */
     public Sweep seeds(Seeds seeds) {
         this.seeds = seeds;
@@ -179,7 +192,8 @@ public final class Sweep {
         CellSource source = new CellSource(base, variedExperiment(), computed);
         List<Cell> cells = new ArrayList<>();
         boolean hasValues = !isGrid || distinct.stream().allMatch(parameter -> parameter.range() == null);
-        if (hasValues && conditions.size() == constraints.size() && areCellsFew(factors)) {
+        if (hasValues && conditions.size() == constraints.size() && isWorthBinding(factors, problems)) {
+            sizeListener.accept(cellCount(factors).intValueExact());
             problems.attempt(() -> GridCheck.cells(source, new Combinations(source, distinct, conditions).of(design)))
                     .ifPresent(cells::addAll);
         }
@@ -274,8 +288,10 @@ public final class Sweep {
         return factors.values().stream().map(BigInteger::valueOf).reduce(BigInteger.ONE, BigInteger::multiply);
     }
 
-    private static boolean areCellsFew(Map<String, Integer> factors) {
-        return cellCount(factors).compareTo(BigInteger.valueOf(SweepPlan.MOST_CELLS)) <= 0;
+    /** The cells of a small sweep are bound even if it is rejected anyway, to report all its problems at once. */
+    private static boolean isWorthBinding(Map<String, Integer> factors, Mistakes problems) {
+        int limit = problems.isEmpty() ? SweepPlan.MOST_CELLS : MANY_CELLS;
+        return cellCount(factors).compareTo(BigInteger.valueOf(limit)) <= 0;
     }
 
     private static void checkAtMost(

@@ -1,5 +1,7 @@
 package dev.lockstep.tuning;
 
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.CompletableFuture;
 import dev.lockstep.scenario.ProgressListener;
 import java.time.Duration;
 import java.util.function.LongSupplier;
@@ -15,6 +17,7 @@ final class Stopping {
     private final long deadlineNanos;
     private boolean isInterrupted;
     private boolean hasDeadline = true;
+    private boolean hasAlarm;
     private @Nullable Runnable underWay;
     private long runs;
     private long expectedRuns;
@@ -38,9 +41,7 @@ final class Stopping {
         /** Takes note of a run that has ended, and stops the others if there is no time left. */
         void ended(long runEvents) {
             count(runEvents);
-            if (isOver()) {
-                stopRuns();
-            }
+            stopRunsIfOver();
         }
 
         @Override
@@ -53,6 +54,13 @@ final class Stopping {
     synchronized Watched watch(Runnable stop) {
         underWay = stop;
         if (isInterrupted) {
+            stop.run();
+        } else if (hasDeadline && !hasAlarm) {
+            // a single run may outlast the budget
+            hasAlarm = true;
+            CompletableFuture.delayedExecutor(deadlineNanos - nanoTime.getAsLong(), TimeUnit.NANOSECONDS, Runnable::run)
+                    .execute(this::stopRunsIfOver);
+        } else if (isOver()) {
             stop.run();
         }
         return new Watched();
@@ -68,7 +76,7 @@ final class Stopping {
         synchronized (this) {
             isInterrupted = true;
         }
-        stopRuns();
+        stopRunsIfOver();
     }
 
     /** Whether somebody has stopped it. */
@@ -92,10 +100,10 @@ final class Stopping {
         progress.reached(runs, Math.max(runs, expectedRuns), events);
     }
 
-    private void stopRuns() {
+    private void stopRunsIfOver() {
         Runnable stop;
         synchronized (this) {
-            stop = underWay;
+            stop = isOver() ? underWay : null;
         }
         if (stop != null) {
             stop.run();

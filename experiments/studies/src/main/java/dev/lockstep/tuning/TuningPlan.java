@@ -63,6 +63,7 @@ public record TuningPlan(
         if (goal.measure() == null) {
             new SaturationPlan(scenario, seeds, SaturationPlan.withSuccess(bounds), PRECISION, MOST_RATE);
         }
+        seeds.requireRoom(1);
         if (seeds.count() < 2) {
             throw new InvalidInputException("--seeds " + seeds.text()
                     + " must be at least two seeds: a confidence interval requires two pairs of runs");

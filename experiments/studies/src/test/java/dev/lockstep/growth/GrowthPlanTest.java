@@ -44,7 +44,7 @@ class GrowthPlanTest {
     @Test
     void aProtocolWithCheapOperationsGetsManyNodesAndMoreLoad() {
         Scenario base =
-                new PlanSizing(Protocols.named("echo"), List.of()).plan().base();
+                new PlanSizing(Protocols.named("echo"), List.of(), Duration.ofHours(1)).plan().base();
         assertThat(base.nodes()).isEqualTo(100);
         assertThat(Runner.run(base, 1).operations().succeeded()).isGreaterThan(5_000);
     }

@@ -1,0 +1,32 @@
+package dev.lockstep.execution;
+
+import dev.lockstep.node.Internal;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/** Starts a JVM whose command line chooses the collector and the heap. */
+@Internal
+public final class ChildJvm {
+
+    private static final List<String> VARIABLES = List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+    private static final Pattern CONFLICTING = Pattern.compile("(?<!\\S)(-Xm[nsx]\\S+"
+            + "|-XX:\\+Use(Serial|Parallel|G1|Z|Shenandoah|Epsilon)GC|-XX:\\w*(Heap|New)Size=\\S+)(?!\\S)");
+
+    private ChildJvm() {}
+
+    /** A builder whose environment has no options that would conflict with those of the command. */
+    public static ProcessBuilder builder(List<String> command) {
+        ProcessBuilder builder = new ProcessBuilder(command);
+        for (String variable : VARIABLES) {
+            builder.environment().computeIfPresent(variable, (name, options) -> {
+                String others = withoutConflicts(options);
+                return others.isEmpty() ? null : others;
+            });
+        }
+        return builder;
+    }
+
+    static String withoutConflicts(String options) {
+        return CONFLICTING.matcher(options).replaceAll("").strip();
+    }
+}
