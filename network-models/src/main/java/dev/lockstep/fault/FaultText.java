@@ -74,10 +74,16 @@ final class FaultText {
         }
     }
 
-    /** The reason for a fault without effect, followed by the similar and known names if its type is not one of them. */
+    /** The reason for a fault without effect, followed by the types of the run if its own is not among them. */
     static String withUnknownType(String reason, String type, TypeNames types) {
         List<String> known = List.copyOf(types.known());
-        return known.isEmpty() || known.contains(type) ? reason : reason + "; type " + Suggestions.unknown(type, known);
+        String name = TypeNames.matchedBy(type);
+        if (known.isEmpty() || known.contains(name)) {
+            return reason;
+        }
+        return reason + "; no " + name + " occurred in this run"
+                + Suggestions.closest(name, known).map(one -> ", did you mean " + one + "?").orElse("")
+                + " (other types: " + String.join(", ", known) + ")";
     }
 
     static String number(double value) {

@@ -1,5 +1,6 @@
 package dev.lockstep.fault;
 
+import dev.lockstep.protocol.TypeNames;
 import static dev.lockstep.fault.FaultText.lasting;
 import static dev.lockstep.fault.FaultText.name;
 import static dev.lockstep.fault.FaultText.names;
@@ -352,7 +353,7 @@ final class LinkHandlers {
         @Override
         Injection inject(LinkFault.DropMessages fault, ActiveFault window, FaultInjector injector) {
             LinkSet links = between(fault.from(), fault.to(), injector.cluster());
-            return enforce(new LinkRule.Filter(links, window.identity(), fault.type(), fault.share(), null), injector);
+            return enforce(new LinkRule.Filter(links, window.identity(), TypeNames.matchedBy(fault.type()), fault.share(), null), injector);
         }
 
         @Override
@@ -402,7 +403,7 @@ final class LinkHandlers {
         Injection inject(LinkFault.DelayMessages fault, ActiveFault window, FaultInjector injector) {
             LinkSet links = between(fault.from(), fault.to(), injector.cluster());
             LinkRule.Filter rule =
-                    new LinkRule.Filter(links, window.identity(), fault.type(), fault.share(), fault.delay());
+                    new LinkRule.Filter(links, window.identity(), TypeNames.matchedBy(fault.type()), fault.share(), fault.delay());
             return enforce(rule, injector).unless(fault.delay().equals(DurationDistribution.ZERO), "its delay is zero");
         }
 

@@ -155,6 +155,7 @@ final class Triggers implements TriggerListener {
     private final class State {
         private final int index;
         private final Trigger trigger;
+        private final @Nullable String wantedType;
         private final boolean needsPeer;
         private long matches;
         private int firings;
@@ -163,6 +164,7 @@ final class Triggers implements TriggerListener {
         State(int index, Trigger trigger) {
             this.index = index;
             this.trigger = trigger;
+            this.wantedType = trigger.type() == null ? null : TypeNames.matchedBy(trigger.type());
             this.needsPeer =
                     trigger.inject().stream().anyMatch(fault -> fault.targets().contains(Trigger.PEER));
         }
@@ -170,7 +172,7 @@ final class Triggers implements TriggerListener {
         boolean matches(TriggerPoint point, String type, int node, int peer) {
             return trigger.when() == point
                     && firings < trigger.times()
-                    && (trigger.type() == null || type.equals(trigger.type()))
+                    && (wantedType == null || type.equals(wantedType))
                     && (peer != NO_PEER || !needsPeer)
                     && (trigger.nodes().isEmpty() || trigger.nodes().stream().anyMatch(target -> is(target, node)));
         }

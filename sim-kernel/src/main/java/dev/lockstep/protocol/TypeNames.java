@@ -16,14 +16,30 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * The names of a protocol's message, event or timer types, which tell a misspelled name from a type that a run did not use.
- * Protocols do not declare their types, so they are inferred from the values that occur. Not thread-safe.
+ * The names of the message, event or timer types that occur in a run. Not thread-safe.
  */
 @Internal
 public final class TypeNames {
 
+    private static final String OPTIONAL = "optional ";
+
     /** The first value of each name. */
     private final Map<String, Object> samples = new LinkedHashMap<>();
+
+    /** The form in which a fault names a type that the protocol need not have. */
+    public static String unchecked(String name) {
+        return OPTIONAL + name;
+    }
+
+    /** Whether a fault names a type in the {@link #unchecked} form. */
+    public static boolean isUnchecked(String type) {
+        return type.startsWith(OPTIONAL);
+    }
+
+    /** The name that the type of a fault matches. */
+    public static String matchedBy(String type) {
+        return isUnchecked(type) ? type.substring(OPTIONAL.length()) : type;
+    }
 
     /** Records a value that has occurred under this name. */
     public void add(String name, Object value) {

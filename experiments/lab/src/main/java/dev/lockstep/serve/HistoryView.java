@@ -91,7 +91,7 @@ final class HistoryView {
         StoredRunResult stored = stored(id);
         RunRow run = stored.run();
         try {
-            Scenario scenario = ScenarioTree.of(stored.scenario()).bind();
+            Scenario scenario = ScenarioTree.ofStored(stored.scenario()).bind();
             if (run.clock().equals("virtual")) {
                 String command = ShellWords.join(List.of(
                         "lockstep", "run", CommandForm.operand(run.scenario()), "--seed", String.valueOf(run.seed())));

@@ -1,5 +1,8 @@
 package dev.lockstep.cluster;
 
+import dev.lockstep.data.Suggestions;
+import dev.lockstep.host.TriggerPoint;
+import dev.lockstep.scenario.ProtocolTypes;
 import dev.lockstep.kernel.Arrival;
 import dev.lockstep.protocol.TypeNames;
 import java.util.ArrayList;
@@ -97,14 +100,15 @@ final class MessageRules {
     }
 
     /** An error if a rule names an unknown kind: a misspelled name would disable the rule and let the test pass. */
-    Optional<String> unknownKind() {
+    Optional<String> unknownKind(String protocol) {
         SortedSet<String> known = kinds.known();
         return all.stream()
                 .flatMap(rule -> rule.selection().kinds().stream())
-                .filter(kind -> !known.contains(kind))
+                .filter(kind -> !known.contains(kind) && !ProtocolTypes.of(protocol).declares(TriggerPoint.SEND, kind))
                 .findFirst()
                 .map(kind -> "kind=" + kind + " must be a message kind of the protocol: "
                         + (known.isEmpty() ? "no message arrived in this run" : String.join(", ", known))
-                        + ". To match a kind that this run may never send, use ofType or where");
+                        + ". To match a kind that this run may never send, use ofType or where"
+                        + Suggestions.closest(kind, List.copyOf(known)).map(one -> ". Did you mean " + one + "?").orElse(""));
     }
 }

@@ -408,7 +408,7 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
     /** Ends the run, and returns why the test must fail. */
     Optional<AssertionError> failure() {
         if (result().held()) {
-            return rules.unknownKind().map(this::error);
+            return rules.unknownKind(run.run().scenario().protocol()).map(this::error);
         }
         InvariantViolation thrown = run.violation();
         Violation violation = result().violations().get(0);

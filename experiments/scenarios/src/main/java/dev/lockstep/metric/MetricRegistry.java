@@ -81,7 +81,7 @@ public final class MetricRegistry {
     @Internal
     public static MetricRegistry ofStored(JsonNode scenario) {
         try {
-            return of(ScenarioTree.of(scenario).bind());
+            return of(ScenarioTree.ofStored(scenario).bind());
         } catch (InvalidInputException notLoaded) {
             return COMMON;
         }

@@ -162,6 +162,7 @@ public final class FaultExpansion {
     private void validate(String path, FaultPlan plan) {
         try {
             plan.validate(scenario.cluster(), targets.roles(), behaviours);
+            FaultTypeNames.require(scenario.protocol(), plan.faults());
             ScenarioValidation.checkFaultTimes(plan.faults(), scenario.duration());
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()).replaceFirst("^faults\\[\\d+]", path), e);

@@ -70,6 +70,14 @@ public final class ScenarioTree {
         return new ScenarioTree(object.deepCopy(), null, null);
     }
 
+    /** Takes the scenario of a stored run, which may name fault types that its protocol does not have. */
+    @Internal
+    public static ScenarioTree ofStored(JsonNode tree) {
+        ScenarioTree stored = of(tree);
+        FaultTypeNames.tolerate(stored.root);
+        return stored;
+    }
+
     /** The same tree, read from this file: the tables that it names may lie beside it. */
     public ScenarioTree readFrom(Path scenarioFile) {
         return new ScenarioTree(root, scenarioFile, unset);

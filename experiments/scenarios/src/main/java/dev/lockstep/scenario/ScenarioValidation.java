@@ -29,6 +29,7 @@ final class ScenarioValidation {
         Deployment<?> deployment = scenario.deployment();
         List<String> targets = CommonRoles.targets(deployment.roles());
         scenario.faults().validate(cluster, targets, new Behaviours(deployment.behaviours()));
+        FaultTypeNames.require(scenario.protocol(), scenario.faults().faults());
         checkFaultTimes(scenario.faults().faults(), scenario.duration());
         checkRandomFaults(scenario, deployment);
         if (scenario.pauses() != null) {

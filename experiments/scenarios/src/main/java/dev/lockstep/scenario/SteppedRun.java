@@ -131,6 +131,7 @@ public final class SteppedRun {
      * @throws IllegalArgumentException if the fault does not fit the cluster
      */
     public void inject(Fault fault) {
+        FaultTypeNames.require(assembly.scenario().protocol(), List.of(fault));
         HostAction begin = assembly.injector().add(fault);
         if (fault.at().toNanos() == simulation.nowNanos()) {
             perform(fault.text(), begin);

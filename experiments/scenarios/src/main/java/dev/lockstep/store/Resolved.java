@@ -1,5 +1,6 @@
 package dev.lockstep.store;
 
+import dev.lockstep.scenario.FaultTypeNames;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.fault.FaultPlan;
@@ -20,11 +21,11 @@ final class Resolved {
      * @throws InvalidInputException if the parts do not fit
      */
     static Scenario scenario(JsonNode scenario, FaultPlan faults, @Nullable JsonNode administration) {
-        ScenarioTree tree = ScenarioTree.of(scenario);
+        ScenarioTree tree = ScenarioTree.ofStored(scenario);
         Scenario written = (administration == null ? tree : tree.withAdministration(administration)).bind();
         try {
             return written.toBuilder()
-                    .faults(faults)
+                    .faults(FaultTypeNames.tolerating(written.protocol(), faults))
                     .randomFaults(null)
                     .pauses(null)
                     .build();

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.run;
 
+import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.PictureOption;
@@ -100,6 +101,9 @@ public final class RunCommand extends Subcommand {
         Record parameters = ExperimentParameters.changed(entry, ofExperiment.getOrDefault(true, List.of()));
         int count = trials == null ? entry.trials() : trials;
         OptionValues.requirePositive("--trials", count);
+        if (count > SweepPlan.MOST_RUNS) {
+            throw new InvalidInputException("--trials " + count + " must be at most " + SweepPlan.MOST_RUNS);
+        }
         OptionValues.requirePositive("--parallel", parallel);
         if (seed.value() > Long.MAX_VALUE - (count - 1)) {
             throw new InvalidInputException(

@@ -86,7 +86,7 @@ public record Baseline(
         Arms arms = new Arms();
         for (BaselineCase one : cases) {
             try {
-                arms.add(one.name(), ScenarioTree.of(one.scenario()).bind());
+                arms.add(one.name(), ScenarioTree.ofStored(one.scenario()).bind());
             } catch (InvalidInputException e) {
                 throw new InvalidInputException("case " + one.name() + ": " + e.getMessage(), e);
             }

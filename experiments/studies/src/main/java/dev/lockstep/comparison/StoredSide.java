@@ -62,7 +62,7 @@ record StoredSide(Path folder, StoredSweep sweep) {
                 .map(entry -> entry.getKey() + "=" + entry.getValue())
                 .filter(assignment -> !ExperimentParameters.isAssignment(assignment))
                 .toList();
-        ScenarioTree tree = ScenarioTree.of(sweep.scenario());
+        ScenarioTree tree = ScenarioTree.ofStored(sweep.scenario());
         try {
             tree = tree.with(assignments);
             return LockstepMapper.json().toTree(tree.bind());

@@ -66,7 +66,7 @@ final class OrderSearch implements Hunter {
 
     @Override
     public Hunt run() {
-        for (int i = 0; i < plan.seeds().count(); i++) {
+        for (int i = 0; i < plan.seeds().count() && (i == 0 || !isOver()); i++) {
             plan(DeliveryOrder.usual(plan.seeds().at(i)));
         }
         try (OrderedExecutor<Result> pool = new OrderedExecutor<>("explore-worker", plan.workers())) {

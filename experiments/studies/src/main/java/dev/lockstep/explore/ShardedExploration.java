@@ -146,7 +146,7 @@ public final class ShardedExploration {
                 .orElseThrow(() -> new InvalidInputException("directory=" + part.folder
                         + " must have a strategy of this release, but has " + part.subject.strategy()));
         return new HuntPlan(
-                ScenarioTree.of(part.subject.scenario()).bind(),
+                ScenarioTree.ofStored(part.subject.scenario()).bind(),
                 new Pins(part.subject.pins()),
                 strategy,
                 Seeds.parse(part.file.seeds()),

@@ -1,5 +1,6 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.scenario.ProtocolTypes;
 import com.google.common.collect.ImmutableSortedMap;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.TriggerListener;
@@ -32,6 +33,7 @@ final class StepRecorder implements TriggerListener {
 
     private final long untilNanos;
     private final long timeoutNanos;
+    private final ProtocolTypes types;
     private final Map<TriggerPoint, Map<String, Counter>> counters = new EnumMap<>(TriggerPoint.class);
     private final List<Counter> all = new ArrayList<>();
     private final List<Sample> samples = new ArrayList<>();
@@ -95,6 +97,7 @@ final class StepRecorder implements TriggerListener {
         this.untilNanos =
                 FaultPhase.end(scenario.faults()).orElse(Duration.ZERO).toNanos();
         this.timeoutNanos = TimeoutScale.of(scenario.deployment()).shortest().toNanos();
+        this.types = ProtocolTypes.of(scenario.protocol());
         this.replicas = new Replica[scenario.nodes()];
         Counter none = new Counter(new StepType(TriggerPoint.EMIT, ""), -1);
         Arrays.setAll(replicas, node -> new Replica(none));
@@ -126,7 +129,7 @@ final class StepRecorder implements TriggerListener {
         Map<String, Counter> byName = counters.computeIfAbsent(point, unused -> new HashMap<>());
         Counter counter = byName.get(name);
         if (counter == null) {
-            counter = new Counter(new StepType(point, name), all.size());
+            counter = new Counter(new StepType(point, types.accepted(point, name)), all.size());
             byName.put(name, counter);
             all.add(counter);
         }

@@ -121,7 +121,7 @@ public record StoredSweep(
      * @throws InvalidInputException if this version cannot make the same of it: it may know other protocols
      */
     SweepPlan wholePlan() {
-        Sweep sweep = Sweep.of(ScenarioTree.of(scenario)).seeds(Seeds.parse(seeds));
+        Sweep sweep = Sweep.of(ScenarioTree.ofStored(scenario)).seeds(Seeds.parse(seeds));
         if (choice == null || choice.parameters().isEmpty()) {
             axes.forEach(sweep::axis);
         }
