@@ -30,7 +30,7 @@ final class StoredScenarios {
      * default.
      */
     JsonNode identity(String hash) {
-        return ScenarioIdentity.of(content(hash));
+        return ScenarioIdentity.acrossVersions(content(hash));
     }
 
     /** The registered metrics of a scenario's runs. */

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 
 /**
  * The names that a protocol's code could compute for its types, as a codec or an RPC layer does. A possible name consists of parts
- * between digits and punctuation. Each part is one or two of these: a string constant, an enum constant, or the leading or trailing
+ * between digits and punctuation. Each part is one or two of these: a string constant, an enum constant, or consecutive
  * words of a class name.
  */
 final class ComputedNames {
@@ -23,6 +23,7 @@ final class ComputedNames {
     private static final int LONGEST_CONSTANT = 80;
 
     private final Set<String> parts = new HashSet<>();
+    private final Set<String> inOtherCase = new HashSet<>();
 
     ComputedNames(Collection<ClassFile> classes) {
         for (ClassFile file : classes) {
@@ -39,27 +40,33 @@ final class ComputedNames {
 
     private void addWords(String className) {
         addInAnyCase(className);
-        for (int i = 1; i < className.length(); i++) {
-            if (Character.isUpperCase(className.charAt(i))) {
-                parts.add(className.substring(0, i));
-                parts.add(className.substring(i));
+        int[] bounds = IntStream.rangeClosed(0, className.length())
+                .filter(i -> i == 0 || i == className.length() || Character.isUpperCase(className.charAt(i)))
+                .toArray();
+        for (int first = 0; first < bounds.length; first++) {
+            for (int last = first + 1; last < bounds.length; last++) {
+                parts.add(className.substring(bounds[first], bounds[last]));
             }
         }
     }
 
     private void addInAnyCase(String part) {
         parts.add(part);
-        parts.add(part.toLowerCase(Locale.ROOT));
-        parts.add(part.toUpperCase(Locale.ROOT));
+        inOtherCase.add(part.toLowerCase(Locale.ROOT));
+        inOtherCase.add(part.toUpperCase(Locale.ROOT));
     }
 
     boolean isPossible(String name) {
-        return split(name).stream().allMatch(part -> parts.contains(part) || isPair(part));
+        return split(name).stream().allMatch(part -> isPart(part) || isPair(part));
     }
 
     private boolean isPair(String part) {
         return IntStream.rangeClosed(SHORTEST_HALF, part.length() - SHORTEST_HALF)
-                .anyMatch(i -> parts.contains(part.substring(0, i)) && parts.contains(part.substring(i)));
+                .anyMatch(i -> isPart(part.substring(0, i)) && isPart(part.substring(i)));
+    }
+
+    private boolean isPart(String text) {
+        return parts.contains(text) || inOtherCase.contains(text);
     }
 
     /** Candidates for a suggestion, in a fixed order. */

@@ -30,7 +30,7 @@ public final class ProtocolTypes {
     private static final ClassValue<ProtocolTypes> BY_CLASS = new ClassValue<>() {
         @Override
         protected ProtocolTypes computeValue(Class<?> protocol) {
-            return new ProtocolTypes(new ProtocolCode(protocol));
+            return new ProtocolTypes(protocol);
         }
     };
 
@@ -58,7 +58,14 @@ public final class ProtocolTypes {
 
     private final ComputedNames computedNames;
 
-    private ProtocolTypes(ProtocolCode code) {
+    /** The packages and enclosing classes of its messages and events, as prefixes of binary names. */
+    private final Set<String> places = new TreeSet<>();
+
+    private final ClassLoader loader;
+
+    private ProtocolTypes(Class<?> protocol) {
+        ProtocolCode code = new ProtocolCode(protocol);
+        loader = protocol.getClassLoader();
         isComplete = code.isComplete();
         List<ClassFile> messages = new ArrayList<>(code.subtypes(Message.class));
         messages.removeIf(message -> WRAPPERS.contains(message.name()));
@@ -71,7 +78,11 @@ public final class ProtocolTypes {
         }
         declare(TriggerPoint.SEND, simpleNames(messages));
         declare(TriggerPoint.RECEIVE, simpleNames(messages));
-        declare(TriggerPoint.EMIT, simpleNames(code.subtypes(ProtocolEvent.class)));
+        List<ClassFile> events = code.subtypes(ProtocolEvent.class);
+        declare(TriggerPoint.EMIT, simpleNames(events));
+        Stream.concat(messages.stream(), events.stream())
+                .map(file -> file.name().replaceFirst("[^/$]*$", "").replace('/', '.'))
+                .forEach(places::add);
         declare(TriggerPoint.TIMEOUT, timers.stream().flatMap(timer -> timer.enumConstants().stream()));
         declare(TriggerPoint.SYNC, Stream.of("sync", "force"));
         declare(TriggerPoint.WRITE, Stream.of("remove", "truncate", "discardBefore"));
@@ -105,7 +116,24 @@ public final class ProtocolTypes {
 
     /** Whether the protocol has a class or constant of this name that can occur at a point. */
     public boolean declares(TriggerPoint point, String name) {
-        return declared(point).contains(name);
+        return declared(point).contains(name)
+                || switch (point) {
+                    case SEND, RECEIVE -> isUnused(name, Message.class);
+                    case EMIT -> isUnused(name, ProtocolEvent.class);
+                    default -> false;
+                };
+    }
+
+    /** Whether there is such a class next to the protocol's others, which its code does not use yet. */
+    private boolean isUnused(String name, Class<?> family) {
+        return places.stream().anyMatch(place -> {
+            try {
+                Class<?> type = Class.forName(place + name, false, loader);
+                return family.isAssignableFrom(type) && !type.isInterface();
+            } catch (ClassNotFoundException | LinkageError absent) {
+                return false;
+            }
+        });
     }
 
     /** Whether a fault may name this type. */
@@ -130,13 +158,15 @@ public final class ProtocolTypes {
 
     /** The message for a type that is not {@linkplain #accepts accepted}. */
     String unknown(TriggerPoint point, String type) {
-        List<String> known = List.copyOf(declared(point));
+        List<String> known = new ArrayList<>(declared(point));
         if (!computed.contains(point) && point != TriggerPoint.WRITE && !known.isEmpty()) {
             return Suggestions.unknown(type, known);
         }
         // there is no complete list that is short enough
-        Optional<String> closest = Suggestions.closest(type, known)
-                .or(() -> Suggestions.closest(type, computed.contains(point) ? computedNames.all() : List.of()));
+        if (computed.contains(point)) {
+            known.addAll(computedNames.all());
+        }
+        Optional<String> closest = Suggestions.closest(type, known);
         return type + " is unknown" + closest.map(name -> ", did you mean " + name + "?").orElse("");
     }
 }

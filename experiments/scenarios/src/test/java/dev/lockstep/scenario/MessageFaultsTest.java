@@ -102,9 +102,9 @@ class MessageFaultsTest {
     }
 
     @Test
-    void aMisspelledTypeIsReportedWithTheNearestName() {
-        assertThat(whyNoEffect("dropMessages: {type: AppendEntry, at: 0s}"))
-                .contains("type AppendEntry is unknown, did you mean AppendEntries?");
+    void anOptionalTypeThatNeverOccursIsReportedWithTheNearestName() {
+        assertThat(whyNoEffect("dropMessages: {type: optional AppendEntry, at: 0s}"))
+                .contains("no AppendEntry occurred in this run, did you mean AppendEntries?");
         assertThat(whyNoEffect("delayMessages: {type: InstallSnapshot, at: 0s, delay: 1s}"))
                 .isEqualTo("its links carried no message of that type");
     }

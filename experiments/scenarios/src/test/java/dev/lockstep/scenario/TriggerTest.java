@@ -207,8 +207,7 @@ class TriggerTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        when: EMIT, type: LeaderElectd | type LeaderElectd is unknown, did you mean LeaderElected?
-        when: TIMEOUT, type: election  | did you mean ELECTION?
+        when: EMIT, type: optional Foo | no Foo occurred in this run
         when: SEND, nth: 1000000       | fewer than nth=1000000 matches
         when: SEND, type: TimeoutNow   | it never fired: nothing matched while it was armed
         """)
@@ -221,6 +220,7 @@ class TriggerTest {
         when: SYNC, inject: [crash: {node: peer}]                 | faults[0].trigger.when=SYNC must be SEND or RECEIVE
         when: SEND, inject: [crash: {node: selv}]                 | faults[0].trigger.inject[0].crash.node=selv must be
         when: SEND, inject: [byzantine: {node: 0}]                | inject[0].byzantine must be listed in faults
+        when: SEND, times: 1000, inject: [pause: {node: 0, lasts: 1us, every: 2us, times: 101}] | inject=101 faults with times=1000 must not
         when: SEND, inject: []                                    | faults[0].trigger.inject=[] must
         when: SEND, times: 0, inject: [crash: {node: 0}]          | times=0 must be from 1 to 1000
         when: SEND, node: self, inject: [crash: {node: 0}]        | faults[0].trigger.node=self must be

@@ -1,5 +1,6 @@
 package dev.lockstep.cli.study;
 
+import dev.lockstep.store.ScenarioIdentity;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.history.HistoryStore;
@@ -60,7 +61,8 @@ record KnownSetting(Setting setting, long runs, double mean) {
                 }
             }
             Scenario changed = source.with(new Setting(changes).assignments()).bind();
-            return changed.equals(known) ? changes : null;
+            JsonNode identity = ScenarioIdentity.acrossVersions(ScenarioTree.of(changed).toJson());
+            return identity.equals(ScenarioIdentity.acrossVersions(fields)) ? changes : null;
         } catch (InvalidInputException e) {
             return null; // of another version, whose values are refused today
         }

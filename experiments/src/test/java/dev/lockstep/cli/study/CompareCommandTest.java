@@ -24,6 +24,18 @@ class CompareCommandTest {
     private Path folder;
 
     @Test
+    void moreRunsThanASweepMayHaveAreRejectedInEveryCommand() {
+        for (String words : List.of(
+                "compare raft pbft --seeds 1..3000000",
+                "saturate raft-across-regions --seeds 1..6000000",
+                "run echo-test --trials 20000000")) {
+            Output output = run(words.split(" "));
+            assertThat(output.exitCode).as(words).isEqualTo(2);
+            assertThat(output.err).contains("at most 10000000");
+        }
+    }
+
+    @Test
     void aSignificantDifferenceIsARowAndASentence() {
         Output output = compare("--arm", SLOWER, "--seeds", "1..4", "--measure", "latencyP50Millis");
         assertThat(output.err).isEmpty();

@@ -361,6 +361,13 @@ class SweepCommandTest {
         assertThat(folder.resolve("runs.csv")).hasBinaryContent(before);
     }
 
+    @Test
+    void aLargeSweepSaysSoBeforeItsCellsAreChecked() {
+        Output output = sweep("--set", "options.breakAfter=1..301 step 1", "--measure", "none-such");
+        assertThat(output.exitCode).isEqualTo(2);
+        assertThat(output.out).isEqualTo("preparing   301 x 10 runs (cells x seeds)\n");
+    }
+
     private static Output sweep(String... args) {
         return execute(
                 Stream.concat(Stream.of("sweep", "echo-test"), Stream.of(args)).toArray(String[]::new));

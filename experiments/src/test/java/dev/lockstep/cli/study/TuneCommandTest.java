@@ -179,6 +179,12 @@ class TuneCommandTest {
     }
 
     @Test
+    void theBudgetEndsTheFirstRunToo() {
+        Output output = tune("--maximize", "throughput", BATCH, "--budget", "1ms", "--set", "duration=1000h");
+        assertThat(output.out).contains("nothing was checked");
+    }
+
+    @Test
     void theProtocolSaysWhatIsWorthATry() {
         Output output = run("tune", "--maximize", "throughput", "--budget", "1ns", "--json");
         JsonNode over = LockstepMapper.json().readTree(output.out).get("over");

@@ -281,9 +281,11 @@ public final class StoredComparison {
         private void noteScenarios() {
             JsonNode ofFirst = first.sweep().scenario();
             JsonNode ofOther = other.sweep().scenario();
+            String firstVersion = first.sweep().lockstepVersion();
+            String otherVersion = other.sweep().lockstepVersion();
             // the defaults of two protocols would hide the differences that the user chose
             List<FieldDifference> differing = ofFirst.path("protocol").equals(ofOther.path("protocol"))
-                    ? FieldDifference.between(ScenarioIdentity.of(ofFirst), ScenarioIdentity.of(ofOther))
+                    ? FieldDifference.between(ScenarioIdentity.of(ofFirst, firstVersion, otherVersion), ScenarioIdentity.of(ofOther, firstVersion, otherVersion))
                     : FieldDifference.between(ofFirst, ofOther);
             differing.stream().limit(MOST_NAMED).forEach(field -> note(field.path(), field.first(), field.other()));
             if (differing.size() > MOST_NAMED) {

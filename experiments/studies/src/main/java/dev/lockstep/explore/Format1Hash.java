@@ -13,14 +13,19 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import com.google.common.collect.Iterators;
 
 /**
  * Recognizes an exploration in format 1, which stored only a hash of its scenario. The scenario is the same if the hash can be
- * reproduced by restoring a former description and omitting fields that have their default values.
+ * reproduced by restoring a former description and omitting {@linkplain Format1Fields newer fields} that have their default values.
  */
 final class Format1Hash {
-    /** The search is exponential in this number. A directory needs it only once: it is saved again in the current format. */
-    private static final int MAX_NEW_FIELDS = 2;
+    /** For fields at any other place, such as in the middle of a plug-in's options. The search is exponential in this number. */
+    private static final int MAX_OMISSIONS = 2;
+
+    /** The scenario with current defaults, with former ones, and with the released fields. */
+    private static final int MAX_SEARCHED_TREES = 3;
 
     private final String stored;
     private final HuntPlan plan;
@@ -46,17 +51,43 @@ final class Format1Hash {
 
     boolean matches(Set<String> descriptions) {
         List<Scenario> forms = List.of(plan.scenario(), StartingPoint.asFormerlyBuilt(plan.scenario(), plan.pins()));
-        return forms.stream().anyMatch(form -> stored.equals(of(plan, form)))
-                || forms.stream().distinct().anyMatch(form -> matches(form, descriptions));
+        if (forms.stream().anyMatch(form -> stored.equals(of(plan, form)))) {
+            return true;
+        }
+        List<ObjectNode> trees =
+                forms.stream().distinct().flatMap(Format1Hash::formerTrees).distinct().toList();
+        for (String description : descriptions) {
+            if (trees.stream().anyMatch(tree -> search(tree.put("description", description), List.of(), 0))) {
+                return true;
+            }
+        }
+        return trees.stream().limit(MAX_SEARCHED_TREES).anyMatch(tree -> matchesWithOmissions(tree, descriptions));
     }
 
-    private boolean matches(Scenario scenario, Set<String> descriptions) {
-        ObjectNode tree = (ObjectNode) LockstepMapper.json().toTree(scenario);
-        JsonNode identity = ScenarioIdentity.of(tree);
+    /** The ways in which a former version may have written a scenario, as far as they mean the same. */
+    private static Stream<ObjectNode> formerTrees(Scenario scenario) {
+        ObjectNode current = (ObjectNode) LockstepMapper.json().toTree(scenario);
+        ObjectNode all = (ObjectNode) ScenarioIdentity.withFormerDefaults(current);
+        List<ObjectNode> trees = new ArrayList<>(List.of(current, all));
+        JsonNode identity = ScenarioIdentity.acrossVersions(current);
+        ObjectNode released = new Format1Fields().retainIn(all);
+        // a plug-in appends its new options
+        while (ScenarioIdentity.acrossVersions(released).equals(identity)) {
+            trees.add(released.deepCopy());
+            if (!(released.get("options") instanceof ObjectNode options) || options.isEmpty()) {
+                break;
+            }
+            options.remove(Iterators.getLast(options.fieldNames()));
+        }
+        return trees.stream();
+    }
+
+    private boolean matchesWithOmissions(ObjectNode tree, Set<String> descriptions) {
+        JsonNode identity = ScenarioIdentity.acrossVersions(tree);
         List<JsonPointer> defaults = new ArrayList<>();
         collectFields(tree, JsonPointer.empty(), defaults);
-        defaults.removeIf(field -> !ScenarioIdentity.of(without(tree, field)).equals(identity));
-        return descriptions.stream().anyMatch(text -> search(tree.put("description", text), defaults, MAX_NEW_FIELDS));
+        defaults.removeIf(field -> !ScenarioIdentity.acrossVersions(without(tree, field)).equals(identity));
+        return descriptions.stream().anyMatch(text -> search(tree.put("description", text), defaults, MAX_OMISSIONS));
     }
 
     private boolean search(JsonNode tree, List<JsonPointer> defaults, int omissions) {

@@ -71,6 +71,8 @@ public record HuntFile(
     /** Files that have nothing to do with shards stay readable by earlier releases. */
     private static final int VERSION_WITHOUT_SHARDS = 2;
 
+    private static final int MOST_CHANGES = 5;
+
     /** A file without check outcomes. */
     public HuntFile(
             String format,
@@ -123,17 +125,38 @@ public record HuntFile(
                     plan.strategy().name().toLowerCase(Locale.ROOT));
         }
 
-        Optional<String> firstChange(Subject now) {
-            return Stream.concat(
-                            FieldDifference.between(ScenarioIdentity.of(scenario), ScenarioIdentity.of(now.scenario))
-                                    .stream(),
-                            Stream.of(
-                                            new FieldDifference(
-                                                    "the pinned fields", pins.toString(), now.pins.toString()),
-                                            new FieldDifference("--strategy", strategy, now.strategy))
-                                    .filter(field -> !field.first().equals(field.other())))
-                    .findFirst()
-                    .map(field -> field.path() + " changed from " + field.first() + " to " + field.other());
+        /** The fields in which a later subject differs, in words; empty if it is the same. */
+        Optional<String> changes(String version, Subject now, String versionNow) {
+            List<FieldDifference> fields = new ArrayList<>(FieldDifference.between(
+                    ScenarioIdentity.of(scenario, version, versionNow),
+                    ScenarioIdentity.of(now.scenario, version, versionNow)));
+            // overrides pin every option, including those that one of the versions does not have
+            boolean isSameVersion = version.equals(versionNow);
+            List<String> before = isSameVersion ? pins : pinsKnownTo(now);
+            List<String> after = isSameVersion ? now.pins : now.pinsKnownTo(this);
+            Stream.of(new FieldDifference("the pinned fields", before.toString(), after.toString()),
+                            new FieldDifference("--strategy", strategy, now.strategy))
+                    .filter(field -> !field.first().equals(field.other()))
+                    .forEach(fields::add);
+            List<String> changes = fields.stream()
+                    .map(field -> field.path() + " changed from " + field.first() + " to " + field.other())
+                    .toList();
+            return Optional.of(abbreviated(changes)).filter(text -> !text.isEmpty());
+        }
+
+        private List<String> pinsKnownTo(Subject other) {
+            return pins.stream().filter(pin -> !hasOption(pin) || other.hasOption(pin)).toList();
+        }
+
+        private boolean hasOption(String path) {
+            return path.startsWith("options.") && !scenario.at("/" + path.replace('.', '/')).isMissingNode();
+        }
+
+        private static String abbreviated(List<String> changes) {
+            int more = changes.size() - MOST_CHANGES;
+            return more > 0
+                    ? String.join("; ", changes.subList(0, MOST_CHANGES)) + "; and " + more + " more"
+                    : String.join("; ", changes);
         }
     }
 
@@ -245,18 +268,27 @@ public record HuntFile(
                     + " must be a different directory: " + file.getFileName() + " belongs to " + part(found.shard)
                     + ", not to " + part(shard));
         }
-        Optional<String> change =
-                Optional.ofNullable(found.subject).flatMap(stored -> stored.firstChange(Subject.of(plan)));
-        boolean isSame = found.subject != null
-                ? change.isEmpty()
-                : new Format1Hash(found.hunted, plan).matches(found.descriptions(file, plan));
-        if (!isSame || !found.beginsLike(plan)) {
+        Optional<String> difference = found.differenceFrom(plan, file);
+        if (difference.isPresent()) {
             throw new InvalidInputException("--out " + file.toAbsolutePath().getParent()
-                    + " must be a different directory: " + file.getFileName()
-                    + " belongs to an exploration with another scenario, --set, --strategy or --seeds"
-                    + change.map(text -> " (" + text + ")").orElse(""));
+                    + " must be a different directory: " + file.getFileName() + " belongs to an exploration with "
+                    + difference.get());
         }
         return found;
+    }
+
+    private Optional<String> differenceFrom(HuntPlan plan, Path file) {
+        if (!beginsLike(plan)) {
+            return Optional.of("other seeds (--seeds changed from " + seeds + " to " + plan.seeds().text() + ", after " + runs + " runs)");
+        }
+        String other = "another scenario, --set or --strategy (";
+        if (subject != null) {
+            return subject.changes(lockstepVersion, Subject.of(plan), LockstepVersion.current())
+                    .map(changes -> other + changes + ")");
+        }
+        return new Format1Hash(hunted, plan).matches(descriptions(file, plan))
+                ? Optional.empty()
+                : Optional.of(other + "lockstep " + lockstepVersion + " stored only a hash of them, so the field cannot be named)");
     }
 
     private static String part(@Nullable String shard) {

@@ -66,6 +66,7 @@ final class OrderSearch implements Hunter {
 
     @Override
     public Hunt run() {
+        plan.seeds().requireRoom(1);
         for (int i = 0; i < plan.seeds().count() && (i == 0 || !isOver()); i++) {
             plan(DeliveryOrder.usual(plan.seeds().at(i)));
         }

@@ -1,5 +1,6 @@
 package dev.lockstep.sweep;
 
+import java.lang.reflect.RecordComponent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
@@ -121,8 +122,12 @@ final class RunText {
 
     private SweepRun run(int index, JsonNode object, ObjectNode result, @Nullable Capsule capsule, int worker) {
         Cell cell = plan.cellOf(index);
-        // rows of earlier releases have no list of checks
-        result.withArrayProperty("checks");
+        // rows of earlier releases lack the lists that were added since
+        for (RecordComponent component : RunResult.class.getRecordComponents()) {
+            if (component.getType() == List.class && !component.getAnnotatedType().isAnnotationPresent(Nullable.class)) {
+                result.withArrayProperty(component.getName());
+            }
+        }
         RunResult ended = LockstepMapper.json().bind(result, RunResult.class);
         if (ended.seed() != plan.seedOf(index) || !isSameScenario(index, ended, object)) {
             throw new InvalidInputException("run " + index + " must be " + cell.text() + " with seed "

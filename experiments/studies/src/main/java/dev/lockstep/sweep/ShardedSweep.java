@@ -109,7 +109,7 @@ public final class ShardedSweep implements KeptRuns {
         ShardSet set = new ShardSet(
                 "sweep", sweeps.keySet().iterator().next(), shard(first).count());
         sweeps.forEach((folder, sweep) -> {
-            List<String> changes = PlanChanges.between(common(first), common(sweep));
+            List<String> changes = PlanChanges.between(common(first, sweep), common(sweep, first));
             String difference = changes.isEmpty() ? "" : String.join("; ", changes) + releases(sweep, first);
             set.add(folder, shard(sweep), difference, sweep.complete() ? null : howToFinish(sweep));
         });
@@ -134,7 +134,7 @@ public final class ShardedSweep implements KeptRuns {
         return sweep.shard() == null ? Shard.WHOLE : Shard.parse(sweep.shard());
     }
 
-    private static ObjectNode common(StoredSweep sweep) {
-        return sweep.identity().remove(OF_A_SHARD);
+    private static ObjectNode common(StoredSweep sweep, StoredSweep other) {
+        return sweep.identityAgainst(other).remove(OF_A_SHARD);
     }
 }

@@ -86,12 +86,12 @@ public record StoredSweep(
                 format, formatVersion, version, isComplete, cells, runs, seeds, axes, scenario, choice, shard);
     }
 
-    /** The fields that decide which runs the sweep has. */
-    ObjectNode identity() {
+    /** The fields that decide which runs the sweep has, for a comparison with another sweep. */
+    ObjectNode identityAgainst(StoredSweep other) {
         ObjectNode fields = (ObjectNode)
                 LockstepMapper.json().readTree(LockstepMapper.json().write(this));
         fields.remove(List.of("formatVersion", "lockstepVersion", "complete"));
-        return fields.set("scenario", ScenarioIdentity.of(fields.path("scenario")));
+        return fields.set("scenario", ScenarioIdentity.of(fields.path("scenario"), lockstepVersion, other.lockstepVersion));
     }
 
     /** Copies the axes. */

@@ -149,8 +149,9 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
         if (!Files.exists(folder.resolve(SWEEP_JSON))) {
             return requireFree(folder);
         }
-        List<String> changes = PlanChanges.between(
-                StoredSweep.read(folder).identity(), StoredSweep.of(plan).identity());
+        StoredSweep stored = StoredSweep.read(folder);
+        StoredSweep wanted = StoredSweep.of(plan);
+        List<String> changes = PlanChanges.between(stored.identityAgainst(wanted), wanted.identityAgainst(stored));
         if (!changes.isEmpty()) {
             throw new InvalidInputException(
                     "--resume requires the same sweep as in " + folder + ", but " + String.join("; ", changes));

@@ -49,6 +49,13 @@ class GrowthPlanTest {
         assertThat(Runner.run(base, 1).operations().succeeded()).isGreaterThan(5_000);
     }
 
+    @Test
+    void aPilotRunThatExceedsTheBudgetIsUnaffordable() {
+        PlanSizing sizing = new PlanSizing(Protocols.named("echo"), List.of(), Duration.ofNanos(-1));
+
+        assertThat(sizing.plan().base().nodes()).isEqualTo(4);
+    }
+
     private static Usage measure(Condition condition, double calmUtilization) {
         return UsageMeter.measure(
                 SWIM.scenario(condition, LinkOrdering.DATAGRAM, Size.FULL, calmUtilization), UNLIMITED);
