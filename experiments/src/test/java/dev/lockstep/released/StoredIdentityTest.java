@@ -76,12 +76,21 @@ class StoredIdentityTest {
 
     @ParameterizedTest
     @Tag("slow")
-    @ValueSource(strings = {"5e15499", "8bb952b", "dc2fe39"})
+    @ValueSource(strings = {"8bb952b", "dc2fe39"})
     void aSweepOfACatalogEntryResumes(String release) {
+        assertThat(resumeSweep(release)).startsWith("0").contains("after 2 runs");
+    }
+
+    @Test
+    @Tag("slow")
+    void aSweepThatAReleaseSimulatedDifferentlyIsRejectedForThatReason() {
+        assertThat(resumeSweep("5e15499")).startsWith("2").contains("earlier+5e15499.changed simulated it differently");
+    }
+
+    private String resumeSweep(String release) {
         String words = "sweep raft-across-regions --set duration=6s --set faults=[] --set nodes=3,5 --seeds 1 --resume"
                 + " --history none --out " + path(release + "/sweep");
-
-        assertThat(execute(words.split(" ", 15))).startsWith("0").contains("after 2 runs");
+        return execute(words.split(" ", 15));
     }
 
     @Test

@@ -180,7 +180,7 @@ class TuneCommandTest {
 
     @Test
     void theBudgetEndsTheFirstRunToo() {
-        Output output = tune("--maximize", "throughput", BATCH, "--budget", "1ms", "--set", "duration=1000h");
+        Output output = run("tune", "--maximize", "throughput", BATCH, "--budget", "1ms", "--set", "duration=1000h");
         assertThat(output.out).contains("nothing was checked");
     }
 

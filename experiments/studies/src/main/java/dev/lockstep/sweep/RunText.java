@@ -122,12 +122,7 @@ final class RunText {
 
     private SweepRun run(int index, JsonNode object, ObjectNode result, @Nullable Capsule capsule, int worker) {
         Cell cell = plan.cellOf(index);
-        // rows of earlier releases lack the lists that were added since
-        for (RecordComponent component : RunResult.class.getRecordComponents()) {
-            if (component.getType() == List.class && !component.getAnnotatedType().isAnnotationPresent(Nullable.class)) {
-                result.withArrayProperty(component.getName());
-            }
-        }
+        addMissingCollections(result);
         RunResult ended = LockstepMapper.json().bind(result, RunResult.class);
         if (ended.seed() != plan.seedOf(index) || !isSameScenario(index, ended, object)) {
             throw new InvalidInputException("run " + index + " must be " + cell.text() + " with seed "
@@ -135,6 +130,21 @@ final class RunText {
         }
         FaultPlan faults = LockstepMapper.json().bind(object.get("faults"), FaultPlan.class);
         return new SweepRun(index, cell, ended, faults, capsule, worker);
+    }
+
+    /** Rows of earlier releases lack the lists and maps that were added since. */
+    private static void addMissingCollections(ObjectNode result) {
+        for (RecordComponent component : RunResult.class.getRecordComponents()) {
+            String name = component.getName();
+            if (result.has(name) || component.getAnnotatedType().isAnnotationPresent(Nullable.class)) {
+                continue;
+            }
+            if (component.getType() == List.class) {
+                result.putArray(name);
+            } else if (Map.class.isAssignableFrom(component.getType())) {
+                result.putObject(name);
+            }
+        }
     }
 
     private static String otherRelease(JsonNode row) {
