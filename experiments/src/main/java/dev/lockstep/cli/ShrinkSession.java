@@ -2,7 +2,6 @@ package dev.lockstep.cli;
 
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
-import java.util.concurrent.CancellationException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.shrink.NotReproducedException;
 import dev.lockstep.shrink.ScenarioText;
@@ -17,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CancellationException;
 
 /** Shrinks failures for the command line: shows how it gets on, keeps what was found, and tells of it. */
 @Internal
@@ -49,7 +49,8 @@ public final class ShrinkSession {
         session.status("seed " + capsule.seed() + "   scenario "
                 + capsule.resolvedScenario().name());
         Shrinker shrinker = new Shrinker(limits)
-                .boundingFirstRun(session.command().commandLine().getParseResult().hasMatchedOption("--budget"));
+                .boundingFirstRun(
+                        session.command().commandLine().getParseResult().hasMatchedOption("--budget"));
         session.onInterrupt(shrinker::stop);
         try {
             long startNanos = System.nanoTime();
@@ -66,7 +67,8 @@ public final class ShrinkSession {
                 throw e;
             }
             throw new InvalidInputException(
-                    "--budget " + DurationText.format(limits.longest()) + " ended before the failure was reproduced", e);
+                    "--budget " + DurationText.format(limits.longest()) + " ended before the failure was reproduced",
+                    e);
         }
     }
 

@@ -53,7 +53,8 @@ class StoredIdentityTest {
     @Test
     void aChangedExplorationIsRejectedWithEveryFieldThatDiffers() throws IOException {
         Path file = directory.resolve("small.yaml");
-        Files.writeString(file, Files.readString(file).replace("nodes: 3", "nodes: 5").replace("0.01", "0.02"));
+        Files.writeString(
+                file, Files.readString(file).replace("nodes: 3", "nodes: 5").replace("0.01", "0.02"));
 
         assertThat(explore(file.toString(), "1", "dc2fe39/explore-small"))
                 .startsWith("2")

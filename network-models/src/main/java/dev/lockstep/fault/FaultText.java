@@ -82,7 +82,9 @@ final class FaultText {
             return reason;
         }
         return reason + "; no " + name + " occurred in this run"
-                + Suggestions.closest(name, known).map(one -> ", did you mean " + one + "?").orElse("")
+                + Suggestions.closest(name, known)
+                        .map(one -> ", did you mean " + one + "?")
+                        .orElse("")
                 + " (other types: " + String.join(", ", known) + ")";
     }
 

@@ -1,6 +1,5 @@
 package dev.lockstep.fault;
 
-import dev.lockstep.protocol.TypeNames;
 import static dev.lockstep.fault.FaultText.lasting;
 import static dev.lockstep.fault.FaultText.name;
 import static dev.lockstep.fault.FaultText.names;
@@ -12,6 +11,7 @@ import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.network.LinkRule;
 import dev.lockstep.network.LinkSet;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.TypeNames;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -353,7 +353,10 @@ final class LinkHandlers {
         @Override
         Injection inject(LinkFault.DropMessages fault, ActiveFault window, FaultInjector injector) {
             LinkSet links = between(fault.from(), fault.to(), injector.cluster());
-            return enforce(new LinkRule.Filter(links, window.identity(), TypeNames.matchedBy(fault.type()), fault.share(), null), injector);
+            return enforce(
+                    new LinkRule.Filter(
+                            links, window.identity(), TypeNames.matchedBy(fault.type()), fault.share(), null),
+                    injector);
         }
 
         @Override
@@ -402,8 +405,8 @@ final class LinkHandlers {
         @Override
         Injection inject(LinkFault.DelayMessages fault, ActiveFault window, FaultInjector injector) {
             LinkSet links = between(fault.from(), fault.to(), injector.cluster());
-            LinkRule.Filter rule =
-                    new LinkRule.Filter(links, window.identity(), TypeNames.matchedBy(fault.type()), fault.share(), fault.delay());
+            LinkRule.Filter rule = new LinkRule.Filter(
+                    links, window.identity(), TypeNames.matchedBy(fault.type()), fault.share(), fault.delay());
             return enforce(rule, injector).unless(fault.delay().equals(DurationDistribution.ZERO), "its delay is zero");
         }
 

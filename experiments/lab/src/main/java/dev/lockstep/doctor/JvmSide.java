@@ -37,8 +37,7 @@ public final class JvmSide implements Side {
         this.errors = Files.createTempFile("lockstep-doctor", ".txt");
         // whoever ends the program by Ctrl-C does not come to close()
         errors.toFile().deleteOnExit();
-        this.process =
-                ChildJvm.builder(command).redirectError(errors.toFile()).start();
+        this.process = ChildJvm.builder(command).redirectError(errors.toFile()).start();
         this.in = new DataInputStream(new BufferedInputStream(process.getInputStream()));
         this.out = new DataOutputStream(process.getOutputStream());
         try {

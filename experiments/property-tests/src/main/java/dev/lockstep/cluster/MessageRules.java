@@ -2,9 +2,9 @@ package dev.lockstep.cluster;
 
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.host.TriggerPoint;
-import dev.lockstep.scenario.ProtocolTypes;
 import dev.lockstep.kernel.Arrival;
 import dev.lockstep.protocol.TypeNames;
+import dev.lockstep.scenario.ProtocolTypes;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -104,11 +104,14 @@ final class MessageRules {
         SortedSet<String> known = kinds.known();
         return all.stream()
                 .flatMap(rule -> rule.selection().kinds().stream())
-                .filter(kind -> !known.contains(kind) && !ProtocolTypes.of(protocol).declares(TriggerPoint.SEND, kind))
+                .filter(kind ->
+                        !known.contains(kind) && !ProtocolTypes.of(protocol).declares(TriggerPoint.SEND, kind))
                 .findFirst()
                 .map(kind -> "kind=" + kind + " must be a message kind of the protocol: "
                         + (known.isEmpty() ? "no message arrived in this run" : String.join(", ", known))
                         + ". To match a kind that this run may never send, use ofType or where"
-                        + Suggestions.closest(kind, List.copyOf(known)).map(one -> ". Did you mean " + one + "?").orElse(""));
+                        + Suggestions.closest(kind, List.copyOf(known))
+                                .map(one -> ". Did you mean " + one + "?")
+                                .orElse(""));
     }
 }

@@ -1,6 +1,5 @@
 package dev.lockstep.scenario;
 
-import dev.lockstep.data.HeapLimit;
 import static dev.lockstep.scenario.FaultSyntax.GROUPS;
 import static dev.lockstep.scenario.FaultSyntax.LASTS;
 import static dev.lockstep.scenario.FaultSyntax.NODE;
@@ -12,6 +11,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.HeapLimit;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Quantities;
@@ -100,7 +100,9 @@ public final class FaultExpansion {
         for (int i = 0; i < list.size(); i++) {
             for (Fault fault : entry(path + "[" + i + "]", list.get(i)).faults()) {
                 faults.add(fault);
-                total += fault instanceof Trigger trigger ? 1 + trigger.times() * trigger.inject().size() : 1;
+                total += fault instanceof Trigger trigger
+                        ? 1 + trigger.times() * trigger.inject().size()
+                        : 1;
             }
             if (total > MAX_FAULTS) {
                 throw new InvalidInputException(path + " must not yield more than " + MAX_FAULTS

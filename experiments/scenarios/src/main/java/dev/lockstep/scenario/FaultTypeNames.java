@@ -46,12 +46,14 @@ public final class FaultTypeNames {
 
     private static Fault tolerating(String protocol, Fault fault) {
         Fault inner = fault instanceof Trigger trigger
-                ? trigger.injecting(tolerating(protocol, new FaultPlan(trigger.inject())).faults())
+                ? trigger.injecting(
+                        tolerating(protocol, new FaultPlan(trigger.inject())).faults())
                 : fault;
         String type = type(fault);
         return type == null
                 ? inner
-                : (Fault) RecordCopy.with((Record) inner, TYPE, ProtocolTypes.of(protocol).accepted(point(fault), type));
+                : (Fault) RecordCopy.with(
+                        (Record) inner, TYPE, ProtocolTypes.of(protocol).accepted(point(fault), type));
     }
 
     /** Marks the unknown types in the fields of a stored scenario. */
@@ -61,7 +63,9 @@ public final class FaultTypeNames {
             LockstepMapper json = LockstepMapper.json();
             try {
                 FaultPlan plan = json.bind(faults, FaultPlan.class);
-                scenario.set("faults", json.toTree(tolerating(scenario.path("protocol").asText(), plan)));
+                scenario.set(
+                        "faults",
+                        json.toTree(tolerating(scenario.path("protocol").asText(), plan)));
             } catch (IllegalArgumentException reportedWhenBound) {
                 // they are not in the stored form, or the protocol is missing
             }

@@ -79,7 +79,9 @@ final class ProtocolCode {
 
     private boolean isSubtype(ClassFile file, String type) {
         return file.supertypes().contains(type)
-                || file.supertypes().stream().map(classes::get).anyMatch(above -> above != null && isSubtype(above, type));
+                || file.supertypes().stream()
+                        .map(classes::get)
+                        .anyMatch(above -> above != null && isSubtype(above, type));
     }
 
     private void visit(String name) {
@@ -121,7 +123,8 @@ final class ProtocolCode {
             try (InputStream in = list.openStream()) {
                 new String(in.readAllBytes(), StandardCharsets.UTF_8)
                         .lines()
-                        .forEach(line -> visitIfClassName(line.replaceFirst("#.*", "").strip()));
+                        .forEach(line ->
+                                visitIfClassName(line.replaceFirst("#.*", "").strip()));
             }
         }
     }

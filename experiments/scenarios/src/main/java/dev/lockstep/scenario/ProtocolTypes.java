@@ -153,7 +153,8 @@ public final class ProtocolTypes {
     private static boolean isJdkValue(String name) {
         return name.endsWith("[]")
                 || JDK_VALUES.stream()
-                        .anyMatch(place -> ClassLoader.getPlatformClassLoader().getResource(place + name + ".class") != null);
+                        .anyMatch(place ->
+                                ClassLoader.getPlatformClassLoader().getResource(place + name + ".class") != null);
     }
 
     /** The message for a type that is not {@linkplain #accepts accepted}. */
@@ -167,6 +168,7 @@ public final class ProtocolTypes {
             known.addAll(computedNames.all());
         }
         Optional<String> closest = Suggestions.closest(type, known);
-        return type + " is unknown" + closest.map(name -> ", did you mean " + name + "?").orElse("");
+        return type + " is unknown"
+                + closest.map(name -> ", did you mean " + name + "?").orElse("");
     }
 }

@@ -1,9 +1,9 @@
 package dev.lockstep.store;
 
-import dev.lockstep.scenario.FaultTypeNames;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.scenario.FaultTypeNames;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import org.jspecify.annotations.Nullable;

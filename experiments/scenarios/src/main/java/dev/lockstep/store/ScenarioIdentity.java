@@ -1,10 +1,10 @@
 package dev.lockstep.store;
 
-import dev.lockstep.data.UnsetFields;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ScenarioTree;
 
@@ -45,7 +45,8 @@ public final class ScenarioIdentity {
     public static JsonNode of(JsonNode scenario) {
         JsonNode fields;
         try {
-            fields = LockstepMapper.json().toTree(ScenarioTree.ofStored(scenario).bind());
+            fields =
+                    LockstepMapper.json().toTree(ScenarioTree.ofStored(scenario).bind());
         } catch (InvalidInputException notLoaded) {
             fields = scenario.deepCopy();
         }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,8 +27,9 @@ class ProtocolTypesTest {
     private record NotUsedYet() implements RecordMessage {}
 
     /** Its messages have nothing in common but the interface. */
-    private record Undeclared() {
-        Message next(boolean isRare) {
+    private record Undeclared(boolean isRare) implements Supplier<Message> {
+        @Override
+        public Message get() {
             return isRare ? new NeverSent() : new Ping();
         }
     }
@@ -43,8 +45,9 @@ class ProtocolTypesTest {
         }
     }
 
-    private record Computing(Computed last) {
-        Message next() {
+    private record Computing(Computed last) implements Supplier<Message> {
+        @Override
+        public Message get() {
             return new Computed(Verb.FETCH, !last.isReply());
         }
     }
@@ -64,7 +67,8 @@ class ProtocolTypesTest {
         """)
     void aTypeThatTheProtocolDoesNotHaveIsRejected(String fault, String message) {
         for (int groups : List.of(1, 2)) {
-            assertThatThrownBy(() -> bind("protocol: raft, nodes: 6, clients: 2, groups: " + groups + ", faults: [" + fault + "]"))
+            assertThatThrownBy(() -> bind(
+                            "protocol: raft, nodes: 6, clients: 2, groups: " + groups + ", faults: [" + fault + "]"))
                     .hasMessageContaining(message);
         }
     }
@@ -76,7 +80,8 @@ class ProtocolTypesTest {
         assertThatThrownBy(() -> Scenario.builder("raft").faults(faults).build())
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("did you mean Vote?");
-        assertThatThrownBy(() -> new SteppedRun(bind("protocol: raft"), 1, List.of()).inject(faults.faults().get(0)))
+        assertThatThrownBy(() -> new SteppedRun(bind("protocol: raft"), 1, List.of())
+                        .inject(faults.faults().get(0)))
                 .hasMessageContaining("did you mean Vote?");
     }
 
@@ -95,7 +100,8 @@ class ProtocolTypesTest {
     void typesNeedNoDeclaration() {
         ProtocolTypes types = ProtocolTypes.of(Undeclared.class);
 
-        assertThat(List.of("Ping", "NeverSent", NotUsedYet.class.getSimpleName())).allMatch(name -> types.accepts(TriggerPoint.SEND, name));
+        assertThat(List.of("Ping", "NeverSent", NotUsedYet.class.getSimpleName()))
+                .allMatch(name -> types.accepts(TriggerPoint.SEND, name));
         assertThat(List.of("Pin", "Undeclared", "AppendEntries"))
                 .noneMatch(name -> types.accepts(TriggerPoint.SEND, name));
     }

@@ -1,7 +1,5 @@
 package dev.lockstep.cli.failure;
 
-import java.util.concurrent.CancellationException;
-import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.explore.CorpusStore;
 import dev.lockstep.explore.Finding;
@@ -13,6 +11,7 @@ import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.Trigger;
 import dev.lockstep.report.FaultNotes;
 import dev.lockstep.report.HuntReport;
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
@@ -22,6 +21,7 @@ import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
 /** Hunts, and shrinks what was found. Capsules are written as soon as there are any, so that nothing is lost. */

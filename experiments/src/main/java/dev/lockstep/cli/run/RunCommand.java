@@ -1,6 +1,5 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.OptionValues;
 import dev.lockstep.cli.PictureOption;
@@ -15,6 +14,7 @@ import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.ExperimentParameters;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.threshold.Thresholds;
 import java.nio.file.Path;
 import java.util.ArrayList;

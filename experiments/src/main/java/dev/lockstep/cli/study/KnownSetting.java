@@ -1,12 +1,12 @@
 package dev.lockstep.cli.study;
 
-import dev.lockstep.store.ScenarioIdentity;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.history.HistoryStore;
 import dev.lockstep.history.ScenarioMean;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.store.ScenarioIdentity;
 import dev.lockstep.threshold.ThresholdMeasure;
 import dev.lockstep.tuning.Parameter;
 import dev.lockstep.tuning.Setting;
@@ -61,7 +61,8 @@ record KnownSetting(Setting setting, long runs, double mean) {
                 }
             }
             Scenario changed = source.with(new Setting(changes).assignments()).bind();
-            JsonNode identity = ScenarioIdentity.acrossVersions(ScenarioTree.of(changed).toJson());
+            JsonNode identity =
+                    ScenarioIdentity.acrossVersions(ScenarioTree.of(changed).toJson());
             return identity.equals(ScenarioIdentity.acrossVersions(fields)) ? changes : null;
         } catch (InvalidInputException e) {
             return null; // of another version, whose values are refused today

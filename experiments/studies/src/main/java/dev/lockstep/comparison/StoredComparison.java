@@ -285,7 +285,9 @@ public final class StoredComparison {
             String otherVersion = other.sweep().lockstepVersion();
             // the defaults of two protocols would hide the differences that the user chose
             List<FieldDifference> differing = ofFirst.path("protocol").equals(ofOther.path("protocol"))
-                    ? FieldDifference.between(ScenarioIdentity.of(ofFirst, firstVersion, otherVersion), ScenarioIdentity.of(ofOther, firstVersion, otherVersion))
+                    ? FieldDifference.between(
+                            ScenarioIdentity.of(ofFirst, firstVersion, otherVersion),
+                            ScenarioIdentity.of(ofOther, firstVersion, otherVersion))
                     : FieldDifference.between(ofFirst, ofOther);
             differing.stream().limit(MOST_NAMED).forEach(field -> note(field.path(), field.first(), field.other()));
             if (differing.size() > MOST_NAMED) {

@@ -1,7 +1,7 @@
 package dev.lockstep.cost;
 
-import dev.lockstep.execution.ChildJvm;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.execution.ChildJvm;
 import dev.lockstep.scenario.Scenario;
 import java.io.IOException;
 import java.io.OutputStream;

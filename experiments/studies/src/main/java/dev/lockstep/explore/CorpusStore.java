@@ -68,7 +68,8 @@ public final class CorpusStore {
         for (Path file : list(directory)) {
             try {
                 RunFile stored = FORMAT.read(file, RunFile.class);
-                PlannedRun run = new PlannedRun(ScenarioTree.ofStored(stored.scenario).bind(), stored.seed);
+                PlannedRun run =
+                        new PlannedRun(ScenarioTree.ofStored(stored.scenario).bind(), stored.seed);
                 requireApplies(run, plan);
                 store.files.put(run, file);
             } catch (IllegalArgumentException e) {

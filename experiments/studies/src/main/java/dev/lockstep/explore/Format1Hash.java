@@ -3,6 +3,7 @@ package dev.lockstep.explore;
 import com.fasterxml.jackson.core.JsonPointer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Iterators;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.scenario.Scenario;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import com.google.common.collect.Iterators;
 
 /**
  * Recognizes an exploration in format 1, which stored only a hash of its scenario. The scenario is the same if the hash can be
@@ -54,8 +54,11 @@ final class Format1Hash {
         if (forms.stream().anyMatch(form -> stored.equals(of(plan, form)))) {
             return true;
         }
-        List<ObjectNode> trees =
-                forms.stream().distinct().flatMap(Format1Hash::formerTrees).distinct().toList();
+        List<ObjectNode> trees = forms.stream()
+                .distinct()
+                .flatMap(Format1Hash::formerTrees)
+                .distinct()
+                .toList();
         for (String description : descriptions) {
             if (trees.stream().anyMatch(tree -> search(tree.put("description", description), List.of(), 0))) {
                 return true;
@@ -86,7 +89,8 @@ final class Format1Hash {
         JsonNode identity = ScenarioIdentity.acrossVersions(tree);
         List<JsonPointer> defaults = new ArrayList<>();
         collectFields(tree, JsonPointer.empty(), defaults);
-        defaults.removeIf(field -> !ScenarioIdentity.acrossVersions(without(tree, field)).equals(identity));
+        defaults.removeIf(
+                field -> !ScenarioIdentity.acrossVersions(without(tree, field)).equals(identity));
         return descriptions.stream().anyMatch(text -> search(tree.put("description", text), defaults, MAX_OMISSIONS));
     }
 

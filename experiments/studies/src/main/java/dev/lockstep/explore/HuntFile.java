@@ -134,7 +134,8 @@ public record HuntFile(
             boolean isSameVersion = version.equals(versionNow);
             List<String> before = isSameVersion ? pins : pinsKnownTo(now);
             List<String> after = isSameVersion ? now.pins : now.pinsKnownTo(this);
-            Stream.of(new FieldDifference("the pinned fields", before.toString(), after.toString()),
+            Stream.of(
+                            new FieldDifference("the pinned fields", before.toString(), after.toString()),
                             new FieldDifference("--strategy", strategy, now.strategy))
                     .filter(field -> !field.first().equals(field.other()))
                     .forEach(fields::add);
@@ -145,11 +146,14 @@ public record HuntFile(
         }
 
         private List<String> pinsKnownTo(Subject other) {
-            return pins.stream().filter(pin -> !hasOption(pin) || other.hasOption(pin)).toList();
+            return pins.stream()
+                    .filter(pin -> !hasOption(pin) || other.hasOption(pin))
+                    .toList();
         }
 
         private boolean hasOption(String path) {
-            return path.startsWith("options.") && !scenario.at("/" + path.replace('.', '/')).isMissingNode();
+            return path.startsWith("options.")
+                    && !scenario.at("/" + path.replace('.', '/')).isMissingNode();
         }
 
         private static String abbreviated(List<String> changes) {
@@ -279,7 +283,8 @@ public record HuntFile(
 
     private Optional<String> differenceFrom(HuntPlan plan, Path file) {
         if (!beginsLike(plan)) {
-            return Optional.of("other seeds (--seeds changed from " + seeds + " to " + plan.seeds().text() + ", after " + runs + " runs)");
+            return Optional.of("other seeds (--seeds changed from " + seeds + " to "
+                    + plan.seeds().text() + ", after " + runs + " runs)");
         }
         String other = "another scenario, --set or --strategy (";
         if (subject != null) {
@@ -288,7 +293,8 @@ public record HuntFile(
         }
         return new Format1Hash(hunted, plan).matches(descriptions(file, plan))
                 ? Optional.empty()
-                : Optional.of(other + "lockstep " + lockstepVersion + " stored only a hash of them, so the field cannot be named)");
+                : Optional.of(other + "lockstep " + lockstepVersion
+                        + " stored only a hash of them, so the field cannot be named)");
     }
 
     private static String part(@Nullable String shard) {

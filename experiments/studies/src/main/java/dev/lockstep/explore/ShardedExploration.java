@@ -63,7 +63,8 @@ public final class ShardedExploration {
 
         /** How another shard differs; empty if it belongs to the same exploration of the same code. */
         String differenceOf(Part other, Optional<String> codeHash) {
-            Optional<String> change = subject.changes(file.lockstepVersion(), other.subject, other.file.lockstepVersion());
+            Optional<String> change =
+                    subject.changes(file.lockstepVersion(), other.subject, other.file.lockstepVersion());
             if (change.isPresent()) {
                 return change.get();
             }

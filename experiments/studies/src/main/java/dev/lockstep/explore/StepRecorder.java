@@ -1,6 +1,5 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.scenario.ProtocolTypes;
 import com.google.common.collect.ImmutableSortedMap;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.TriggerListener;
@@ -8,6 +7,7 @@ import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
+import dev.lockstep.scenario.ProtocolTypes;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;

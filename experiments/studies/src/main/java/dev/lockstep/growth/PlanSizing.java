@@ -1,20 +1,20 @@
 package dev.lockstep.growth;
 
-import dev.lockstep.kernel.Simulation;
-import java.util.concurrent.CancellationException;
-import dev.lockstep.scenario.StopWatch;
-import java.time.Duration;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.kernel.Simulation;
 import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.StopWatch;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
 
 /** Chooses n and the load for a protocol. It counts the work of calm short runs, so the choice is the same on every machine that completes them within the budget. */
 final class PlanSizing {

@@ -95,7 +95,8 @@ public final class Shrinker {
     private Capsule original(Scenario scenario, long seed, Violation violation, long startNanos) {
         Run run = Runner.prepare(scenario, seed);
         BooleanSupplier isOver = () -> isStopped
-                || (boundsFirstRun && System.nanoTime() - startNanos > limits.longest().toNanos());
+                || (boundsFirstRun
+                        && System.nanoTime() - startNanos > limits.longest().toNanos());
         Violation found = run.findViolation(ProgressListener.cancellingWhen(
                         () -> isOver.getAsBoolean() && run.simulation().events() > SHORT_RUN_EVENTS))
                 .orElseThrow(() -> new NotReproducedException(

@@ -1,6 +1,5 @@
 package dev.lockstep.sweep;
 
-import java.lang.reflect.RecordComponent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.InvalidInputException;
@@ -12,6 +11,7 @@ import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.LockstepVersion;
+import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

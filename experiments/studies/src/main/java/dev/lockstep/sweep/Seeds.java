@@ -1,8 +1,8 @@
 package dev.lockstep.sweep;
 
-import dev.lockstep.node.Internal;
 import dev.lockstep.data.HeapLimit;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.node.Internal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Comparator;

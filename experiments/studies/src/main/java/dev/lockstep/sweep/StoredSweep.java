@@ -91,7 +91,8 @@ public record StoredSweep(
         ObjectNode fields = (ObjectNode)
                 LockstepMapper.json().readTree(LockstepMapper.json().write(this));
         fields.remove(List.of("formatVersion", "lockstepVersion", "complete"));
-        return fields.set("scenario", ScenarioIdentity.of(fields.path("scenario"), lockstepVersion, other.lockstepVersion));
+        return fields.set(
+                "scenario", ScenarioIdentity.of(fields.path("scenario"), lockstepVersion, other.lockstepVersion));
     }
 
     /** Copies the axes. */

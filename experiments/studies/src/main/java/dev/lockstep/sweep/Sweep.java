@@ -1,6 +1,5 @@
 package dev.lockstep.sweep;
 
-import java.util.function.IntConsumer;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.CatalogEntry;
@@ -12,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Sets up a sweep. Nothing is checked before {@link #plan} or {@link #run}, which then tell everything at once. */

@@ -43,8 +43,9 @@ class GrowthPlanTest {
 
     @Test
     void aProtocolWithCheapOperationsGetsManyNodesAndMoreLoad() {
-        Scenario base =
-                new PlanSizing(Protocols.named("echo"), List.of(), Duration.ofHours(1)).plan().base();
+        Scenario base = new PlanSizing(Protocols.named("echo"), List.of(), Duration.ofHours(1))
+                .plan()
+                .base();
         assertThat(base.nodes()).isEqualTo(100);
         assertThat(Runner.run(base, 1).operations().succeeded()).isGreaterThan(5_000);
     }
