@@ -21,7 +21,9 @@ import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.workload.Workloads;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -229,6 +231,38 @@ class TestClusterTest {
                 .hasMessageContaining("evil");
         cluster.put("x", "1");
         assertThatThrownBy(() -> cluster.inject(Faults.atStart().heal())).hasMessageContaining("current time");
+    }
+
+    @Test
+    void aWorkloadRunsIfItIsSetEvenToTheDefault() {
+        Scenario plain = Scenario.builder("raft").nodes(3).build();
+        ScenarioTree tree = ScenarioTree.of(plain);
+
+        assertThat(invokedBy(plain, ofMillis(1_100))).isZero();
+        assertThat(invokedBy(tree.with(List.of("nodes=1")).bind(), ofMillis(1_100)))
+                .isZero();
+        assertThat(List.of(
+                        plain.toBuilder().workload(plain.workload()).build(),
+                        tree.with(List.of("workload.openLoop.rate=1000")).bind(),
+                        Scenario.fromYaml("{protocol: raft, workload: {openLoop: {rate: 1000}}}")))
+                .allSatisfy(set -> assertThat(invokedBy(set, ofMillis(1_100))).isPositive());
+    }
+
+    @Test
+    void theWorkloadStopsOnlyAtADurationThatIsSet() {
+        String yaml = "{protocol: raft, nodes: 1, clients: 1, workload: {openLoop: {arrivals: CONSTANT, rate: 1}}%s}";
+
+        assertThat(invokedBy(Scenario.fromYaml(yaml.formatted("")), ofSeconds(90)))
+                .isGreaterThan(85);
+        assertThat(invokedBy(Scenario.fromYaml(yaml.formatted(", duration: 1m")), ofSeconds(90)))
+                .isBetween(55, 60);
+    }
+
+    private static int invokedBy(Scenario scenario, Duration time) {
+        try (TestCluster cluster = TestCluster.start(scenario)) {
+            cluster.runFor(time);
+            return cluster.events(ClientEvent.Invoked.class).size();
+        }
     }
 
     @Test

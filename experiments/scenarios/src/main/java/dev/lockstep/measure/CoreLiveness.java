@@ -12,13 +12,9 @@ import dev.lockstep.protocol.AdministrationEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.LivenessRule;
-import dev.lockstep.protocol.PermanentFault;
-import dev.lockstep.protocol.QuorumRule;
 import java.time.Duration;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -38,21 +34,6 @@ public final class CoreLiveness implements Invariant {
     private static final long NEVER = Long.MAX_VALUE;
 
     /**
-     * What the protocol declares, for one group and one run.
-     *
-     * @param quorum 0 if unknown; then every replica must be in the core
-     * @param completesEveryOperation whether clients retry even the operations that were lost before the core healed
-     */
-    public record Guarantees(
-            int quorum,
-            int survivedByzantine,
-            boolean servesReads,
-            boolean completesEveryOperation,
-            Set<PermanentFault> tolerated,
-            @Nullable QuorumRule quorumRule,
-            @Nullable LivenessRule rule) {}
-
-    /**
      * What the scenario requires.
      *
      * @param from faults that end by this time do not affect the core
@@ -63,7 +44,7 @@ public final class CoreLiveness implements Invariant {
 
     private final Cluster group;
     private final boolean isOptional;
-    private final Guarantees guarantees;
+    private final LivenessGuarantees guarantees;
     private final long limitNanos;
     private final LastingFaults faults;
     private final ClientProgress[] clients;
@@ -90,13 +71,15 @@ public final class CoreLiveness implements Invariant {
      *
      * @param idInRun maps the id of a node in its group to the id that faults name
      */
-    public CoreLiveness(Cluster run, Cluster group, IntUnaryOperator idInRun, Guarantees guarantees, Demand demand) {
+    public CoreLiveness(
+            Cluster run, Cluster group, IntUnaryOperator idInRun, LivenessGuarantees guarantees, Demand demand) {
         this.group = group;
         this.guarantees = guarantees;
         limitNanos = demand.limit.toNanos();
         isOptional = demand.isOptional;
         faults = new LastingFaults(run, group, idInRun, demand.from.toNanos());
-        clients = Stream.generate(() -> new ClientProgress(guarantees.servesReads, guarantees.completesEveryOperation))
+        clients = Stream.generate(
+                        () -> new ClientProgress(guarantees.servesReads(), guarantees.completesEveryOperation()))
                 .limit(group.clients())
                 .toArray(ClientProgress[]::new);
         positions = new long[group.replicas()];
@@ -117,11 +100,7 @@ public final class CoreLiveness implements Invariant {
         if (timeNanos >= nextSampleNanos) {
             sample(timeNanos);
         }
-        if (guarantees.rule != null) {
-            guarantees.rule.follow(timeNanos, node, event);
-        } else if (guarantees.quorumRule != null) {
-            guarantees.quorumRule.follow(node, event);
-        }
+        guarantees.follow(timeNanos, node, event);
         wasAdministered |= event instanceof AdministrationEvent.Requested;
         haveFaultsChanged |= faults.follow(timeNanos, node, event);
         if (!group.isClient(node)) {
@@ -187,7 +166,7 @@ public final class CoreLiveness implements Invariant {
             core = faults.health().core();
             haveFaultsChanged = false;
         }
-        obstacle = findObstacle();
+        obstacle = guarantees.obstacle(core, wasAdministered);
         if (obstacle != null || !(isFirst || (wasOwed && core.equals(previous)))) {
             owedNanos = nowNanos;
         }
@@ -204,45 +183,8 @@ public final class CoreLiveness implements Invariant {
         }
     }
 
-    private @Nullable String findObstacle() {
-        BitSet members = core.replicas();
-        if (core.byzantine() > guarantees.survivedByzantine) {
-            return "more replicas are Byzantine than the protocol tolerates";
-        } else if (members.isEmpty()) {
-            return "faults affect every replica after checks.liveness.from";
-        } else if (core.clients().isEmpty()) {
-            return "no correct client is connected to the whole core";
-        }
-        for (int replica = 0; replica < group.replicas(); replica++) {
-            for (PermanentFault fault : core.faults().get(replica)) {
-                if (!guarantees.tolerated.contains(fault)) {
-                    return "replica " + replica + " has a permanent fault of kind " + fault
-                            + ", and with these options the protocol tolerates "
-                            + (guarantees.tolerated.isEmpty() ? "none" : "only " + guarantees.tolerated);
-                }
-            }
-        }
-        return guarantees.rule == null ? whyNoQuorum(members) : guarantees.rule.obstacle(core);
-    }
-
-    private @Nullable String whyNoQuorum(BitSet members) {
-        int quorum = guarantees.quorum == 0 ? group.replicas() : guarantees.quorum;
-        if (members.cardinality() < quorum) {
-            return describeCore() + " is smaller than a quorum of " + quorum;
-        }
-        if (wasAdministered && members.cardinality() < group.replicas()) {
-            return "an administrative action may have changed the members, and the protocol has no liveness rule";
-        }
-        QuorumRule rule = guarantees.quorumRule;
-        if (rule == null) {
-            return null;
-        }
-        boolean hasLeader = members.stream().anyMatch(leader -> rule.isQuorum(members, leader, quorum));
-        return hasLeader ? null : rule.obstacle();
-    }
-
     private void followPositions(long nowNanos) {
-        LivenessRule rule = guarantees.rule;
+        LivenessRule rule = guarantees.rule();
         if (rule == null) {
             return;
         }
@@ -270,7 +212,7 @@ public final class CoreLiveness implements Invariant {
                         .operation(wait.operation());
             }
         }
-        LivenessRule rule = guarantees.rule;
+        LivenessRule rule = guarantees.rule();
         for (int replica = 0; rule != null && replica < positions.length; replica++) {
             if (nowNanos - stuckNanos[replica] > allowedNanos) {
                 return violation("the " + rule.positionName() + " of replica " + replica + " has stayed at "

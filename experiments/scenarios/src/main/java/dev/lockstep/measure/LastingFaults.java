@@ -11,7 +11,9 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.IntUnaryOperator;
 
 /**
@@ -25,7 +27,12 @@ final class LastingFaults {
     private final IntUnaryOperator idInRun;
     private final long fromNanos;
 
-    private final List<FaultEvent.Began> open = new ArrayList<>();
+    /** Whether a fault that will end counts as permanent until then. */
+    private final boolean ignoresEnds;
+
+    /** By their index in the plan. */
+    private final Map<Integer, Fault> open = new LinkedHashMap<>();
+
     private final List<Fault> ended = new ArrayList<>();
     private final BitSet byzantine = new BitSet();
 
@@ -33,6 +40,16 @@ final class LastingFaults {
     private final BitSet down = new BitSet();
 
     LastingFaults(Cluster run, Cluster group, IntUnaryOperator idInRun, long fromNanos) {
+        this(run, group, idInRun, fromNanos, false);
+    }
+
+    /** Only the faults that are in effect at the moment, as if they were permanent. */
+    static LastingFaults inEffect(Cluster run, Cluster group, IntUnaryOperator idInRun) {
+        return new LastingFaults(run, group, idInRun, Long.MAX_VALUE, true);
+    }
+
+    private LastingFaults(Cluster run, Cluster group, IntUnaryOperator idInRun, long fromNanos, boolean ignoresEnds) {
+        this.ignoresEnds = ignoresEnds;
         this.run = run;
         this.group = group;
         this.idInRun = idInRun;
@@ -42,12 +59,11 @@ final class LastingFaults {
     /** Returns whether the event may have changed the {@link #health}. */
     boolean follow(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof FaultEvent.Began began) {
-            open.add(began);
+            if (FaultType.of(began.fault()).end() != FaultType.End.INSTANT) {
+                open.put(began.index(), began.fault());
+            }
         } else if (event instanceof FaultEvent.Ended end) {
-            open.stream()
-                    .filter(began -> began.index() == end.index())
-                    .findFirst()
-                    .ifPresent(open::remove);
+            open.remove(end.index());
             if (timeNanos > fromNanos) {
                 ended.add(end.fault());
             }
@@ -63,10 +79,15 @@ final class LastingFaults {
         return true;
     }
 
+    /** Whether every node and link is healthy. */
+    boolean isEmpty() {
+        return open.isEmpty() && ended.isEmpty() && byzantine.isEmpty() && down.isEmpty();
+    }
+
     /** The state of the group's nodes and links. */
     GroupHealth health() {
         GroupHealth health = new GroupHealth(group);
-        open.forEach(began -> apply(began.fault(), began.fault().window() == null, health));
+        open.values().forEach(fault -> apply(fault, ignoresEnds || fault.window() == null, health));
         ended.forEach(fault -> apply(fault, false, health));
         byzantine.stream().forEach(health::compromise);
         down.stream().filter(node -> !health.isDegraded(node)).forEach(health::stop);
@@ -94,8 +115,11 @@ final class LastingFaults {
         BitSet receivers = namedOrAll(ends.to);
         // links that drop one type of message still carry the others
         boolean isSevered = cut != null && isPermanent && !(fault instanceof LinkFault.DropMessages);
+        int[] all = receivers.stream().toArray();
+        int[] replicas = receivers.get(0, group.replicas()).stream().toArray();
         for (int from : senders.stream().toArray()) {
-            for (int to : receivers.stream().toArray()) {
+            // links between clients do not affect the core
+            for (int to : group.isReplica(from) ? all : replicas) {
                 if (from != to && (cut == null || cut.contains(idInRun.applyAsInt(from), idInRun.applyAsInt(to)))) {
                     health.impair(from, to, isSevered);
                 }

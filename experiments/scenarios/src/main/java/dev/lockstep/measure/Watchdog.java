@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * time in which faults keep every client from reaching a quorum.
  *
  * <p>A run may end before the timeout expires, and replicas may make progress without serving any client. So the check is
- * undecided if no operation succeeded, or if the run ends in a stall of all operations, of reads or of writes.
+ * undecided if no operation succeeded, or if the run ends in a stall of all operations, of reads or of writes. In the
+ * run of a scenario, the check also fails if a single client goes unserved although a quorum is available.
  */
 public final class Watchdog implements Invariant {
 
@@ -45,6 +46,7 @@ public final class Watchdog implements Invariant {
     private final int quorum;
     private final @Nullable QuorumRule rule;
     private final Reach reach;
+    private final @Nullable ClientStarvation starvation;
     private boolean isReachable = true;
     private long reachChangedNanos;
 
@@ -68,7 +70,7 @@ public final class Watchdog implements Invariant {
      * @param quorum the number of replicas required for progress; 0 if unknown
      */
     public Watchdog(Cluster cluster, Duration patience, int quorum) {
-        this(cluster, patience, quorum, null, IntUnaryOperator.identity());
+        this(cluster, patience, quorum, null, IntUnaryOperator.identity(), null);
     }
 
     /**
@@ -76,9 +78,17 @@ public final class Watchdog implements Invariant {
      *
      * @param rule which replicas can form a quorum, or null if any can
      * @param localId maps a node that a fault names to its id in the group, or to -1 if it belongs to another group
+     * @param starvation follows each client; null to follow only the group as a whole
      */
     @Internal
-    public Watchdog(Cluster group, Duration timeout, int quorum, @Nullable QuorumRule rule, IntUnaryOperator localId) {
+    public Watchdog(
+            Cluster group,
+            Duration timeout,
+            int quorum,
+            @Nullable QuorumRule rule,
+            IntUnaryOperator localId,
+            @Nullable ClientStarvation starvation) {
+        this.starvation = starvation;
         this.cluster = group;
         this.timeoutNanos = timeout.toNanos();
         this.inFlight = new long[group.clients()];
@@ -95,6 +105,9 @@ public final class Watchdog implements Invariant {
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         check(timeNanos);
+        if (starvation != null) {
+            starvation.observe(timeNanos, node, event);
+        }
         if (rule != null) {
             rule.follow(node, event);
             if (!isReachable && event.isProgress()) {
@@ -120,6 +133,9 @@ public final class Watchdog implements Invariant {
         }
         applyRule(endNanos);
         check(endNanos);
+        if (starvation != null) {
+            starvation.finish(endNanos);
+        }
     }
 
     @Override
@@ -129,6 +145,11 @@ public final class Watchdog implements Invariant {
 
     @Override
     public List<Undecided> undecided() {
+        List<Undecided> ofGroup = stallOfGroup();
+        return ofGroup.isEmpty() && starvation != null ? starvation.undecided() : ofGroup;
+    }
+
+    private List<Undecided> stallOfGroup() {
         if (all.invoked() > 0 && all.succeeded() == 0) {
             return stall(all, "no operation succeeded");
         }

@@ -20,8 +20,8 @@ import org.jspecify.annotations.Nullable;
  * about as long as the outage lasted.
  *
  * @param invariants whether the protocol's safety properties are checked after each event
- * @param watchdog the longest time that a client may go unserved while a quorum is available; null for no limit. If unset, the
- *     limit is derived from the protocol's timeouts, and this value limits only a stall of the whole cluster
+ * @param watchdog the longest time without any progress while a quorum is available; null turns the check {@code progress} off.
+ *     That check also limits how long each client may go unserved: by the protocol's timeouts, or by this value if it is set and longer
  * @param recovery the time within which an operation that is invoked after the last fault has healed must succeed; null for no
  *     limit. Undecided if a fault never heals, or if more replicas are Byzantine than the protocol tolerates
  * @param synchronousHop once the last fault has healed, the longest time from sending a message between correct nodes to the end
@@ -152,7 +152,7 @@ public record Checks(
         return new Checks(false, null, null, false, null, null, nodeFailures, restartFailedAfter);
     }
 
-    /** These checks with a limit on the time that a client may go unserved. */
+    /** These checks with a limit on the time without progress. */
     public Checks withWatchdog(Duration longest) {
         return RecordCopy.with(this, WATCHDOG, longest);
     }

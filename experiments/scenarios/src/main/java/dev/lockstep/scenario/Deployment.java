@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.groups.GroupedProtocol;
-import dev.lockstep.measure.CoreLiveness;
+import dev.lockstep.measure.LivenessGuarantees;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.protocol.AdministrativeAction;
@@ -125,7 +125,12 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
 
     /** Whether exploration may generate administrative actions. */
     public boolean survivesRandomActions() {
-        return hasRandomActions() && protocol.survivesRandomActions(options);
+        return hasRandomActions() && survivesAdministration();
+    }
+
+    /** Whether the liveness guarantees hold after any administrative actions. */
+    boolean survivesAdministration() {
+        return protocol.survivesRandomActions(options);
     }
 
     /** Whether a replica may lose synced data. */
@@ -221,8 +226,8 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
     }
 
     /** What a healthy core of one group owes, with new rules for one run. */
-    CoreLiveness.Guarantees guarantees() {
-        return new CoreLiveness.Guarantees(
+    LivenessGuarantees guarantees() {
+        return new LivenessGuarantees(
                 quorum(),
                 survivedByzantine(),
                 protocol.servesReads(),

@@ -43,6 +43,7 @@ public final class Environment {
     private final Scenario scenario;
     private final NetworkConfig network;
     private final double delayNanos;
+    private final double slowSyncNanos;
 
     /** Those of the slowest replicas. */
     private final CostModel costs;
@@ -74,6 +75,7 @@ public final class Environment {
                 ? 0
                 : tail(network.reordering().extraDelay().nanos());
         this.delayNanos = propagation + jitter + reordering;
+        this.slowSyncNanos = tail(disk.fsync().nanos());
     }
 
     /** The one-way delay that almost no message exceeds, unless it is lost or queued. */
@@ -83,13 +85,17 @@ public final class Environment {
 
     /** The time from sending a message to having handled it, including a sync that waits for another, if it is not lost. */
     public Duration hop() {
-        return roundedUp(delayNanos + 2 * (broadcastNanos() + tail(disk.fsync().nanos()) + writeNanos()));
+        return roundedUp(delayNanos + 2 * (broadcastNanos() + slowSyncNanos + writeNanos()));
+    }
+
+    /** The time that a replica takes to handle one message and sync its disk, while faults slow it down by these factors. */
+    double workNanos(double cpuFactor, double diskFactor) {
+        return cpuFactor * broadcastNanos() + diskFactor * (slowSyncNanos + writeNanos());
     }
 
     /** {@link #hop} including retransmissions; empty if the network loses messages for good, so that it is never synchronous. */
     public Optional<Duration> synchronousHop() {
-        BurstLoss bursts = network.burstLoss();
-        double loss = network.loss() + network.corruption() + (bursts == null ? 0 : bursts.meanLoss());
+        double loss = loss(network);
         if (loss == 0) {
             return Optional.of(hop());
         }
@@ -100,11 +106,28 @@ public final class Environment {
             return Optional.empty();
         }
         double timeoutNanos = 2 * delayNanos + network.retransmission().margin().toNanos();
-        double burstNanos = bursts == null
+        // the retransmission timeout doubles, so the wait after a burst is up to as long as the burst
+        return Optional.of(hop().plus(roundedUp(timeoutNanos * (StrictMath.pow(2, attempts) - 1) + 2 * burstNanos())));
+    }
+
+    /** The time that a long burst of losses, or the retransmissions of one message, can add to an operation. */
+    Duration lossRecovery() {
+        return synchronousHop()
+                .map(longest -> longest.minus(hop()))
+                .orElseGet(() -> Duration.ofNanos((long) burstNanos()));
+    }
+
+    /** The probability that one transmission is lost or corrupted. */
+    static double loss(NetworkConfig network) {
+        BurstLoss bursts = network.burstLoss();
+        return Math.min(1, network.loss() + network.corruption() + (bursts == null ? 0 : bursts.meanLoss()));
+    }
+
+    private double burstNanos() {
+        BurstLoss bursts = network.burstLoss();
+        return bursts == null
                 ? 0
                 : -StrictMath.log(NEGLIGIBLE) * bursts.meanBad().toNanos();
-        // the retransmission timeout doubles, so the wait after a burst is up to as long as the burst
-        return Optional.of(hop().plus(roundedUp(timeoutNanos * (StrictMath.pow(2, attempts) - 1) + 2 * burstNanos)));
     }
 
     /** Operations per second that one group sustains without batching; infinite if nothing takes time. */

@@ -5,6 +5,7 @@ import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.groups.GroupIds;
+import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.CoreLiveness;
 import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.measure.Recovery;
@@ -37,6 +38,7 @@ final class RunChecks {
     private final List<String> safety = new ArrayList<>();
     private final List<Undecided> undecidable = new ArrayList<>();
     private @Nullable SynchronyMonitor monitor;
+    private @Nullable ProgressCheck progress;
 
     /**
      * Creates the checks.
@@ -96,6 +98,16 @@ final class RunChecks {
     /** What detects overload for the checks that assume synchrony, if there are any. */
     Optional<SynchronyMonitor> monitor() {
         return Optional.ofNullable(monitor);
+    }
+
+    /** Lets the checks that tell overload from a defect read the queues of a simulation. */
+    void watch(Simulation simulation) {
+        if (monitor != null) {
+            monitor.watch(simulation);
+        }
+        if (progress != null) {
+            progress.watch(simulation);
+        }
     }
 
     /** Records a finding about the run that leaves a question open. */
@@ -168,7 +180,8 @@ final class RunChecks {
             skip(Watchdog.NAME, "checks.watchdog is not set");
             return;
         }
-        add(ProgressCheck.of(assembly, timeout), null);
+        progress = new ProgressCheck(assembly, timeout);
+        add(progress.invariant(), null);
     }
 
     /** Adds the checks of what must eventually hold once all faults have healed. */

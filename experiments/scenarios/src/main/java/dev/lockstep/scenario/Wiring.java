@@ -41,7 +41,7 @@ record Wiring(Assembly assembly, Division division, RunChecks checks, Simulation
                 innermost,
                 (factory, costs, disk) -> simulation.addNode(with(factory, around), costs, disk),
                 factory -> simulation.addNode(with(factory, around)));
-        checks.monitor().ifPresent(monitor -> monitor.watch(simulation));
+        checks.watch(simulation);
         assembly.installOn(
                 simulation,
                 division.isPartitioned() && division.hasLocalLoad() ? simulation::partitionOf : client -> simulation);

@@ -46,7 +46,7 @@ class CoreLivenessTest {
             CLUSTER,
             CLUSTER,
             IntUnaryOperator.identity(),
-            new CoreLiveness.Guarantees(2, 0, true, false, EnumSet.of(PermanentFault.CRASH), null, rule),
+            new LivenessGuarantees(2, 0, true, false, EnumSet.of(PermanentFault.CRASH), null, rule),
             new CoreLiveness.Demand(Duration.ZERO, Duration.ZERO, Duration.ofSeconds(10), false));
 
     private void invoke(int second, int client, long id) {

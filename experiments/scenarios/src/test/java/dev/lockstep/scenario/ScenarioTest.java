@@ -56,6 +56,42 @@ class ScenarioTest {
     }
 
     @Test
+    void checksAreAutomaticUntilTheyAreSetEvenToTheirDefault() {
+        Scenario automatic = Scenario.fromYaml("{protocol: raft, checks: {invariants: true}}");
+        Scenario set = Scenario.fromYaml("{protocol: raft, checks: {linearizability: false, watchdog: 2m}}");
+
+        assertThat(automatic.toYaml()).contains("linearizability: auto", "watchdog: auto");
+        assertThat(automatic.checksLinearizability()).isTrue();
+        assertThat(set.checksLinearizability()).isFalse();
+        assertThat(set.checks().hasSetWatchdog()).isTrue();
+        assertThat(Scenario.fromYaml(set.toYaml())).isEqualTo(set).isNotEqualTo(automatic);
+        assertThat(ScenarioTree.of(set)
+                        .with(List.of("checks.linearizability=auto", "checks.watchdog=auto"))
+                        .bind())
+                .isEqualTo(automatic);
+    }
+
+    @Test
+    void automaticLinearizabilityFollowsTheOptionsThatAreSetLater() {
+        Scenario stale = ScenarioTree.of(Scenario.builder("raft").build())
+                .with(List.of("options.reads.mode=LOCAL_STALE"))
+                .bind();
+
+        assertThat(stale.checksLinearizability()).isFalse();
+    }
+
+    @Test
+    void onlyAutomaticFieldsAcceptAuto() {
+        assertThatThrownBy(() -> Scenario.fromYaml("{protocol: raft, checks: {recovery: auto}}"))
+                .hasMessageContaining("checks.recovery");
+        assertThatThrownBy(() -> Scenario.fromYaml("{protocol: raft, checks: {linearizability: maybe}}"))
+                .hasMessageContaining("checks.linearizability")
+                .hasMessageContaining("auto");
+        assertThatThrownBy(() -> Scenario.fromYaml("{protocol: raft, unset: [name]}"))
+                .hasMessageContaining("unset");
+    }
+
+    @Test
     void optionsAreCheckedAgainstTheClusterThatTheyAreFor() {
         Scenario seven = Scenario.fromYaml("""
                 protocol: raft

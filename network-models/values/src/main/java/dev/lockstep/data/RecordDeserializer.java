@@ -154,8 +154,15 @@ final class RecordDeserializer extends StdDeserializer<Object> {
             }
             return context.readTreeAsValue(node, componentType);
         } catch (IOException e) {
-            throw JsonMappingException.wrapWithPath(e, handledType(), name);
+            throw JsonMappingException.wrapWithPath(mentioningAuto(e, name, context), handledType(), name);
         }
+    }
+
+    private IOException mentioningAuto(IOException error, String field, DeserializationContext context) {
+        String rule = error instanceof JsonMappingException mapping ? InputErrors.ruleOf(mapping) : null;
+        return rule != null && UnsetFields.automaticIn(handledType()).contains(field)
+                ? new FieldException(context.getParser(), FieldException.Kind.VALUE, rule + ", or " + UnsetFields.AUTO)
+                : error;
     }
 
     /** What stands there if all below a name is commented out: nothing, an empty list, or what it is by default. */

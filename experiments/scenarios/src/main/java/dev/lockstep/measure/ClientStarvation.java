@@ -1,0 +1,338 @@
+package dev.lockstep.measure;
+
+import static dev.lockstep.measure.StablePeriod.NEVER;
+
+import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.check.Undecided;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.groups.GroupIds;
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.Operation;
+import dev.lockstep.protocol.OperationKind;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The part of the check {@code progress} that follows each client of one group. A client is starved if none of its operations, or
+ * none of one kind, succeeds for longer than the limit of a {@link StablePeriod} that owes it progress. The verdict comes at the end
+ * of the run, when it is known whether the replicas were overloaded.
+ */
+@Internal
+public final class ClientStarvation {
+
+    private static final OperationKind[] KINDS = OperationKind.values();
+
+    /** The position of a client's operations of all kinds; those of each kind precede it. */
+    private static final int ALL = KINDS.length;
+
+    private static final int SLOTS = ALL + 1;
+
+    private static final long MIN_LIMIT_NANOS = ProgressLimits.MIN_LIMIT.toNanos();
+
+    /** A success within this time shows that the group is not working off a backlog. */
+    private static final long PROMPT_NANOS = MIN_LIMIT_NANOS / 4;
+
+    /** A group that promptly serves this fraction of the other operations is not overloaded. */
+    private static final double MOSTLY = 0.9;
+
+    /** Fewer consecutive failures may be conflicts, or bad luck in the choice of a replica. */
+    private static final int MIN_FAILURES = 5;
+
+    private static final int MIN_FAILURES_OF_KIND = 20;
+
+    /** Consecutive losses that are less likely than this are not attributed to the network. */
+    private static final double NEGLIGIBLE = 1e-9;
+
+    private static final String REMEDY = " (set checks.watchdog to a longer one, or to null for none)";
+
+    /** A wait that exceeded its limit. */
+    private record Starvation(int client, long fromNanos, long nanos, boolean wereOthersServed, String detail) {}
+
+    private final Cluster cluster;
+    private final int group;
+    private final ProgressLimits limits;
+    private final StablePeriod period;
+
+    /** By client and kind; created on first use. */
+    private final @Nullable UnservedOperations[] unserved;
+
+    private final List<UnservedOperations> inUse = new ArrayList<>();
+
+    /** By operation: {@code time of invocation * SLOTS + kind}. */
+    private final PendingOperations pending = new PendingOperations();
+
+    private final BitSet exempt = new BitSet();
+    private final Set<OperationKind> rejected = EnumSet.noneOf(OperationKind.class);
+    private final Set<OperationKind> succeeded = EnumSet.noneOf(OperationKind.class);
+
+    private long invoked;
+    private long servedPromptly;
+
+    /** How many consecutive operations the network and the faults of this period cannot plausibly have lost. */
+    private int implausibleLosses;
+
+    private @Nullable Starvation worst;
+    private @Nullable Undecided undecided;
+
+    /** A check for one group of one run. */
+    public ClientStarvation(GroupIds ids, int group, LivenessGuarantees guarantees, ProgressLimits limits) {
+        this.cluster = ids.one();
+        this.group = group;
+        this.limits = limits;
+        this.period = new StablePeriod(ids, group, guarantees, limits);
+        this.unserved = new UnservedOperations[cluster.clients() * SLOTS];
+        this.implausibleLosses = implausibleLosses();
+    }
+
+    void observe(long timeNanos, int node, ProtocolEvent event) {
+        assessIfDue(timeNanos);
+        if (event instanceof ClientEvent.Invoked invocation) {
+            invoke(timeNanos, node, invocation);
+        } else if (event instanceof ClientEvent.Succeeded
+                || event instanceof ClientEvent.Failed
+                || event instanceof ClientEvent.Abandoned) {
+            complete(timeNanos, node, (ClientEvent) event);
+        } else if (period.isEndedBy(event)) {
+            endPeriod(timeNanos);
+            period.begin(timeNanos, node, event);
+            followLifecycle(node, event);
+        }
+        period.follow(timeNanos, node, event);
+    }
+
+    private void invoke(long timeNanos, int client, ClientEvent.Invoked invocation) {
+        int kind = slotOf(invocation.operation());
+        if (!cluster.isClient(client) || (kind != ALL && Boolean.FALSE.equals(limits.supports(KINDS[kind])))) {
+            return;
+        }
+        pending.add(invocation.operationId(), timeNanos * SLOTS + kind);
+        invoke(timeNanos, of(client, ALL));
+        if (kind != ALL) {
+            invoke(timeNanos, of(client, kind));
+        }
+        invoked++;
+    }
+
+    private void invoke(long timeNanos, UnservedOperations operations) {
+        if (operations.invoked == 0) {
+            operations.groupInvoked = invoked;
+            operations.groupServed = servedPromptly;
+        }
+        operations.invoke(timeNanos, timeNanos >= period.owedNanos() ? implausibleLosses : 0);
+    }
+
+    private void complete(long timeNanos, int client, ClientEvent completion) {
+        long entry = cluster.isClient(client) ? pending.remove(completion.operationId()) : PendingOperations.ABSENT;
+        if (entry == PendingOperations.ABSENT) {
+            return;
+        }
+        int kind = (int) (entry % SLOTS);
+        long invokedNanos = entry / SLOTS;
+        boolean isSuccess = completion instanceof ClientEvent.Succeeded;
+        complete(timeNanos, invokedNanos, isSuccess, of(client, ALL));
+        if (kind != ALL) {
+            complete(timeNanos, invokedNanos, isSuccess, of(client, kind));
+            if (isSuccess || completion instanceof ClientEvent.Failed) {
+                (isSuccess ? succeeded : rejected).add(KINDS[kind]);
+            }
+        }
+        servedPromptly += isSuccess && timeNanos - invokedNanos <= PROMPT_NANOS ? 1 : 0;
+    }
+
+    private void complete(long timeNanos, long invokedNanos, boolean isSuccess, UnservedOperations operations) {
+        examine(operations, timeNanos);
+        if (isSuccess) {
+            operations.clear();
+            operations.hasEverSucceeded = true;
+        } else {
+            operations.fail(timeNanos, invokedNanos, implausibleLosses);
+        }
+    }
+
+    /** A crash ends the operations of a client without an event, and a Byzantine client is owed nothing. */
+    private void followLifecycle(int node, ProtocolEvent event) {
+        if (!cluster.isClient(node) || !(event instanceof NodeLifecycle)) {
+            return;
+        }
+        exempt.set(node, !(event instanceof NodeLifecycle.Started));
+        for (int kind = 0; kind < SLOTS; kind++) {
+            of(node, kind).clear();
+        }
+    }
+
+    private void assessIfDue(long nowNanos) {
+        if (period.isDueForAssessment(nowNanos)) {
+            period.assess(inUse.stream()
+                    .mapToLong(operations -> operations.sinceNanos)
+                    .min()
+                    .orElse(NEVER));
+            implausibleLosses = implausibleLosses();
+        }
+    }
+
+    private void endPeriod(long nowNanos) {
+        if (period.owedNanos() == NEVER) {
+            return;
+        }
+        for (UnservedOperations operations : inUse) {
+            examine(operations, nowNanos);
+            operations.excuse();
+        }
+    }
+
+    /** A client may send up to half of its operations to a minority that is down. */
+    private int implausibleLosses() {
+        double loss = 1 - limits.deliveryProbability() * (period.hasFaults() ? 0.5 : 1);
+        return loss >= 1
+                ? Integer.MAX_VALUE
+                : (int) Math.max(1, Math.ceil(StrictMath.log(NEGLIGIBLE) / StrictMath.log(loss)));
+    }
+
+    private void examine(UnservedOperations operations, long nowNanos) {
+        if (nowNanos - operations.sinceNanos <= MIN_LIMIT_NANOS || nowNanos - period.owedNanos() <= MIN_LIMIT_NANOS) {
+            return;
+        }
+        long fromNanos = operations.backlogSinceNanos;
+        long untilNanos = nowNanos;
+        if (isBlocked(operations)) {
+            fromNanos = Math.max(operations.sinceNanos, period.owedNanos());
+        } else if (operations.owedFailures >= Math.max(implausibleLosses, minFailures(operations))) {
+            fromNanos = operations.firstOwedNanos;
+            untilNanos = operations.backlogSinceNanos == NEVER ? operations.lastFailureNanos : nowNanos;
+        }
+        long nanos = untilNanos - fromNanos;
+        boolean wereOthersServed = wereOthersServed(operations);
+        if (nanos > MIN_LIMIT_NANOS
+                && isWorse(nanos, wereOthersServed)
+                && nanos > period.limit(wereOthersServed).toNanos()
+                && period.owesProgressTo(operations.client)
+                && !isUnsupported(operations.kind)) {
+            String detail = describe(operations, untilNanos) + ", although " + period.describe()
+                    + (fromNanos > operations.sinceNanos ? " from " + DurationText.formatNanos(fromNanos) + " on" : "")
+                    + "; the limit is " + DurationText.format(period.limit(wereOthersServed));
+            worst = new Starvation(operations.client, fromNanos, nanos, wereOthersServed, detail);
+        }
+    }
+
+    /** Even an operation that a fault has lost must complete if it keeps its client from invoking others. */
+    private boolean isBlocked(UnservedOperations operations) {
+        return limits.isClosedLoop()
+                && operations.kind == null
+                && operations.pending > 0
+                && operations.pending == operations.invoked;
+    }
+
+    private static int minFailures(UnservedOperations operations) {
+        return operations.kind == null ? MIN_FAILURES : MIN_FAILURES_OF_KIND;
+    }
+
+    private boolean wereOthersServed(UnservedOperations operations) {
+        long others = invoked - operations.groupInvoked - operations.invoked;
+        return others > 0 && servedPromptly - operations.groupServed >= MOSTLY * others;
+    }
+
+    /** A starvation that overload cannot explain takes precedence, then the longer one. */
+    private boolean isWorse(long nanos, boolean wereOthersServed) {
+        return worst == null || (wereOthersServed == worst.wereOthersServed ? nanos > worst.nanos : wereOthersServed);
+    }
+
+    /** A protocol that does not declare its operations may reject all of a kind. */
+    private boolean isUnsupported(@Nullable OperationKind kind) {
+        return kind != null && limits.supports(kind) == null && rejected.contains(kind) && !succeeded.contains(kind);
+    }
+
+    /**
+     * Gives the verdict.
+     *
+     * @throws InvariantViolation if a client was starved
+     */
+    void finish(long endNanos) {
+        assessIfDue(endNanos);
+        endPeriod(endNanos);
+        Starvation starvation = worst;
+        if (starvation == null) {
+            undecided = suspicion(endNanos).orElse(null);
+            return;
+        }
+        String overload =
+                starvation.wereOthersServed ? null : limits.overload(group, Duration.ofNanos(starvation.nanos));
+        if (overload == null) {
+            throw new InvariantViolation(Watchdog.NAME, starvation.detail + REMEDY)
+                    .rule("client-starved")
+                    .nodes(starvation.client)
+                    .occurredAt(starvation.fromNanos + starvation.nanos);
+        }
+        undecided = undecidedSince(starvation.fromNanos, 0, starvation.detail + ", but " + overload);
+    }
+
+    /** A client that is unserved at the end of the run may stay so, whether or not a fault explains it. */
+    private Optional<Undecided> suspicion(long endNanos) {
+        return inUse.stream()
+                .filter(operations -> isSuspicious(operations, endNanos))
+                .min(Comparator.comparingLong(operations -> operations.sinceNanos))
+                .map(operations -> undecidedSince(
+                        operations.sinceNanos, operations.pending, operations.symptom() + " before the run ended"));
+    }
+
+    private boolean isSuspicious(UnservedOperations operations, long endNanos) {
+        boolean isConclusive = operations.invoked >= minFailures(operations)
+                || isBlocked(operations)
+                || (operations.kind == null && operations.invoked > 0 && !operations.hasEverSucceeded);
+        long nanos = operations.wantedUntil(endNanos) - operations.sinceNanos;
+        return isConclusive
+                && !exempt.get(operations.client)
+                && !isUnsupported(operations.kind)
+                && (nanos > endNanos / 2 || nanos > limits.suspicious().toNanos());
+    }
+
+    /** What is left open after {@link #finish}. */
+    List<Undecided> undecided() {
+        return undecided == null ? List.of() : List.of(undecided);
+    }
+
+    private static Undecided undecidedSince(long sinceNanos, long operations, String reason) {
+        return new Undecided(
+                Watchdog.NAME, "the period since " + DurationText.formatNanos(sinceNanos), operations, reason);
+    }
+
+    private static String describe(UnservedOperations operations, long untilNanos) {
+        return operations.symptom() + " from " + DurationText.formatNanos(operations.sinceNanos) + " to "
+                + DurationText.formatNanos(untilNanos) + " (" + (operations.invoked - operations.pending) + " failed, "
+                + operations.pending + " pending)";
+    }
+
+    private UnservedOperations of(int client, int kind) {
+        int slot = (client - cluster.replicas()) * SLOTS + kind;
+        if (unserved[slot] == null) {
+            unserved[slot] = new UnservedOperations(client, kind == ALL ? null : KINDS[kind]);
+            inUse.add(unserved[slot]);
+        }
+        return Objects.requireNonNull(unserved[slot]);
+    }
+
+    private static int slotOf(Operation operation) {
+        if (operation instanceof KeyValueOperation.Get) {
+            return OperationKind.GET.ordinal();
+        } else if (operation instanceof KeyValueOperation.Put) {
+            return OperationKind.PUT.ordinal();
+        } else if (operation instanceof KeyValueOperation.Append) {
+            return OperationKind.APPEND.ordinal();
+        } else if (operation instanceof KeyValueOperation.CompareAndSet) {
+            return OperationKind.COMPARE_AND_SET.ordinal();
+        }
+        return operation instanceof KeyValueOperation.Delete ? OperationKind.DELETE.ordinal() : ALL;
+    }
+}

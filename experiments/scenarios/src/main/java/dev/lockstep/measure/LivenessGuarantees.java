@@ -1,0 +1,88 @@
+package dev.lockstep.measure;
+
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.LivenessRule;
+import dev.lockstep.protocol.PermanentFault;
+import dev.lockstep.protocol.QuorumRule;
+import java.util.BitSet;
+import java.util.EnumSet;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the protocol declares, for one group and one run.
+ *
+ * @param quorum 0 if unknown; then every replica must be in the core
+ * @param completesEveryOperation whether clients retry even the operations that were lost before the core healed
+ */
+@Internal
+public record LivenessGuarantees(
+        int quorum,
+        int survivedByzantine,
+        boolean servesReads,
+        boolean completesEveryOperation,
+        Set<PermanentFault> tolerated,
+        @Nullable QuorumRule quorumRule,
+        @Nullable LivenessRule rule) {
+
+    /** The same without the rules, which only faults and administrative actions need. */
+    public LivenessGuarantees withoutRules() {
+        return new LivenessGuarantees(
+                quorum, survivedByzantine, servesReads, completesEveryOperation, tolerated, null, null);
+    }
+
+    /** The same for a group that owes no progress under any fault. */
+    public LivenessGuarantees toleratingNothing() {
+        Set<PermanentFault> none = EnumSet.noneOf(PermanentFault.class);
+        return new LivenessGuarantees(quorum, 0, servesReads, completesEveryOperation, none, quorumRule, rule);
+    }
+
+    void follow(long timeNanos, int node, ProtocolEvent event) {
+        if (rule != null) {
+            rule.follow(timeNanos, node, event);
+        } else if (quorumRule != null) {
+            quorumRule.follow(node, event);
+        }
+    }
+
+    /** Why a core owes no progress at the moment, or null if it does. */
+    @Nullable
+    String obstacle(GroupHealth.Found core, boolean wasAdministered) {
+        if (core.byzantine() > survivedByzantine) {
+            return "more replicas are Byzantine than the protocol tolerates";
+        } else if (core.replicas().isEmpty()) {
+            return "faults affect every replica after checks.liveness.from";
+        } else if (core.clients().isEmpty()) {
+            return "no correct client is connected to the whole core";
+        }
+        for (int replica = 0; replica < core.faults().size(); replica++) {
+            for (PermanentFault fault : core.faults().get(replica)) {
+                if (!tolerated.contains(fault)) {
+                    return "replica " + replica + " has a permanent fault of kind " + fault
+                            + ", and with these options the protocol tolerates "
+                            + (tolerated.isEmpty() ? "none" : "only " + tolerated);
+                }
+            }
+        }
+        return rule == null ? whyNoQuorum(core, wasAdministered) : rule.obstacle(core);
+    }
+
+    private @Nullable String whyNoQuorum(GroupHealth.Found core, boolean wasAdministered) {
+        BitSet members = core.replicas();
+        int replicas = core.faults().size();
+        int required = quorum == 0 ? replicas : quorum;
+        if (members.cardinality() < required) {
+            return "the core " + members + " is smaller than a quorum of " + required;
+        }
+        if (wasAdministered && members.cardinality() < replicas) {
+            return "an administrative action may have changed the members, and the protocol has no liveness rule";
+        }
+        QuorumRule leaders = quorumRule;
+        if (leaders == null) {
+            return null;
+        }
+        boolean hasLeader = members.stream().anyMatch(leader -> leaders.isQuorum(members, leader, required));
+        return hasLeader ? null : leaders.obstacle();
+    }
+}

@@ -1,0 +1,160 @@
+package dev.lockstep.measure;
+
+import com.google.common.collect.Comparators;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultEvent;
+import dev.lockstep.fault.FaultType;
+import dev.lockstep.groups.GroupIds;
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.AdministrationEvent;
+import dev.lockstep.protocol.PermanentFault;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The time since the faults or the members of one group last changed, and the clients that must be served in it. Those are the
+ * clients of a healthy quorum whose other replicas are down, isolated or Byzantine, as far as the protocol tolerates that. Any
+ * other fault may explain why a client is not served.
+ */
+final class StablePeriod {
+
+    static final long NEVER = Long.MAX_VALUE;
+
+    /** Most periods of a run with many faults are too short for a verdict, and are never assessed. */
+    private static final long ASSESS_AFTER_NANOS = ProgressLimits.MIN_LIMIT.toNanos() / 2;
+
+    private final GroupIds ids;
+    private final int group;
+    private final LivenessGuarantees guarantees;
+    private final ProgressLimits limits;
+    private final LastingFaults faults;
+
+    private long beganNanos;
+    private long assessAtNanos = NEVER;
+
+    /** Progress is owed from this time on; {@link #NEVER} until the period is assessed, or if none is owed. */
+    private long owedNanos;
+
+    /** Null if every node is healthy. */
+    private GroupHealth.@Nullable Found core;
+
+    /** The time in earlier periods during which a fault was in effect. */
+    private long faultyNanos;
+
+    private boolean hasChanged;
+    private boolean wasAdministered;
+    private boolean isBeyondFaultModel;
+
+    StablePeriod(GroupIds ids, int group, LivenessGuarantees guarantees, ProgressLimits limits) {
+        this.ids = ids;
+        this.group = group;
+        this.guarantees = guarantees;
+        this.limits = limits;
+        this.faults = LastingFaults.inEffect(ids.all(), ids.one(), node -> ids.inRun(group, node));
+    }
+
+    /** Whether an event begins a new period. */
+    boolean isEndedBy(ProtocolEvent event) {
+        // tested by class: a failing test for an interface is a linear search
+        if (event instanceof FaultEvent.Began began) {
+            return affectsGroup(began.fault());
+        } else if (event instanceof FaultEvent.Ended ended) {
+            return affectsGroup(ended.fault());
+        }
+        return event instanceof NodeLifecycle.Crashed
+                || (event instanceof NodeLifecycle.Started started && started.restart())
+                || event instanceof NodeLifecycle.Compromised
+                || event instanceof NodeLifecycle.SyncedDataLost
+                || event instanceof AdministrationEvent.Requested;
+    }
+
+    private boolean affectsGroup(Fault fault) {
+        return FaultType.of(fault).scope() != FaultType.Scope.PLAN
+                && (fault.targets().isEmpty()
+                        || fault.targets().stream()
+                                .anyMatch(target -> target.isRole() || ids.groupOf(target.id()) == group));
+    }
+
+    /** Begins a new period with an event that {@linkplain #isEndedBy ends} this one. */
+    void begin(long timeNanos, int node, ProtocolEvent event) {
+        faultyNanos += faults.isEmpty() ? 0 : timeNanos - beganNanos;
+        faults.follow(timeNanos, node, event);
+        wasAdministered |= event instanceof AdministrationEvent.Requested;
+        isBeyondFaultModel |= NodeLifecycle.losesSyncedData(event)
+                || (wasAdministered && !limits.survivesAdministration())
+                || (event instanceof NodeLifecycle.Compromised && ids.one().isClient(node));
+        hasChanged = true;
+        beganNanos = timeNanos;
+        assessAtNanos = timeNanos + ASSESS_AFTER_NANOS;
+        owedNanos = NEVER;
+    }
+
+    /** Passes an event to the protocol's rules. */
+    void follow(long timeNanos, int node, ProtocolEvent event) {
+        guarantees.follow(timeNanos, node, event);
+    }
+
+    boolean isDueForAssessment(long nowNanos) {
+        return nowNanos >= assessAtNanos;
+    }
+
+    /**
+     * Decides from when on progress is owed. Timeouts that double leave a protocol waiting for as long again as faults have kept it
+     * from serving.
+     *
+     * @param unservedSinceNanos the start of the longest current wait, or {@link #NEVER}
+     */
+    void assess(long unservedSinceNanos) {
+        assessAtNanos = NEVER;
+        if (isBeyondFaultModel || (!faults.isEmpty() && guarantees.tolerated().isEmpty())) {
+            return;
+        }
+        core = faults.isEmpty() && !wasAdministered ? null : faults.health().core();
+        if (isCoreOwingProgress()) {
+            long backoffNanos = Math.min(faultyNanos, Math.max(0, beganNanos - unservedSinceNanos));
+            owedNanos = limits.settledAfter(Duration.ofNanos(beganNanos)).toNanos() + backoffNanos;
+        }
+    }
+
+    private boolean isCoreOwingProgress() {
+        GroupHealth.Found found = core;
+        return found == null
+                || (found.faults().stream()
+                                .noneMatch(kinds -> kinds.contains(PermanentFault.DEGRADATION)
+                                        || kinds.contains(PermanentFault.PARTIAL_CONNECTIVITY))
+                        && guarantees.obstacle(found, wasAdministered) == null);
+    }
+
+    /** The time from which progress is owed, or {@link #NEVER}. */
+    long owedNanos() {
+        return owedNanos;
+    }
+
+    /**
+     * How long a client may go unserved in this period. A group that serves others has recovered from its faults, unless a Byzantine
+     * replica chooses whom it serves.
+     */
+    Duration limit(boolean areOthersServed) {
+        boolean mayBeRecovering = hasChanged && (!areOthersServed || (core != null && core.byzantine() > 0));
+        return mayBeRecovering
+                ? Comparators.max(limits.limit(), limits.recoveryBound(Duration.ofNanos(beganNanos)))
+                : limits.limit();
+    }
+
+    /** Whether a client must be served from {@link #owedNanos} on. */
+    boolean owesProgressTo(int client) {
+        return owedNanos != NEVER && (core == null || core.clients().get(client)) && isCoreOwingProgress();
+    }
+
+    boolean hasFaults() {
+        return !faults.isEmpty();
+    }
+
+    /** The state of the group, as a clause. */
+    String describe() {
+        return core == null || faults.isEmpty()
+                ? "no fault was in effect"
+                : "replicas " + core.replicas() + " were a healthy quorum";
+    }
+}
