@@ -1,5 +1,6 @@
 package dev.lockstep.scenario;
 
+import com.google.common.collect.Comparators;
 import dev.lockstep.data.HeapLimit;
 import dev.lockstep.fault.Adversary;
 import dev.lockstep.fault.CommonRoles;
@@ -299,9 +300,11 @@ final class Assembly {
         return FaultTimes.whyNotHealed(plannedFaults, cluster, isQuorumKnown ? deployment.quorum() : 0);
     }
 
-    /** When links have recovered from the faults that end by a given time; not before that time. */
+    /** When links, disks and CPUs have recovered from the faults that end by a given time; not before that time. */
     Duration settledAfter(Duration time) {
-        return FaultTimes.settledAfter(time, plannedFaults, network::settling);
+        return Comparators.max(
+                FaultTimes.settledAfter(time, plannedFaults, network::settling),
+                Slowdowns.completedAt(scenario, plannedFaults, time));
     }
 
     /** When all faults are over and nothing waits any longer because of one; empty if one never ends. */
@@ -318,7 +321,8 @@ final class Assembly {
         if (isStepped) {
             return Optional.empty();
         }
-        Duration settled = FaultTimes.settled(faults, network::settling);
+        Duration settled = Comparators.max(
+                FaultTimes.settled(faults, network::settling), Slowdowns.completedAt(scenario, faults, UNLIMITED));
         return FaultTimes.healed(
                         faults,
                         cluster,
