@@ -1,6 +1,8 @@
 package dev.lockstep.pbft;
 
 import dev.lockstep.check.Invariant;
+import dev.lockstep.host.Observer;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Storage;
@@ -13,6 +15,7 @@ import dev.lockstep.pbft.invariants.ReadsAreUpToDate;
 import dev.lockstep.pbft.invariants.ReplicasCatchUp;
 import dev.lockstep.pbft.measures.DowntimeMeasure;
 import dev.lockstep.pbft.measures.ExecutedOrder;
+import dev.lockstep.pbft.measures.ExecutedWrites;
 import dev.lockstep.pbft.measures.OfCorrectReplicas;
 import dev.lockstep.pbft.measures.OrderingMeasure;
 import dev.lockstep.pbft.measures.PbftMilestones;
@@ -20,6 +23,7 @@ import dev.lockstep.pbft.measures.PbftNarrator;
 import dev.lockstep.pbft.measures.PbftRoles;
 import dev.lockstep.pbft.measures.RecoveryMeasure;
 import dev.lockstep.pbft.measures.ViewChangeMeasure;
+import dev.lockstep.protocol.BuiltInStore;
 import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExecutionOrder;
@@ -29,6 +33,7 @@ import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Narrator;
+import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.protocol.Protocol;
@@ -41,9 +46,10 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /** PBFT as a plug-in: a replicated key-value store that survives replicas that do anything whatever. */
-public final class PbftProtocol implements Protocol<PbftOptions> {
+public final class PbftProtocol implements Protocol<PbftOptions>, BuiltInStore<PbftOptions> {
 
     /** For {@link java.util.ServiceLoader}. */
     public PbftProtocol() {}
@@ -168,6 +174,16 @@ public final class PbftProtocol implements Protocol<PbftOptions> {
     @Override
     public ExecutionOrder executionOrder(PbftOptions options, Cluster cluster) {
         return new ExecutedOrder(cluster);
+    }
+
+    @Override
+    @Internal
+    public Observer writeOrder(PbftOptions options, Cluster cluster, Consumer<Operation> executed) {
+        return new ExecutedWrites(
+                cluster.replicas(),
+                quorum(options, cluster),
+                options.optimizations().tentative(),
+                executed);
     }
 
     @Override

@@ -1,11 +1,14 @@
 package dev.lockstep.raft;
 
 import dev.lockstep.check.Invariant;
+import dev.lockstep.host.Observer;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.node.Storage;
 import dev.lockstep.protocol.AdministrativeAction;
+import dev.lockstep.protocol.BuiltInStore;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExecutionOrder;
 import dev.lockstep.protocol.KeyedDraw;
@@ -14,6 +17,7 @@ import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Metric;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Narrator;
+import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.protocol.Protocol;
@@ -28,6 +32,7 @@ import dev.lockstep.raft.invariants.RaftLiveness;
 import dev.lockstep.raft.invariants.SteadyLeadership;
 import dev.lockstep.raft.invariants.WitnessQuorums;
 import dev.lockstep.raft.measures.AppliedOrder;
+import dev.lockstep.raft.measures.AppliedWrites;
 import dev.lockstep.raft.measures.LeadershipMeasure;
 import dev.lockstep.raft.measures.MembershipMeasure;
 import dev.lockstep.raft.measures.RaftMilestones;
@@ -43,10 +48,11 @@ import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Raft as a plug-in: a replicated key-value store with elections, log replication and client sessions. */
-public final class RaftProtocol implements Protocol<RaftOptions> {
+public final class RaftProtocol implements Protocol<RaftOptions>, BuiltInStore<RaftOptions> {
 
     /** For {@link java.util.ServiceLoader}. */
     public RaftProtocol() {}
@@ -207,6 +213,17 @@ public final class RaftProtocol implements Protocol<RaftOptions> {
     @Override
     public ExecutionOrder executionOrder(RaftOptions options, Cluster cluster) {
         return new AppliedOrder();
+    }
+
+    @Override
+    public boolean isLinearizable(RaftOptions options, Cluster cluster) {
+        return options.reads().mode() != ReadMode.LOCAL_STALE;
+    }
+
+    @Override
+    @Internal
+    public Observer writeOrder(RaftOptions options, Cluster cluster, Consumer<Operation> executed) {
+        return new AppliedWrites(executed);
     }
 
     @Override

@@ -137,9 +137,10 @@ public interface Protocol<O extends Record> {
     }
 
     /**
-     * Whether responses are meant to be linearizable, so that {@code explore} checks this unasked. By default they are if the
-     * protocol serves reads, unless it looks eventually consistent: it declares {@link #convergence} checks, but neither an
-     * {@link #executionOrder} nor a {@link #quorum} above 1.
+     * Whether responses are meant to be linearizable, so that runs check this by default. Unless overridden, they are if the
+     * protocol serves reads and does not look eventually consistent: such a protocol declares {@link #convergence} checks, but
+     * neither an {@link #executionOrder} nor a {@link #quorum} above 1. Without an override or an execution order, that is only a
+     * presumption, and an anomaly leaves a run with default checks undecided instead of failing it.
      */
     default boolean isLinearizable(O options, Cluster cluster) {
         return executionOrder(options, cluster) != null

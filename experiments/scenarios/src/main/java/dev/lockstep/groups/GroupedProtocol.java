@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,12 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
     @Internal
     public int groups() {
         return groups;
+    }
+
+    /** The protocol that each group runs. */
+    @Internal
+    public Protocol<O> ofEachGroup() {
+        return protocol;
     }
 
     /** The protocol's own node object, without the wrapper that it has in a group. */
@@ -171,6 +178,13 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
         GroupIds ids = ids(cluster);
         return first(together(
                 ids, group -> listOf(protocol.executionOrder(options, ids.one(group))), GroupObservers.OfOrder::new));
+    }
+
+    /** One observer that passes the events of each group to an observer of its own. */
+    @Internal
+    public Observer observerPerGroup(Cluster cluster, Function<Cluster, Observer> ofGroup) {
+        GroupIds ids = ids(cluster);
+        return new GroupObservers<>(ids, ofEach(group -> ofGroup.apply(ids.one(group))));
     }
 
     /** Makes one observer of those that stand at the same place in the lists of all groups. */

@@ -171,7 +171,7 @@ public final class LinearizableClients implements Invariant {
             return;
         }
         if (responses == 0) {
-            undecided = List.of(new Undecided(NAME, "all keys", invocations, "no operation succeeded"));
+            undecided = withoutResponses(invocations);
             return;
         }
         Judgement<Operation, Outcome> judgement = checker.judge(executionOrder());
@@ -190,6 +190,10 @@ public final class LinearizableClients implements Invariant {
         if (contradiction != null) {
             throw violationOf(contradiction);
         }
+    }
+
+    static List<Undecided> withoutResponses(long invocations) {
+        return List.of(new Undecided(NAME, "all keys", invocations, "no operation succeeded"));
     }
 
     @Override

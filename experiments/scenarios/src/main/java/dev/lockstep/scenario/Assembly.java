@@ -25,6 +25,7 @@ import dev.lockstep.measure.NodeFailureMeasure;
 import dev.lockstep.measure.PeakRecovery;
 import dev.lockstep.measure.StairsMeasure;
 import dev.lockstep.measure.StaleReads;
+import dev.lockstep.measure.StreamedLinearizability;
 import dev.lockstep.measure.SuccessTimeline;
 import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.network.Topology;
@@ -80,6 +81,7 @@ final class Assembly {
     private final @Nullable StairsMeasure stairs;
 
     private final Availability availability;
+    private final @Nullable StreamedLinearizability streamedCheck;
     private final List<Measure> measures;
     private final ModeledNetwork network;
     private final Adversary adversary;
@@ -112,6 +114,15 @@ final class Assembly {
     }
 
     Assembly(Scenario scenario, long seed, Duration measureFrom, boolean isStepped) {
+        this(scenario, seed, measureFrom, isStepped, true);
+    }
+
+    /** The parts of a run on real threads, which cannot be repeated. */
+    static Assembly inRealTime(Scenario scenario, long seed, Duration measureFrom) {
+        return new Assembly(scenario, seed, measureFrom, false, false);
+    }
+
+    private Assembly(Scenario scenario, long seed, Duration measureFrom, boolean isStepped, boolean isSimulated) {
         HeapLimit.require(
                 "a run with nodes=" + scenario.nodes() + " and clients=" + scenario.clients(),
                 MIN_BYTES_PER_NODE * scenario.cluster().size());
@@ -143,6 +154,7 @@ final class Assembly {
                 measureFrom,
                 scenario.workload(),
                 Objects.requireNonNullElse(scenario.deadline(), Deadline.DEFAULT));
+        this.streamedCheck = isSimulated ? streamedCheckIfPossible() : null;
         this.measures = withOurs(deployment.measures());
         this.network = new ModeledNetwork(scenario.network(), cluster, seed);
         this.cores = scenario.process() == null ? null : new SharedCores(scenario.process(), scenario.nodes(), seed);
@@ -175,7 +187,7 @@ final class Assembly {
         // first, so that a protocol that reports one of these names keeps its own value
         all.add(0, availability);
         if (mayReadStale()) {
-            all.add(1, new StaleReads(cluster.initialRecords()));
+            all.add(1, streamedCheck == null ? new StaleReads(cluster.initialRecords()) : streamedCheck.staleReads());
         }
         List<Peak> peaks = Peak.of(scenario.workload(), scenario.duration());
         if (!peaks.isEmpty() && cluster.clients() > 0) {
@@ -185,6 +197,19 @@ final class Assembly {
             all.add(new NodeFailureMeasure());
         }
         return all;
+    }
+
+    private @Nullable StreamedLinearizability streamedCheckIfPossible() {
+        if (!scenario.checksLinearizability() || !deployment.usesBuiltInStore()) {
+            return null;
+        }
+        return new StreamedLinearizability(
+                cluster, deployment::writeOrder, deployment.executionOrder(), new RepeatedRun(scenario, seed));
+    }
+
+    /** The check of linearizability, if this run tries to prove it in one pass. */
+    Optional<StreamedLinearizability> streamedCheck() {
+        return Optional.ofNullable(streamedCheck);
     }
 
     /** Runs of a linearizable protocol do not pay for measuring staleness unless they check linearizability anyway. */
@@ -335,8 +360,7 @@ final class Assembly {
     /**
      * Adds all nodes: replicas first, then clients, which stand for many machines and cost nothing.
      *
-     * @param isOneThread whether replicas may share what comes out the same on all. They do not where answers are judged: a
-     *     state machine that is not deterministic would not show
+     * @param isOneThread whether all replicas run on one thread, so that they can share one execution
      */
     void addNodes(boolean isOneThread, ReplicaAdder replicas, Consumer<NodeFactory> clients) {
         addNodes(isOneThread, (node, factory) -> factory, replicas, clients);
@@ -352,7 +376,7 @@ final class Assembly {
             BiFunction<Integer, NodeFactory, NodeFactory> innermost,
             ReplicaAdder replicas,
             Consumer<NodeFactory> clients) {
-        boolean areSharing = isOneThread && !scenario.checksLinearizability();
+        boolean areSharing = isOneThread && mayShareExecution();
         NodeFactory replicaFactory = areSharing ? deployment.replicasOfOneRun() : deployment.replica();
         DiskModel disk = scenario.disk().model();
         Map<Integer, ReplicaSettings> overridden = ReplicaSettings.ofOverridden(scenario);
@@ -371,6 +395,14 @@ final class Assembly {
             NodeFactory factory = asPlanned(culprits.get(client), innermost.apply(client, deployment.client()));
             clients.accept(hindrances.over(client, factory));
         }
+    }
+
+    /**
+     * Sharing would hide a nondeterministic state machine from the check of linearizability. The built-in store is exempt, except
+     * with {@code shuffleTies}: exploration sets that in half of its runs, and so tests both kinds of execution.
+     */
+    private boolean mayShareExecution() {
+        return !scenario.checksLinearizability() || (deployment.usesBuiltInStore() && !scenario.shuffleTies());
     }
 
     /** A node that may become Byzantine passes its messages on to who would do so; others pay nothing for it. */

@@ -4,26 +4,31 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.groups.GroupedProtocol;
+import dev.lockstep.host.Observer;
 import dev.lockstep.measure.LivenessGuarantees;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.protocol.AdministrativeAction;
+import dev.lockstep.protocol.BuiltInStore;
 import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExecutionOrder;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Milestones;
+import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.QuorumRule;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A protocol with options of its own type, on a cluster. */
@@ -104,6 +109,44 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
     /** Whether responses are meant to be linearizable. */
     public boolean isLinearizable() {
         return protocol.isLinearizable(options, cluster);
+    }
+
+    /** Whether {@link #isLinearizable} is true only by default: the protocol neither overrides it nor reports an execution order. */
+    public boolean isPresumedLinearizable() {
+        return isLinearizable() && !hasExecutionOrder() && !overrides("isLinearizable");
+    }
+
+    /** Whether the protocol implements {@link Protocol#livenessBound}. */
+    boolean declaresLivenessBound() {
+        return overrides("livenessBound");
+    }
+
+    /** Whether replicas can share one execution, but do so only in runs that do not check linearizability. */
+    public boolean sharesExecutionOnlyUnchecked() {
+        return overrides("replicasOfOneRun") && !usesBuiltInStore();
+    }
+
+    private boolean overrides(String name) {
+        return Arrays.stream(ungrouped().getClass().getMethods())
+                .anyMatch(method -> method.getName().equals(name) && method.getDeclaringClass() != Protocol.class);
+    }
+
+    /** Whether the protocol is a {@link BuiltInStore}. */
+    public boolean usesBuiltInStore() {
+        return ungrouped() instanceof BuiltInStore;
+    }
+
+    /** The {@link BuiltInStore#writeOrder} of all groups. Requires {@link #usesBuiltInStore}. */
+    @SuppressWarnings("unchecked") // a protocol has one type of options
+    Observer writeOrder(Consumer<Operation> executed) {
+        BuiltInStore<O> store = (BuiltInStore<O>) ungrouped();
+        return protocol instanceof GroupedProtocol<O> grouped
+                ? grouped.observerPerGroup(cluster, group -> store.writeOrder(options, group, executed))
+                : store.writeOrder(options, cluster, executed);
+    }
+
+    private Protocol<O> ungrouped() {
+        return protocol instanceof GroupedProtocol<O> grouped ? grouped.ofEachGroup() : protocol;
     }
 
     /** Whether the protocol reports the order in which it executes operations. */

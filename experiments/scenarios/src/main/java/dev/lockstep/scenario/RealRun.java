@@ -75,7 +75,7 @@ public final class RealRun {
         requireShorter(warmUp, scenario.duration());
         requirePossible(scenario);
         Disks disks = machinery.disks();
-        this.assembly = new Assembly(scenario, seed, warmUp);
+        this.assembly = Assembly.inRealTime(scenario, seed, warmUp);
         this.checks = new RunChecks(assembly, disks != null && !disks.areFresh());
         this.machinery = machinery;
         this.warmUp = warmUp;

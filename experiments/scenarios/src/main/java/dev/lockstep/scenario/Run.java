@@ -9,6 +9,7 @@ import dev.lockstep.host.TriggerListener;
 import dev.lockstep.kernel.RunAhead;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.kernel.StopReason;
+import dev.lockstep.measure.StreamedLinearizability;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Roles;
 import java.time.Duration;
@@ -49,6 +50,7 @@ public final class Run {
     Run(Wiring wiring) {
         this(() -> wiring);
         driver.stayInOrder("its nodes are wrapped");
+        endRepeatability();
     }
 
     /**
@@ -76,7 +78,19 @@ public final class Run {
 
     /** The simulation. Once this was called, the rest of the run executes in order on one thread. */
     public Simulation simulation() {
+        Simulation simulation = observedSimulation();
+        endRepeatability();
+        return simulation;
+    }
+
+    /** The simulation, for a caller that only reads it, listens to it or stops it. The run can then still be repeated. */
+    @Internal
+    public Simulation observedSimulation() {
         return exposed().simulation();
+    }
+
+    private void endRepeatability() {
+        assembly().streamedCheck().ifPresent(StreamedLinearizability::endRepeatability);
     }
 
     /** The parts of the run, for a caller who may keep or change them. */
@@ -189,7 +203,7 @@ public final class Run {
     public ProgressListener stoppingWhen(BooleanSupplier condition) {
         return ProgressListener.polling(() -> {
             if (condition.getAsBoolean()) {
-                simulation().stop();
+                observedSimulation().stop();
             }
         });
     }

@@ -161,10 +161,20 @@ final class RunChecks {
             skip(INVARIANTS, settings.invariants() ? "the protocol declares none" : "checks.invariants is false");
         }
         if (assembly.scenario().checksLinearizability()) {
-            add(new LinearizableClients(assembly.cluster(), deployment.executionOrder()), obstacle);
+            add(linearizability(), obstacle);
         } else {
             skip(LinearizableClients.NAME, whyNoLinearizability());
         }
+    }
+
+    private Invariant linearizability() {
+        if (assembly.streamedCheck().isPresent()) {
+            return assembly.streamedCheck().orElseThrow();
+        }
+        Invariant full = new LinearizableClients(assembly.cluster(), deployment.executionOrder());
+        return deployment.isPresumedLinearizable()
+                ? PresumedCheck.linearizability(full, settings.hasSetLinearizability())
+                : full;
     }
 
     private String whyNoLinearizability() {
@@ -195,7 +205,9 @@ final class RunChecks {
             Duration since = healed.orElse(assembly.scenario().duration());
             String obstacle = healed.isPresent() ? whyBoundsDoNotApply() : assembly.whyNotHealed();
             Function<Duration, Invariant> within = bound -> groups.perGroup(group -> new Recovery(since, bound));
-            Optional.ofNullable(recovery).map(within).ifPresent(bounds::add);
+            if (recovery != null) {
+                bounds.add(groups.perGroup(group -> withAdvice(new Recovery(since, recovery), "recovery")));
+            }
             if (hop != null) {
                 Synchrony synchrony = new Synchrony(since, hop);
                 Duration longest = Objects.requireNonNullElse(
@@ -229,15 +241,24 @@ final class RunChecks {
         CoreLiveness.Demand demand = new CoreLiveness.Demand(
                 liveness.from(), assembly.settledAfter(liveness.from()), liveness.within(), liveness.optional());
         add(
-                groups.perGroup(group -> new CoreLiveness(
-                        groups.all(),
-                        groups.one(),
-                        node -> groups.inRun(group, node),
-                        deployment.guarantees(),
-                        demand)),
+                groups.perGroup(group -> withAdvice(
+                        new CoreLiveness(
+                                groups.all(),
+                                groups.one(),
+                                node -> groups.inRun(group, node),
+                                deployment.guarantees(),
+                                demand),
+                        "liveness.within")),
                 ReplicaSettings.differInOptions(assembly.scenario())
                         ? "the faults that the protocol tolerates are unknown for replicas with different options"
                         : null);
+    }
+
+    /** A time limit is the protocol's own only if it declares one. */
+    private Invariant withAdvice(Invariant check, String field) {
+        return deployment.usesBuiltInStore() || deployment.declaresLivenessBound()
+                ? check
+                : PresumedCheck.timeLimit(check, field);
     }
 
     /** The protocol derives its bounds from one set of options. */

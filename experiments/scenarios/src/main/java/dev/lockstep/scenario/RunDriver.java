@@ -125,13 +125,16 @@ final class RunDriver {
                 targetNanos = Math.max(targetNanos, slice == SLICES ? endNanos : endNanos / SLICES * slice);
                 while (!advanceTowardsTarget(workers)) {
                     progress.poll();
+                    catchUpChecker(progress);
                 }
+                catchUpChecker(progress);
                 progress.reached(simulation.nowNanos(), endNanos, simulation.events());
                 if (simulation.stopReason() == StopReason.STOPPED) {
                     break;
                 }
             }
             settle();
+            catchUpChecker(progress);
             StopReason reason = simulation.run();
             reportLostFailure(reason);
             return reason;
@@ -139,6 +142,10 @@ final class RunDriver {
             executing = null;
             otherCpuSeconds += workers.cpuSeconds();
         }
+    }
+
+    private void catchUpChecker(ProgressListener progress) {
+        wiring().assembly().streamedCheck().ifPresent(check -> check.catchUpIfNeeded(progress::poll));
     }
 
     /** Does a bounded amount of work, and returns whether the target was reached. */

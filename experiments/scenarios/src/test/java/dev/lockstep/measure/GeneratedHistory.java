@@ -2,6 +2,7 @@ package dev.lockstep.measure;
 
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.host.Observer;
 import dev.lockstep.model.KeyValueModel;
 import dev.lockstep.model.KeyValueModel.Cell;
 import dev.lockstep.node.ProtocolEvent;
@@ -98,7 +99,7 @@ final class GeneratedHistory {
 
     private record Event(long timeNanos, int node, ProtocolEvent event) {}
 
-    private record Executed(long id, int client, KeyValueOperation operation) implements ProtocolEvent {}
+    record Executed(long id, int client, KeyValueOperation operation) implements ProtocolEvent {}
 
     private static final class Request {
         private final long id;
@@ -125,7 +126,7 @@ final class GeneratedHistory {
         }
     }
 
-    void feed(LinearizableClients check) {
+    void feed(Observer check) {
         events.forEach(event -> check.observe(event.timeNanos(), event.node(), event.event()));
     }
 

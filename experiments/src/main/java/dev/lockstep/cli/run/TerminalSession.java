@@ -254,12 +254,12 @@ final class TerminalSession implements ExperimentSession {
     private FinishedTrial runTrial(Trial trial, long seed) {
         Run run = Runner.prepare(trial.scenario(), seed, trial.observers());
         if (trial.listener() != null) {
-            run.simulation().listen(trial.listener());
+            run.observedSimulation().listen(trial.listener());
         }
         RunResult result = run.execute(ProgressListener.both(
                 ProgressListener.cancellingWhen(session::isInterrupted), (nowNanos, endNanos, events) -> {
                     if (trial.isDecided().test(nowNanos)) {
-                        run.simulation().stop();
+                        run.observedSimulation().stop();
                     }
                 }));
         return new FinishedTrial(run, result);

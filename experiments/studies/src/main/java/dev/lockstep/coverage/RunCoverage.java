@@ -39,7 +39,7 @@ public final class RunCoverage {
     /** Observes a run that has not begun. */
     public RunCoverage(Run run) {
         this.run = run;
-        run.simulation().onSometimes((name, condition) -> (condition ? satisfied : assertions).add(name));
+        run.observedSimulation().onSometimes((name, condition) -> (condition ? satisfied : assertions).add(name));
         addOptions("", run.scenario().options());
     }
 
@@ -59,7 +59,7 @@ public final class RunCoverage {
 
     /** The summary of the finished run. */
     public CoverageSummary summary(List<String> notes) {
-        run.simulation().traffic().kinds().forEach(kind -> created.add(kind.name()));
+        run.observedSimulation().traffic().kinds().forEach(kind -> created.add(kind.name()));
         List<String> faults = run.effectiveFaults().faults().stream()
                 .map(fault -> kind(fault.getClass()))
                 .toList();

@@ -7,10 +7,8 @@ import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.FaultModel;
 import dev.lockstep.scenario.Liveness;
-import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -58,20 +56,15 @@ final class ExploredChecks {
         this.clientsMayGiveUp = base.deployment().isLinearizable()
                 && (pins.hasTimeoutOf(base.options())
                         || guarantee(base.deployment(), INSTANT).isEmpty());
-        this.mayShareExecution = sharesExecution(base)
+        this.mayShareExecution = base.deployment().sharesExecutionOnlyUnchecked()
                 && !pins.has("checks.linearizability")
                 && (!requested.hasSetLinearizability() || StartingPoint.isFromName(base));
         this.watchdog = requested.hasSetWatchdog() ? requested.watchdog() : null;
     }
 
-    /** Replicas share their execution only in runs that do not check linearizability, so a few runs must not, to test that code. */
+    /** The replicas of a plug-in share their execution only in runs that do not check linearizability, so a few runs must not, to test that code. */
     boolean omitsLinearizability(KeyedDraw draw) {
         return mayShareExecution && draw.happens("shared execution", SHARED_EXECUTION);
-    }
-
-    private static boolean sharesExecution(Scenario base) {
-        return Arrays.stream(Protocols.named(base.protocol()).getClass().getMethods())
-                .anyMatch(method -> method.getName().equals("replicasOfOneRun") && !method.isDefault());
     }
 
     /** Whether an undecided check is a failure, so that runs must give every check something to decide. */

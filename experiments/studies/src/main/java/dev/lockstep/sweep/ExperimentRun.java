@@ -171,11 +171,11 @@ final class ExperimentRun implements SingleRun {
                 throw severalRuns("several runs");
             }
             Run begun = Runner.prepare(trial.scenario(), seedOfTrial, trial.observers());
-            begun.simulation().listen(trial.listener());
+            begun.observedSimulation().listen(trial.listener());
             run = begun;
             RunResult ended = begun.execute(ProgressListener.both(progress, (nowNanos, endNanos, events) -> {
                 if (trial.isDecided().test(nowNanos)) {
-                    begun.simulation().stop();
+                    begun.observedSimulation().stop();
                 }
             }));
             result = ended;

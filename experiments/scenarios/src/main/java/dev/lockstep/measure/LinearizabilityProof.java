@@ -1,0 +1,298 @@
+package dev.lockstep.measure;
+
+import dev.lockstep.model.KeyValueModel;
+import dev.lockstep.model.KeyValueModel.Cell;
+import dev.lockstep.node.LookupOnly;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.InitialRecords;
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.Operation;
+import dev.lockstep.protocol.Outcome;
+import dev.lockstep.protocol.Value;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Proves a history linearizable in one pass, given the order of its writes. Each event takes amortized constant time.
+ *
+ * <p>The reported writes of a key form a sequence of versions, which the model computes. The <em>visible</em> version of a key is
+ * the latest one that a response has depended on. A write gets its version after its invocation, and a read must return the version
+ * that was visible at its invocation, or a later one. So if one operation completes before another begins, the second has the same
+ * version or a later one, and ordering the operations by version is a linearization.
+ *
+ * <p>Nothing in this argument relies on the reported order. A wrong one leads to a mismatch, which proves nothing.
+ */
+@LookupOnly("only the pending operations are iterated, in the order of their invocation")
+final class LinearizabilityProof {
+
+    /** Superseded versions that are stored in addition to a few for each pending operation. A read of an older one is a mismatch. */
+    private static final int SPARE_VERSIONS = 1 << 16;
+
+    private static final int VERSIONS_PER_PENDING = 4;
+
+    private final KeyValueModel model;
+    private final Map<String, Key> keys = new HashMap<>();
+    private final Map<Long, Pending> pending = new LinkedHashMap<>();
+
+    /** Writes that may still take effect, abandoned ones included. Equal writes, such as deletes, differ only in identity. */
+    private final Map<Operation, Pending> unexecuted = new IdentityHashMap<>();
+
+    /** The versions in {@link Key#superseded}, oldest first. */
+    private final Deque<Version> superseded = new ArrayDeque<>();
+
+    private long invocations;
+    private long responses;
+    private long reads;
+    private long lastNanos;
+    private boolean holds = true;
+
+    private static final class Key {
+        Version visible;
+        Version latest;
+        int pendingReads;
+        boolean isAppended;
+
+        /** The last version of each value that a pending read may still return. */
+        @Nullable
+        Map<@Nullable Value, Version> superseded;
+
+        Key(Cell initial) {
+            visible = new Version(this, initial, 0);
+            latest = visible;
+        }
+    }
+
+    private static final class Version {
+        final Key key;
+        final Cell cell;
+        final long number;
+
+        /** Null once this version is superseded, so that a stored version retains no others. */
+        @Nullable
+        Version next;
+
+        /** The number of invocations when it was superseded. */
+        long supersededAt;
+
+        Version(Key key, Cell cell, long number) {
+            this.key = key;
+            this.cell = cell;
+            this.number = number;
+        }
+    }
+
+    private static final class Pending {
+        final Operation operation;
+        final Key key;
+        /** The number of invocations, including this one. */
+        final long invokedAt;
+
+        /** Of an executed write: what it found, and the number of the version that it left. */
+        @Nullable
+        Cell found;
+
+        long version;
+
+        /** Unexecuted writes of the same object form a ring, whose newest member is in {@link #unexecuted}. */
+        Pending next = this;
+
+        boolean hasFailed;
+
+        Pending(Operation operation, Key key, long invokedAt) {
+            this.operation = operation;
+            this.key = key;
+            this.invokedAt = invokedAt;
+        }
+    }
+
+    LinearizabilityProof(InitialRecords records) {
+        this.model = new KeyValueModel(records);
+    }
+
+    /** Whether the history so far is proven linearizable. Once false, it stays false. */
+    boolean holds() {
+        return holds;
+    }
+
+    long invocations() {
+        return invocations;
+    }
+
+    long responses() {
+        return responses;
+    }
+
+    /** The number of reads that {@link StaleReads} examines. */
+    long reads() {
+        return reads;
+    }
+
+    /** The number of pending operations and superseded versions in memory. */
+    int retained() {
+        return pending.size() + unexecuted.size() + superseded.size();
+    }
+
+    /** Ends the proof and frees its memory. */
+    void giveUp() {
+        holds = false;
+        keys.clear();
+        pending.clear();
+        unexecuted.clear();
+        superseded.clear();
+    }
+
+    void observe(long timeNanos, ClientEvent event) {
+        if (!holds) {
+            return;
+        }
+        // the proof uses the order of events, and linearizability is defined by their times
+        boolean isExplained = timeNanos >= lastNanos
+                && (event instanceof ClientEvent.Invoked invoked ? invoke(invoked) : complete(event));
+        lastNanos = timeNanos;
+        if (!isExplained) {
+            giveUp();
+        }
+    }
+
+    /** The next write in the protocol's order. One that was not invoked, or was reported before, is ignored. */
+    void executed(Operation operation) {
+        Pending write = takeUnexecuted(operation);
+        while (write != null && write.hasFailed) {
+            write = takeUnexecuted(operation);
+        }
+        if (write == null) {
+            return;
+        }
+        Key key = write.key;
+        Cell found = key.latest.cell;
+        Cell left = Objects.requireNonNull(model.step(found, operation, null));
+        if (!left.equals(found)) {
+            key.latest.next = new Version(key, left, key.latest.number + 1);
+            key.latest = key.latest.next;
+        }
+        write.found = found;
+        write.version = key.latest.number;
+    }
+
+    private boolean invoke(ClientEvent.Invoked invoked) {
+        if (!(invoked.operation() instanceof KeyValueOperation operation)) {
+            return false;
+        }
+        Key key = keys.get(operation.key());
+        if (key == null) {
+            key = new Key(model.initial(operation.key()));
+            keys.put(operation.key(), key);
+        }
+        Pending begun = new Pending(operation, key, ++invocations);
+        if (operation.isReadOnly()) {
+            key.pendingReads++;
+        } else {
+            key.isAppended |= operation instanceof KeyValueOperation.Append;
+            Pending newest = unexecuted.put(operation, begun);
+            if (newest != null) {
+                begun.next = newest.next;
+                newest.next = begun;
+            }
+        }
+        return pending.put(invoked.operationId(), begun) == null;
+    }
+
+    /** Removes and returns the oldest unexecuted write of this object. */
+    @SuppressWarnings("ReferenceEquality")
+    private @Nullable Pending takeUnexecuted(Operation operation) {
+        Pending newest = unexecuted.remove(operation);
+        if (newest == null || newest.next == newest) {
+            return newest;
+        }
+        Pending oldest = newest.next;
+        newest.next = oldest.next;
+        oldest.next = oldest;
+        unexecuted.put(operation, newest);
+        return oldest;
+    }
+
+    private boolean complete(ClientEvent event) {
+        Pending ended = pending.remove(event.operationId());
+        if (ended == null) {
+            return false;
+        }
+        boolean isRead = ended.operation.isReadOnly();
+        ended.key.pendingReads -= isRead ? 1 : 0;
+        if (event instanceof ClientEvent.Succeeded succeeded) {
+            responses++;
+            return isRead ? explainsRead(ended, succeeded.outcome()) : explainsWrite(ended, succeeded.outcome());
+        }
+        ended.hasFailed = event instanceof ClientEvent.Failed;
+        return !ended.hasFailed || ended.found == null;
+    }
+
+    private boolean explainsWrite(Pending write, Outcome outcome) {
+        if (write.found == null || model.step(write.found, write.operation, outcome) == null) {
+            return false;
+        }
+        while (write.key.visible.number < write.version) {
+            advance(write.key);
+        }
+        return true;
+    }
+
+    /** Takes the earliest version that fits, which leaves the most freedom to later reads. */
+    private boolean explainsRead(Pending read, Outcome outcome) {
+        Key key = read.key;
+        reads += key.isAppended ? 0 : 1;
+        if (fits(key.visible, read, outcome)) {
+            return true;
+        }
+        Version past = key.superseded == null ? null : key.superseded.get(outcome.value());
+        if (past != null && past.supersededAt >= read.invokedAt && fits(past, read, outcome)) {
+            return true;
+        }
+        while (key.visible.next != null) {
+            advance(key);
+            if (fits(key.visible, read, outcome)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean fits(Version version, Pending read, Outcome outcome) {
+        return model.step(version.cell, read.operation, outcome) != null;
+    }
+
+    /** Makes the next version of a key visible. */
+    private void advance(Key key) {
+        Version old = key.visible;
+        key.visible = Objects.requireNonNull(old.next);
+        old.next = null;
+        if (key.pendingReads == 0) {
+            return;
+        }
+        old.supersededAt = invocations;
+        if (key.superseded == null) {
+            key.superseded = new HashMap<>(2);
+        }
+        key.superseded.put(old.cell.value(), old);
+        superseded.add(old);
+        forgetOldVersions();
+    }
+
+    private void forgetOldVersions() {
+        long oldestInvokedAt = pending.values().iterator().next().invokedAt;
+        long limit = SPARE_VERSIONS + (long) VERSIONS_PER_PENDING * pending.size();
+        while (superseded.size() > limit || superseded.getFirst().supersededAt < oldestInvokedAt) {
+            Version old = superseded.removeFirst();
+            Map<@Nullable Value, Version> ofKey = Objects.requireNonNull(old.key.superseded);
+            ofKey.remove(old.cell.value(), old);
+            if (ofKey.isEmpty()) {
+                old.key.superseded = null;
+            }
+        }
+    }
+}
