@@ -104,12 +104,13 @@ public final class StreamedLinearizability implements Invariant {
 
     @Override
     public String name() {
-        return LinearizableClients.NAME;
+        return full.name();
     }
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
-        return Stream.concat(full.interests().stream(), writeOrder.interests().stream())
+        return Stream.of(List.of(ClientEvent.class, NodeLifecycle.class), full.interests(), writeOrder.interests())
+                .<Class<? extends ProtocolEvent>>flatMap(List::stream)
                 .distinct()
                 .toList();
     }

@@ -36,12 +36,19 @@ public record Contender(Scenario scenario) {
     }
 
     public boolean isLinearizable() {
-        return scenario.deployment().isLinearizable();
+        return scenario.checksLinearizability();
     }
 
-    /** The default checks, and linearizability if the protocol claims it. */
+    /** This contender without the check of linearizability, unless its protocol claims that. */
+    Contender withoutPresumedLinearizability() {
+        return scenario.deployment().isPresumedLinearizable()
+                ? new Contender(scenario.toBuilder().checks(scenario.checks().withoutLinearizability()).build())
+                : this;
+    }
+
+    /** The default checks, and linearizability if it is claimed or presumed. */
     Checks checks() {
-        return isLinearizable() ? Checks.defaults().withLinearizability() : Checks.defaults();
+        return isLinearizable() ? Checks.defaults().withLinearizability() : scenario.checks();
     }
 
     /** The smallest cluster of a protocol that tolerates this many faults: Byzantine ones if it tolerates any, or else crashes. */

@@ -115,10 +115,11 @@ public final class ScorecardBuilder {
         protocols.values().forEach(this::requireOperations);
         // one trial without faults, one of capacity, and one for each size and disruption
         seeds.requireRoom(protocols.size() * (2 + sizes.size() + Disruption.values().length));
-        List<String> notes = new ArrayList<>(unusedParts());
+        List<String> notes = new ArrayList<>();
         OpenLoop load = load(notes);
         List<Contender> contenders =
-                protocols.keySet().stream().map(name -> contender(name, load)).toList();
+                protocols.keySet().stream().map(name -> withRequestedChecks(contender(name, load))).toList();
+        notes.addAll(0, unusedParts(contenders));
         List<Scenario> scenarios = contenders.stream().map(Contender::scenario).toList();
         scenarios.forEach(scenario -> notes.addAll(scenario.notes()));
         return new ScorecardPlan(
@@ -212,7 +213,15 @@ public final class ScorecardBuilder {
                         all.valueSize().bytes());
     }
 
-    private List<String> unusedParts() {
+    /** The only check of the environment that is used is {@code linearizability: false}, which ends a presumption. */
+    private Contender withRequestedChecks(Contender contender) {
+        Checks requested = environment.checks();
+        return requested.hasSetLinearizability() && !requested.linearizability()
+                ? contender.withoutPresumedLinearizability()
+                : contender;
+    }
+
+    private List<String> unusedParts(List<Contender> contenders) {
         List<String> unused = new ArrayList<>();
         if (environment.faults().size() > 0 || environment.randomFaults() != null) {
             unused.add("faults");
@@ -220,7 +229,8 @@ public final class ScorecardBuilder {
         if (!environment.administration().isEmpty() || environment.randomAdministration() != null) {
             unused.add("administration");
         }
-        if (!environment.checks().equals(Checks.defaults())) {
+        if (!environment.checks().equals(Checks.defaults())
+                && contenders.stream().noneMatch(contender -> contender.scenario().checks().equals(environment.checks()))) {
             unused.add("checks");
         }
         if (!protocols.containsKey(environment.protocol())

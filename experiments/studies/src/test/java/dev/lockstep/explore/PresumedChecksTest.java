@@ -1,5 +1,8 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.scorecard.ScorecardPlan;
+import dev.lockstep.scorecard.ScorecardBuilder;
+import dev.lockstep.scorecard.Contender;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.scenario.RunResult;
@@ -51,6 +54,16 @@ class PresumedChecksTest {
                 .anyMatch(scenario -> scenario.checks().liveness() != null);
         assertThat(Explorations.generate(plan("protocol: register", 40, "checks.liveness=null")))
                 .allMatch(scenario -> scenario.checks().liveness() == null);
+    }
+
+    @Test
+    void theScorecardDropsOnlyPresumedLinearizability() {
+        ScorecardPlan plan = new ScorecardBuilder(List.of("register", "raft"))
+                .environment(Scenario.fromYaml("{protocol: register, checks: {linearizability: false}}"))
+                .build();
+
+        assertThat(plan.contenders()).map(Contender::isLinearizable).containsExactly(false, true);
+        assertThat(plan.notes()).noneMatch(note -> note.contains("checks"));
     }
 
     private static List<String> violations(String yaml, String... assignments) {
