@@ -29,7 +29,7 @@ class SweepCommandTest {
         assertThat(output.exitCode).isZero();
         assertThat(output.err).isEmpty();
         assertThat(output.out).startsWith("sweep   scenario echo-test with clients=2   2 nodes x 3 seeds = 6 runs\n");
-        assertThat(output.out.lines().map(line -> line.strip().split("  +")).filter(row -> row.length == 6))
+        assertThat(output.out.lines().map(line -> line.strip().split("  +")).filter(row -> row.length == 7))
                 .satisfiesExactly(
                         headers -> assertThat(headers)
                                 .containsExactly(
@@ -38,7 +38,8 @@ class SweepCommandTest {
                                         "violations",
                                         "operationsPerSecond",
                                         "latencyP50Millis",
-                                        "latencyP99Millis"),
+                                        "latencyP99Millis",
+                                        "availability"),
                         row -> assertThat(row).startsWith("3", "3", "0"),
                         row -> assertThat(row).startsWith("5", "3", "0"));
         assertThat(output.out)
