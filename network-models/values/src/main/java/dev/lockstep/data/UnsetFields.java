@@ -1,10 +1,12 @@
 package dev.lockstep.data;
 
-import com.google.common.collect.ImmutableSortedSet;
-import com.google.common.collect.Sets;
 import dev.lockstep.node.Internal;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,11 +22,11 @@ public final class UnsetFields {
     /** Every field is set. */
     public static final UnsetFields NONE = of();
 
-    private final ImmutableSortedSet<String> names;
+    private final Set<String> names;
     private final boolean areAutomatic;
 
-    private UnsetFields(Iterable<String> names, boolean areAutomatic) {
-        this.names = ImmutableSortedSet.copyOf(names);
+    private UnsetFields(Collection<String> names, boolean areAutomatic) {
+        this.names = Collections.unmodifiableSet(new TreeSet<>(names));
         this.areAutomatic = areAutomatic;
     }
 
@@ -51,16 +53,17 @@ public final class UnsetFields {
 
     /** These fields after one has been set. */
     public UnsetFields without(String name) {
-        return contains(name) ? new UnsetFields(Sets.filter(names, other -> !other.equals(name)), areAutomatic) : this;
+        return new UnsetFields(
+                names.stream().filter(other -> !other.equals(name)).toList(), areAutomatic);
     }
 
     /** These fields after one has been reset to {@value #AUTO}. */
     UnsetFields withAutomatic(String name) {
-        return new UnsetFields(Sets.union(names, ImmutableSortedSet.of(name)), true);
+        return new UnsetFields(Stream.concat(names.stream(), Stream.of(name)).toList(), true);
     }
 
     Set<String> automaticNames() {
-        return areAutomatic ? names : ImmutableSortedSet.of();
+        return areAutomatic ? names : Collections.emptySet();
     }
 
     @Override
