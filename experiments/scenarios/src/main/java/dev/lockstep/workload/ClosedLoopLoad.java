@@ -16,6 +16,11 @@ final class ClosedLoopLoad implements ClientLoad {
     /** Ends every run, and cannot overflow. */
     private static final double LONGEST_NANOS = 0x1p61;
 
+    /** A client spins if each of its slots fails this often within {@link #BACKOFF_NANOS}, and none succeeds. */
+    private static final long SPINNING_FAILURES = 1_000;
+
+    private static final long BACKOFF_NANOS = 10_000_000;
+
     private final int outstanding;
     private final Distribution thinkNanos;
     private final long joinNanos;
@@ -51,7 +56,7 @@ final class ClosedLoopLoad implements ClientLoad {
         if (event instanceof ClientEvent completion && !(event instanceof ClientEvent.Invoked)) {
             if (completion.operationId() >= loop.firstId) {
                 loop.underWay--;
-                loop.schedule(host, timeNanos + loop.think());
+                loop.schedule(host, timeNanos + Math.max(loop.think(), loop.backoffNanos(timeNanos, completion)));
             }
         } else if (event instanceof NodeLifecycle.Crashed) {
             loop.underWay = 0;
@@ -71,6 +76,9 @@ final class ClosedLoopLoad implements ClientLoad {
         /** The first operation of this load: earlier ones belong to a phase before it. */
         private long firstId = Long.MAX_VALUE;
 
+        private long failures;
+        private long failingSinceNanos;
+
         Loop(int client) {
             this.client = client;
         }
@@ -87,6 +95,21 @@ final class ClosedLoopLoad implements ClientLoad {
                 thinking++;
                 host.schedule(atNanos, this);
             }
+        }
+
+        /** A client that rejects every operation at once would keep virtual time from advancing, so that no check could fail. */
+        long backoffNanos(long timeNanos, ClientEvent completion) {
+            if (completion instanceof ClientEvent.Succeeded) {
+                failures = 0;
+                return 0;
+            } else if (failures >= SPINNING_FAILURES * outstanding) {
+                return BACKOFF_NANOS;
+            } else if (failures == 0 || timeNanos - failingSinceNanos > BACKOFF_NANOS) {
+                failures = 0;
+                failingSinceNanos = timeNanos;
+            }
+            failures++;
+            return 0;
         }
 
         long think() {
