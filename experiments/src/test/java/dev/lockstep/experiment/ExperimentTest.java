@@ -66,6 +66,22 @@ class ExperimentTest {
     }
 
     @Test
+    void aMeanOverOnlySomeRunsMustBeRequested() {
+        Scenario rare = ECHO.toBuilder()
+                .workload(Workloads.openLoop(1).startingAt(Duration.ZERO).until(Duration.ofMillis(700)))
+                .duration(Duration.ofSeconds(1))
+                .build();
+        CellSelection cell = Experiment.of(rare).seeds(1, 8).run().cells().get(0);
+
+        long measured = cell.findEstimate(Metrics.LATENCY_P50).orElseThrow().runs();
+
+        assertThat(measured).isBetween(1L, 7L);
+        assertThatThrownBy(() -> cell.estimate(Metrics.LATENCY_P50))
+                .isInstanceOf(NoSuchElementException.class)
+                .hasMessageContaining("only " + measured + " of 8 runs");
+    }
+
+    @Test
     void aComparisonHasTheTextPageAndFilesOfTheCommand() throws IOException {
         ExperimentResult result = BASE.vary("nodes", 3, 5)
                 .vary("clients", 1)

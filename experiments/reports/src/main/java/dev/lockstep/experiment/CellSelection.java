@@ -74,29 +74,36 @@ public final class CellSelection {
     }
 
     /**
-     * The mean over seeds with its 95% confidence interval, in the metric's unit. {@link Estimate#runs} counts the runs that
-     * have a value.
+     * The mean over seeds with its 95% confidence interval, in the metric's unit.
      *
-     * @throws NoSuchElementException if no run has a value
+     * @throws NoSuchElementException unless every run has a value, because the runs without one are often the worst
      */
     public Estimate estimate(Metric metric) {
-        return findEstimate(metric)
-                .orElseThrow(() -> new NoSuchElementException(metric + " was not measured in " + this
-                        + (metric.absence().isEmpty() ? "" : ": it is absent when " + metric.absence())));
+        CellResult cell = passed(single());
+        Estimate estimate = cell.measures().get(resolve(metric));
+        if (estimate == null) {
+            throw new NoSuchElementException(metric + " was not measured in " + this + absence(metric));
+        } else if (estimate.runs() < cell.runs()) {
+            throw new NoSuchElementException(
+                    coverage(metric, estimate, cell) + ". For the mean of only those runs, call findEstimate");
+        }
+        return estimate;
     }
 
     /**
-     * Like {@link #estimate}, but empty if no run has a value.
+     * The mean over the runs that have a value, or empty if none has. {@link Estimate#runs} counts them; if they are not all runs,
+     * a line on standard error says so.
      *
      * @throws IllegalArgumentException if no protocol of the experiment has the metric
      */
     public Optional<Estimate> findEstimate(Metric metric) {
-        CellResult cell = passed(single());
-        return Optional.ofNullable(cell.measures().get(resolve(metric)));
+        warnIfPartial(metric);
+        return Optional.ofNullable(single().measures().get(resolve(metric)));
     }
 
     /**
-     * The difference from the first arm or from the control cell, paired by seed.
+     * The difference from the first arm or from the control cell, paired by seed. If a run of either cell has no value, its seed
+     * is left out, and a line on standard error says so.
      *
      * @throws IllegalStateException if the experiment has neither arms nor a control, or this cell is the reference
      * @throws NoSuchElementException if the metric was not compared
@@ -112,7 +119,8 @@ public final class CellSelection {
         result.sweep().cells().stream()
                 .filter(other -> armOf(other.cell()).equals(comparison.first())
                         && placeOf(other.cell()).equals(placeOf(cell)))
-                .forEach(this::passed);
+                .forEach(reference -> new CellSelection(result, List.of(reference)).warnIfPartial(metric));
+        warnIfPartial(metric);
         String name = resolve(metric);
         return comparison.differences().stream()
                 .filter(difference -> difference.measure().equals(name)
@@ -142,6 +150,23 @@ public final class CellSelection {
     private static Map<String, String> placeOf(Cell cell) {
         Map<String, String> place = new LinkedHashMap<>(cell.parameters());
         return place.remove(ArmGrid.ARM) != null ? place : Map.of();
+    }
+
+    private void warnIfPartial(Metric metric) {
+        CellResult cell = passed(single());
+        Estimate estimate = cell.measures().get(resolve(metric));
+        if (estimate != null && estimate.runs() < cell.runs()) {
+            System.err.println("lockstep: " + coverage(metric, estimate, cell));
+        }
+    }
+
+    private String coverage(Metric metric, Estimate estimate, CellResult cell) {
+        return metric + " was measured in only " + estimate.runs() + " of " + cell.runs() + " runs of " + this
+                + absence(metric);
+    }
+
+    private static String absence(Metric metric) {
+        return metric.absence().isEmpty() ? "" : ": it is absent when " + metric.absence();
     }
 
     private String resolve(Metric metric) {

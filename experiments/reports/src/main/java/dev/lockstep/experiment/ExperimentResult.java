@@ -76,10 +76,14 @@ public final class ExperimentResult {
                 : runSaving(execution, output, collector, directory);
         double wallSeconds = (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
         // also for a caller that neither prints nor asserts
-        collector
-                .firstCapsule()
-                .ifPresent(capsule -> System.err.println("lockstep: " + CheckText.verdict(sweep.checks(), "runs")
-                        + " of " + plan.name() + ", see " + capsule));
+        CheckStatus status = sweep.checks().status();
+        if (status == CheckStatus.FAILED || status == CheckStatus.UNDECIDED) {
+            System.err.println("lockstep: " + CheckText.verdict(sweep.checks(), "runs") + " of " + plan.name()
+                    + collector
+                            .firstCapsule()
+                            .map(capsule -> ", see " + capsule)
+                            .orElse(""));
+        }
         return new ExperimentResult(
                 grid, output, collector, sweep, differences.get().orElse(null), wallSeconds);
     }

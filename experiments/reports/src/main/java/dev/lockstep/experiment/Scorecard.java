@@ -5,6 +5,7 @@ import dev.lockstep.report.Origin;
 import dev.lockstep.report.ScorecardReport;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.CheckText;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
@@ -82,7 +83,7 @@ public final class Scorecard {
         return with(plan -> plan.sizes(sizes));
     }
 
-    /** Also measures JVM CPU, allocation and heap on real threads, which takes about 7 s per protocol. */
+    /** Also measures JVM CPU, allocation and heap on real threads, which takes about 10 s per protocol. */
     public Scorecard withRealThreads() {
         return with(plan -> plan.real(true));
     }
@@ -111,6 +112,9 @@ public final class Scorecard {
             this.capsules = result.writeCapsules(Capsule.defaultDirectory());
             // also for a caller that neither prints nor asserts
             result.failures().forEach(failure -> System.err.println("lockstep: " + failure.text()));
+            if (result.checks().status() == CheckStatus.UNDECIDED) {
+                System.err.println("lockstep: " + CheckText.verdict(result.checks(), "runs") + " of the scorecard");
+            }
         }
 
         /** Prints the table, the trade-offs and the verdict; after a failure, also how to replay it. */
