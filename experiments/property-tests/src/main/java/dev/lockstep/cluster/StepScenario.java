@@ -31,8 +31,8 @@ final class StepScenario {
 
     private static Checks checks(Scenario scenario) {
         Checks checks = scenario.checks();
-        // the watchdog would blame the protocol for messages that the test holds; each wait has a time limit instead
-        if (!checks.hasSetWatchdog()) {
+        // each wait of the test has a time limit, but nothing waits for the operations of a workload
+        if (!checks.hasSetWatchdog() && scenario.unset().contains("workload")) {
             checks = checks.withoutWatchdog();
         }
         if (checks.hasSetLinearizability()) {

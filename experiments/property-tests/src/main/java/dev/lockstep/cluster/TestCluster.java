@@ -7,6 +7,7 @@ import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.Faults;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.DiskFate;
+import dev.lockstep.kernel.Arrival;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.ProtocolEvent;
@@ -69,7 +70,7 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
         roles = new ClusterRoles(scenario);
         run = new SteppedRun(scenario, seed, List.of(requests, roles, events, recording.observer()));
         simulation = run.run().simulation();
-        simulation.intercept(rules::intercept);
+        simulation.intercept(this::intercept);
         recording.attach(run.run());
     }
 
@@ -418,6 +419,14 @@ public final class TestCluster implements KeyValueClient, AutoCloseable {
 
     Recording recording(Violation failure) {
         return recording.finish(run.run(), result(), failure);
+    }
+
+    private boolean intercept(Arrival arrival) {
+        boolean isTaken = rules.intercept(arrival);
+        if (isTaken) {
+            run.waiveProgress("the test held or dropped messages");
+        }
+        return isTaken;
     }
 
     MessageRules rules() {

@@ -3,6 +3,7 @@ package dev.lockstep.groups;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
+import java.util.List;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
@@ -74,5 +75,11 @@ public record GroupIds(int groups, Cluster all, Cluster one) {
                 ? check.apply(0)
                 : new GroupObservers.OfInvariant(
                         this, IntStream.range(0, groups).mapToObj(check).toList());
+    }
+
+    /** The check of each group in a check from {@link #perGroup}; any other check is its only part. */
+    @Internal
+    public static List<Invariant> partsOf(Invariant check) {
+        return check instanceof GroupObservers.OfInvariant grouped ? grouped.parts : List.of(check);
     }
 }

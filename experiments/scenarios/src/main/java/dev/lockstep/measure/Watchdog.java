@@ -59,6 +59,9 @@ public final class Watchdog implements Invariant {
     /** The last time at which a client wanted a response and had none. */
     private long unservedUntilNanos;
 
+    /** Why the check has ended without a verdict, or null. */
+    private @Nullable String waiver;
+
     /** A check for a protocol that needs no quorum, or does not state its size. */
     public Watchdog(Cluster cluster, Duration patience) {
         this(cluster, patience, 0);
@@ -97,6 +100,12 @@ public final class Watchdog implements Invariant {
         this.reach = new Reach(group, localId);
     }
 
+    /** Ends the check without a verdict, because something that it cannot observe may keep clients from being served. */
+    @Internal
+    public void waive(String reason) {
+        waiver = reason;
+    }
+
     @Override
     public String name() {
         return NAME;
@@ -104,6 +113,9 @@ public final class Watchdog implements Invariant {
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
+        if (waiver != null) {
+            return;
+        }
         check(timeNanos);
         if (starvation != null) {
             starvation.observe(timeNanos, node, event);
@@ -128,6 +140,9 @@ public final class Watchdog implements Invariant {
 
     @Override
     public void finish(long endNanos) {
+        if (waiver != null) {
+            return;
+        }
         if (totalInFlight > 0) {
             unservedUntilNanos = endNanos;
         }
@@ -140,11 +155,14 @@ public final class Watchdog implements Invariant {
 
     @Override
     public Examined examined() {
-        return Examined.of(all.invoked(), "operations");
+        return waiver == null ? Examined.of(all.invoked(), "operations") : Examined.nothing(waiver);
     }
 
     @Override
     public List<Undecided> undecided() {
+        if (waiver != null) {
+            return List.of();
+        }
         List<Undecided> ofGroup = stallOfGroup();
         return ofGroup.isEmpty() && starvation != null ? starvation.undecided() : ofGroup;
     }

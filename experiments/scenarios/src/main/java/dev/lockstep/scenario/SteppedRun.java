@@ -3,6 +3,7 @@ package dev.lockstep.scenario;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.fault.Fault;
+import dev.lockstep.groups.GroupIds;
 import dev.lockstep.groups.GroupedProtocol;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
@@ -10,6 +11,7 @@ import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.kernel.Simulation;
+import dev.lockstep.measure.Watchdog;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeFactory;
@@ -36,6 +38,7 @@ public final class SteppedRun {
     private final Assembly assembly;
     private final Run run;
     private final Simulation simulation;
+    private final List<Watchdog> watchdogs;
 
     /** By id, the protocol's own objects inside the wrappers for faults. */
     private final @Nullable Node[] nodes;
@@ -51,7 +54,13 @@ public final class SteppedRun {
         this.nodes = new Node[scenario.cluster().size()];
         List<Observer> all = new ArrayList<>(observers);
         all.add(this::forgetCrashed);
-        this.run = new Run(Wiring.of(assembly, all, node -> node, this::remembering));
+        Wiring wiring = Wiring.of(assembly, all, node -> node, this::remembering);
+        this.watchdogs = wiring.checks().active().stream()
+                .flatMap(check -> GroupIds.partsOf(check).stream())
+                .filter(Watchdog.class::isInstance)
+                .map(Watchdog.class::cast)
+                .toList();
+        this.run = new Run(wiring);
         this.simulation = run.simulation();
     }
 
@@ -115,6 +124,13 @@ public final class SteppedRun {
         boolean dispatched = simulation.stepUntil(deadlineNanos);
         run.requireWithinEventLimit();
         return dispatched;
+    }
+
+    /** Ends the default progress check without a verdict, because the caller interferes in a way that is no fault. */
+    public void waiveProgress(String reason) {
+        if (!assembly.scenario().checks().hasSetWatchdog()) {
+            watchdogs.forEach(ofGroup -> ofGroup.waive(reason));
+        }
     }
 
     /** Runs an action as the next event. */
