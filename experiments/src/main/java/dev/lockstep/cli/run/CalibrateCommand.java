@@ -2,6 +2,7 @@ package dev.lockstep.cli.run;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import dev.lockstep.calibration.Calibration;
+import dev.lockstep.calibration.CalibrationFailedException;
 import dev.lockstep.calibration.Calibrator;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
@@ -37,7 +38,11 @@ import picocli.CommandLine.Parameters;
         name = "calibrate",
         description = "Measure the cost of each message type, byte, authenticator and fsync on this machine,"
                 + " and write a cost model that scenarios can reference by name.%n",
-        footer = {"", "Takes about a minute and requires an idle machine."})
+        footer = {
+            "",
+            "Takes about a minute and requires an idle machine. Each load is also simulated with",
+            "checks: if one fails, no model is written and the exit code is 1."
+        })
 public final class CalibrateCommand extends Subcommand {
 
     @Parameters(paramLabel = "PROTOCOL", description = "A name from 'lockstep list protocols'.")
@@ -100,6 +105,11 @@ public final class CalibrateCommand extends Subcommand {
         } catch (CancellationException e) {
             session.err().println("interrupted: nothing was written");
             return ExitCode.INTERRUPTED;
+        } catch (CalibrationFailedException e) {
+            session.messages().println(e.getMessage());
+            session.messages().println("A CHECK FAILED, so no model was written");
+            session.printReplay(e.capsule().write(Path.of("")));
+            return ExitCode.FAILED;
         } catch (RunFailedException e) {
             throw RealSession.explained(e);
         }

@@ -205,7 +205,7 @@ public final class CompareCommand extends Subcommand {
                 StoredFaults.read(stored));
         output.print(session);
         session.writeReport(output::page);
-        return ExitCode.HELD;
+        return comparison.held() ? ExitCode.HELD : ExitCode.FAILED;
     }
 
     private void requireKnown(MetricRegistry metrics) {

@@ -6,16 +6,22 @@ import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.realtime.TurnProbe;
+import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Disk;
 import dev.lockstep.scenario.Instruments;
 import dev.lockstep.scenario.Machinery;
 import dev.lockstep.scenario.Pauses;
 import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.ProlongedRuns;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
+import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.WarmUp;
+import dev.lockstep.store.Capsule;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -48,10 +54,12 @@ public final class Calibrator {
     private static final long SEED = 1;
 
     private final Scenario base;
+    private final Checks checks;
     private final Supplier<Machinery> machinery;
     private final Duration stageTime;
     private final Consumer<String> progress;
     private volatile boolean isStopped;
+    private long succeeded;
 
     /**
      * Sets it up.
@@ -62,6 +70,7 @@ public final class Calibrator {
      * @param progress is told in a few words what begins
      */
     public Calibrator(Scenario base, Supplier<Machinery> machinery, Duration stageTime, Consumer<String> progress) {
+        this.checks = base.checks();
         this.base = base.toBuilder().checks(base.checks().withoutAny()).build();
         this.machinery = machinery;
         this.stageTime = stageTime;
@@ -78,6 +87,7 @@ public final class Calibrator {
      *
      * @param folder on the disk that is to be measured
      * @throws CancellationException if it was stopped
+     * @throws CalibrationFailedException if a check fails in a simulation of one of the loads
      * @throws InvalidInputException if the folder cannot be written to, or the replicas fail or do nothing
      */
     public Calibration execute(Path folder) {
@@ -91,6 +101,7 @@ public final class Calibrator {
             timed.addAll(stage(BUSY_CLIENTS, size, CpuClock::nanos).replicas());
         }
         if (Stage.callbacks(timed) == 0) {
+            check();
             throw new InvalidInputException("replicas of " + base.protocol() + " handled no events in "
                     + DurationText.format(stageTime) + ": add clients or increase --stage");
         }
@@ -99,6 +110,11 @@ public final class Calibrator {
         for (int clients : Lists.reverse(CLIENTS)) {
             progress.accept("thread CPU time, with " + clients + (clients == 1 ? " client" : " clients"));
             stages.add(0, stage(clients, "100B", null));
+        }
+        check();
+        if (base.clients() > 0 && succeeded == 0) {
+            throw new InvalidInputException("no operation of " + base.protocol() + " succeeded in stages of "
+                    + DurationText.format(stageTime) + ": increase --stage");
         }
         CallbackFit callbacks = new CallbackFit(timed);
         ProcessFit threads = new ProcessFit(stages, callbacks);
@@ -111,6 +127,34 @@ public final class Calibrator {
                 disk.disk(),
                 disk.fsyncCpu(),
                 threads.process(Runtime.getRuntime().availableProcessors()));
+    }
+
+    /** Checks would distort the costs on real threads, so they run in virtual time, and last so as not to affect the JIT compiler. */
+    private void check() {
+        progress.accept("checking each load in virtual time");
+        Duration length = stageTime.plus(stageTime.dividedBy(SETTLING_PART));
+        for (int clients : base.clients() == 0 ? List.of(0) : CLIENTS) {
+            Scenario first = checked(clients, length);
+            ProlongedRuns.untilProgressIsDecided(
+                            first, length, simulate(first), longer -> simulate(checked(clients, longer)))
+                    .undecided()
+                    .forEach(open -> progress.accept(open.text()));
+        }
+    }
+
+    private RunResult simulate(Scenario scenario) {
+        Run run = Runner.prepare(scenario, SEED);
+        RunResult result = run.execute(run.stoppingWhen(() -> isStopped));
+        if (isStopped) {
+            throw new CancellationException("interrupted");
+        } else if (!result.held()) {
+            throw new CalibrationFailedException(Capsule.of(run, result));
+        }
+        return result;
+    }
+
+    private Scenario checked(int clients, Duration duration) {
+        return loaded(clients, "100B", duration).toBuilder().checks(checks).build();
     }
 
     private void warmUp() {
@@ -140,6 +184,7 @@ public final class Calibrator {
             throw new InvalidInputException(base.protocol() + " cannot be calibrated: "
                     + result.violations().get(0).textOnRealThreads());
         }
+        succeeded += result.operations().succeeded();
         List<Duration> pauses =
                 run.pauses().map(Pauses::lasts).orElse(null) instanceof DurationDistribution.Empirical each
                         ? each.samples()

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
+import dev.lockstep.node.Internal;
 import dev.lockstep.store.ScenarioIdentity;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.StoredRun;
@@ -38,6 +39,7 @@ public final class StoredComparison {
     private int same;
     private int failed;
     private int undecided;
+    private boolean held = true;
 
     /**
      * Reads two folders.
@@ -66,6 +68,8 @@ public final class StoredComparison {
         }
         noteUndecided(first, ofFirst.values());
         noteUndecided(other, ofOther.values());
+        noteFailed(first, ofFirst.values());
+        noteFailed(other, ofOther.values());
     }
 
     /**
@@ -112,6 +116,12 @@ public final class StoredComparison {
         return undecided;
     }
 
+    /** Whether no check failed in a run of either sweep. */
+    @Internal
+    public boolean held() {
+        return held;
+    }
+
     /** What else a reader should know: in what the sweeps differ beside the figures, and what was left out. */
     public List<String> notes() {
         return List.copyOf(notes);
@@ -147,6 +157,14 @@ public final class StoredComparison {
         Map<String, Double> values = new LinkedHashMap<>(run.figures());
         MetricValues.outcomeShares(run.figures()).forEach(values::putIfAbsent);
         return values;
+    }
+
+    private void noteFailed(StoredSide side, Collection<StoredRun> runs) {
+        long failures = runs.stream().filter(run -> !run.held()).count();
+        if (failures > 0) {
+            held = false;
+            notes.add("A CHECK FAILED in " + failures + " of " + runs.size() + " runs of " + side.folder());
+        }
     }
 
     private void noteUndecided(StoredSide side, Collection<StoredRun> runs) {

@@ -70,6 +70,8 @@ final class OrderSearch implements Hunter {
         for (int i = 0; i < plan.seeds().count() && (i == 0 || !isOver()); i++) {
             plan(DeliveryOrder.usual(plan.seeds().at(i)));
         }
+        StartingPoint.prolonged(plan.scenario(), plan.pins())
+                .ifPresent(longer -> add(0, () -> execute(longer, plan.seeds().at(0))));
         try (OrderedExecutor<Result> pool = new OrderedExecutor<>("explore-worker", plan.workers())) {
             while (!isOver() && (pool.pending() > 0 || !ahead.isEmpty())) {
                 Deque<Callable<Result>> next = ahead.get(level);
@@ -159,7 +161,7 @@ final class OrderSearch implements Hunter {
                 .count();
         Long before = orders.get(handled.get(handled.size() - 1).state());
         if (before == null) {
-            add(order.overtaken(), () -> carryOut(order));
+            add(order.overtaken(), () -> execute(order.in(plan.scenario()), order.seed()));
         } else if (before <= decided) {
             return;
         }
@@ -177,14 +179,13 @@ final class OrderSearch implements Hunter {
         }
     }
 
-    private Result carryOut(DeliveryOrder order) {
-        Scenario scenario = order.in(plan.scenario());
-        Run run = Runner.prepare(scenario, order.seed());
+    private Result execute(Scenario scenario, long seed) {
+        Run run = Runner.prepare(scenario, seed);
         StopWatch watch = StopWatch.start();
         Run.Checked checked = run.check(run.stoppingWhen(this::isOver));
         Tried tried = new Tried(
                 scenario,
-                order.seed(),
+                seed,
                 run.simulation().events(),
                 watch.cpuSeconds(),
                 Set.of(),

@@ -9,6 +9,7 @@ import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.Topology;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Disk;
+import dev.lockstep.scenario.ProlongedRuns;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioBuilder;
@@ -21,11 +22,14 @@ import dev.lockstep.workload.ValueSize;
 import dev.lockstep.workload.Workload;
 import dev.lockstep.workload.WriteMix;
 import java.time.Duration;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The scenario to explore of which a user has said no more than the protocol. */
 public final class StartingPoint {
 
     private static final String DESCRIPTION = "explored from its name alone";
+    private static final String SMALL_SCOPE = "all orders of a small scope";
     private static final double HALF = 0.5;
     private static final int FEWEST = 3;
     private static final int SMALL = 20;
@@ -64,7 +68,7 @@ public final class StartingPoint {
      * @throws IllegalArgumentException if there is no such protocol
      */
     public static Scenario small(String protocol) {
-        ScenarioBuilder builder = Scenario.builder(protocol).name(protocol).description("all orders of a small scope");
+        ScenarioBuilder builder = Scenario.builder(protocol).name(protocol).description(SMALL_SCOPE);
         Scenario usual = builder.build();
         int fewest = usual.deployment().protocol().fewestReplicas();
         TimeoutScale scale = TimeoutScale.of(usual.deployment());
@@ -93,6 +97,24 @@ public final class StartingPoint {
                 .checks(usual.deployment().isLinearizable() ? checks.withLinearizability() : checks)
                 .duration(scale.longest().multipliedBy(LONGEST))
                 .build();
+    }
+
+    /**
+     * The runs of {@link #small} are too short to check progress, so this one adds that check and enough time for it. Empty for any
+     * other scenario, and if the user has chosen the checks, the workload or the duration.
+     */
+    static Optional<Scenario> prolonged(Scenario scenario, Pins pins) {
+        if (!scenario.description().equals(SMALL_SCOPE)
+                || Stream.of("checks", "workload", "duration").anyMatch(pins::has)
+                || !(scenario.workload() instanceof ClosedLoop load)) {
+            return Optional.empty();
+        }
+        Scenario checked = scenario.toBuilder().checks(Checks.defaults()).build();
+        Duration duration = ProlongedRuns.longest(checked, scenario.duration());
+        return Optional.of(checked.toBuilder()
+                .workload(load.until(duration))
+                .duration(duration)
+                .build());
     }
 
     /** The workload without operations that the protocol does not support. */

@@ -110,6 +110,9 @@ public final class GrowthBenchmark {
                     all.add(size.label() + " exceeded its CPU budget at " + (int) (100 * usage.progress()) + " %");
                 } else if (!usage.isComparable()) {
                     all.add(size.label() + " was too short to measure");
+                } else if (!usage.undecided().isEmpty()) {
+                    all.add(size.label() + " left a check open: "
+                            + usage.undecided().get(0).text());
                 }
             });
             Usage calmFull = calm.get(Size.FULL);

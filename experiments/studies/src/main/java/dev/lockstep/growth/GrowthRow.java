@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param duration t
  * @param runs those that could be measured
  * @param calm the full run without faults, or null if this row is calm or that run could not be measured
- * @param problems why runs are missing or incomplete
+ * @param problems why runs are missing, incomplete or undecided
  * @param hasFailed whether a check failed in one of the runs
  */
 public record GrowthRow(
@@ -50,7 +50,7 @@ public record GrowthRow(
 
     public enum Grade {
         OK,
-        /** Nothing was flagged, but a run is missing or incomplete. */
+        /** Nothing was flagged, but a run is missing or incomplete, or has an undecided check. */
         UNDECIDED,
         FLAGGED,
         /** A check failed. */

@@ -1,5 +1,8 @@
 package dev.lockstep.growth;
 
+import dev.lockstep.check.Undecided;
+import java.util.List;
+
 /**
  * The work of one run, which its scenario determines, and the resources that it used on this machine.
  *
@@ -10,6 +13,7 @@ package dev.lockstep.growth;
  * @param progress the fraction of the run that was executed; below 1 if it exceeded its budget
  * @param cpuSeconds of the simulating thread, without setup and garbage collection
  * @param heapMebibytes the most live heap that was seen, less what was live before the run
+ * @param undecided the checks that reached no verdict
  */
 public record Usage(
         int nodes,
@@ -20,7 +24,8 @@ public record Usage(
         double utilization,
         double progress,
         double cpuSeconds,
-        double heapMebibytes) {
+        double heapMebibytes,
+        List<Undecided> undecided) {
 
     /** A message with a batch of entries or updates is more work than an empty one. */
     static final int BYTES_PER_UNIT = 64;
@@ -63,6 +68,7 @@ public record Usage(
                 utilization,
                 progress,
                 Math.min(cpuSeconds, other.cpuSeconds),
-                Math.min(heapMebibytes, other.heapMebibytes));
+                Math.min(heapMebibytes, other.heapMebibytes),
+                undecided);
     }
 }

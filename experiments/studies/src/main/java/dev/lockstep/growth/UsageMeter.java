@@ -66,7 +66,8 @@ final class UsageMeter implements ProgressListener {
                 busiestNanos / (double) Math.max(1, simulation.nowNanos()),
                 meter.progress,
                 meter.cpuSeconds,
-                Math.max(0, meter.peakMebibytes - before));
+                Math.max(0, meter.peakMebibytes - before),
+                result.undecided());
     }
 
     /** Reports can be far apart in a slow run. */

@@ -4,6 +4,7 @@ import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.realtime.ThreadUse;
 import dev.lockstep.realtime.Threads;
+import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Instruments;
 import dev.lockstep.scenario.Machinery;
@@ -11,6 +12,7 @@ import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioBuilder;
 import java.lang.ref.Reference;
 import java.time.Duration;
 import java.util.List;
@@ -21,6 +23,7 @@ final class RealExperiment {
 
     static final List<Criterion> CRITERIA = List.of(Criterion.JVM_CPU, Criterion.JVM_ALLOCATION, Criterion.JVM_HEAP);
 
+    private static final Duration CHECKED = Duration.ofSeconds(1);
     private static final Duration WARM_UP = Duration.ofSeconds(2);
     private static final Duration MEASURED = Duration.ofSeconds(3);
     private static final double NANOS_PER_MICRO = 1e3;
@@ -28,22 +31,43 @@ final class RealExperiment {
 
     private RealExperiment() {}
 
-    static void run(ScorecardPlan plan, Trial trial) {
+    /**
+     * Checks one run and measures another, because checks record every event, which costs more than some protocols do.
+     *
+     * @return the checks of the first run
+     */
+    static List<CheckResult> run(ScorecardPlan plan, Trial trial) {
         Duration start = plan.schedule().unit();
-        Duration measureFrom = start.plus(WARM_UP);
-        // checks would record every event, which costs more than some protocols do
-        Scenario scenario = trial.scenario("real")
-                .workload(plan.load().startingAt(start))
-                .duration(measureFrom.plus(MEASURED))
-                .checks(Checks.none())
-                .build();
-        long heapBefore = HeapUse.collected();
-        RealRun run = new RealRun(
+        ScenarioBuilder loaded = trial.scenario("real").workload(plan.load().startingAt(start));
+        RealResult checked = prepare(loaded.duration(start.plus(CHECKED)).build(), trial, start)
+                .execute(ProgressListener.NONE);
+        if (checked.held()) {
+            Duration measureFrom = start.plus(WARM_UP);
+            measure(
+                    loaded.duration(measureFrom.plus(MEASURED))
+                            .checks(Checks.none())
+                            .build(),
+                    trial,
+                    measureFrom);
+        } else {
+            trial.omit(CRITERIA, Trial.CHECK_FAILED);
+            trial.realViolation = checked.violations().get(0);
+        }
+        return checked.checks();
+    }
+
+    private static RealRun prepare(Scenario scenario, Trial trial, Duration measureFrom) {
+        return new RealRun(
                 scenario,
                 trial.seed,
                 Machinery.inMemory(Threads.perReplica()),
                 measureFrom,
                 new Instruments(false, null));
+    }
+
+    private static void measure(Scenario scenario, Trial trial, Duration measureFrom) {
+        long heapBefore = HeapUse.collected();
+        RealRun run = prepare(scenario, trial, measureFrom);
         RealResult result = run.execute(ProgressListener.NONE);
         long heapBytes = HeapUse.collected() - heapBefore;
         Reference.reachabilityFence(run);

@@ -66,7 +66,7 @@ public final class ScorecardExecution {
         }
         for (Contender contender : plan.isReal() ? plan.contenders() : List.<Contender>of()) {
             Trial trial = new Trial(contender, plan.seeds().at(0));
-            RealExperiment.run(plan, trial);
+            checks = checks.plus(RealExperiment.run(plan, trial));
             add(trial);
             progress.reached(++done, total, events);
         }

@@ -2,11 +2,11 @@ package dev.lockstep.scorecard;
 
 import dev.lockstep.measure.StaleReads;
 import dev.lockstep.metric.MetricValues;
+import dev.lockstep.scenario.ProlongedRuns;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.ScenarioBuilder;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -36,15 +36,16 @@ final class SteadyExperiment {
     private SteadyExperiment() {}
 
     static void run(ScorecardPlan plan, Trial trial) {
-        Scenario scenario = loaded(
-                        trial.scenario("steady"), plan, plan.schedule().steadyLength())
-                .checks(trial.contender.checks())
-                .build();
+        Scenario cluster =
+                trial.scenario("steady").checks(trial.contender.checks()).build();
+        Duration length = plan.schedule().steadyLength();
+        Scenario scenario = loaded(cluster, plan, length);
         StaleReads staleReads = new StaleReads(scenario.initialRecords());
         Run run = Runner.prepare(scenario, trial.seed, List.of(staleReads));
         RunResult result = trial.run(run);
-        if (!result.held() || result.operations().succeeded() == 0) {
-            String reason = result.held() ? Trial.NO_SUCCESS : Trial.CHECK_FAILED;
+        boolean held = holdsWhenProlonged(plan, trial, cluster, length, result);
+        if (!held || result.operations().succeeded() == 0) {
+            String reason = held ? Trial.NO_SUCCESS : Trial.CHECK_FAILED;
             trial.omit(COSTS, reason);
             trial.omit(STALENESS, reason);
             return;
@@ -71,21 +72,32 @@ final class SteadyExperiment {
 
     /** Measures latency and messages of another cluster under the same load, in a shorter run. */
     static void scale(ScorecardPlan plan, Trial trial, Scenario cluster) {
-        RunResult result = trial.run(
-                loaded(cluster.toBuilder(), plan, plan.schedule().unit()).build());
-        Map<String, Number> metrics = result.held() ? MetricValues.of(result) : Map.of();
+        Duration length = plan.schedule().unit();
+        RunResult result = trial.run(loaded(cluster, plan, length));
+        boolean held = holdsWhenProlonged(plan, trial, cluster, length, result);
+        Map<String, Number> metrics = held ? MetricValues.of(result) : Map.of();
         for (Criterion criterion : List.of(Criterion.LATENCY_P50, Criterion.MESSAGES)) {
             trial.put(
                     criterion.at(cluster.nodes()),
                     metrics.get(criterion.name()),
-                    result.held() ? Trial.NO_SUCCESS : Trial.CHECK_FAILED);
+                    held ? Trial.NO_SUCCESS : Trial.CHECK_FAILED);
         }
     }
 
-    private static ScenarioBuilder loaded(ScenarioBuilder scenario, ScorecardPlan plan, Duration length) {
+    /** Whether no check fails, even if a run that ended with an unserved client is given the time to decide that. */
+    private static boolean holdsWhenProlonged(
+            ScorecardPlan plan, Trial trial, Scenario cluster, Duration length, RunResult result) {
+        return ProlongedRuns.untilProgressIsDecided(
+                        cluster, length, result, longer -> trial.run(loaded(cluster, plan, longer)))
+                .held();
+    }
+
+    private static Scenario loaded(Scenario cluster, ScorecardPlan plan, Duration length) {
         Schedule schedule = plan.schedule();
         Duration stop = schedule.loadStart().plus(length);
-        return scenario.workload(plan.load().startingAt(schedule.loadStart()).until(stop))
-                .duration(stop.plus(schedule.deadline()));
+        return cluster.toBuilder()
+                .workload(plan.load().startingAt(schedule.loadStart()).until(stop))
+                .duration(stop.plus(schedule.deadline()))
+                .build();
     }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.growth;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.check.Undecided;
 import dev.lockstep.growth.GrowthRow.Aspect;
 import dev.lockstep.growth.GrowthRow.Comparison;
 import dev.lockstep.growth.GrowthRow.Grade;
@@ -24,6 +25,13 @@ class GrowthBenchmarkTest {
         GrowthRow row = row(Condition.CHURN, run -> run);
         assertThat(row.grade()).isEqualTo(Grade.OK);
         assertThat(row.comparisons()).extracting(Comparison::aspect).containsExactly(Aspect.values());
+    }
+
+    @Test
+    void aRowWithAnUndecidedCheckIsUndecided() {
+        GrowthRow row = row(Condition.CALM, run -> run.isFull() ? run : run.unserved());
+        assertThat(row.grade()).isEqualTo(Grade.UNDECIDED);
+        assertThat(row.problems()).hasSize(2).allMatch(problem -> problem.contains("no operation succeeded"));
     }
 
     @Test
@@ -133,6 +141,8 @@ class GrowthBenchmarkTest {
         private double cpuSeconds;
         private double heapMebibytes;
 
+        List<Undecided> undecided = List.of();
+
         Run(Scenario scenario) {
             nodes = scenario.nodes();
             seconds = scenario.duration().toSeconds();
@@ -176,8 +186,14 @@ class GrowthBenchmarkTest {
             return this;
         }
 
+        Run unserved() {
+            undecided = List.of(new Undecided("progress", "the whole run", 5, "no operation succeeded"));
+            return this;
+        }
+
         Usage usage() {
-            return new Usage(nodes, events, bytes, operations, backlog, 0.01, progress, cpuSeconds, heapMebibytes);
+            return new Usage(
+                    nodes, events, bytes, operations, backlog, 0.01, progress, cpuSeconds, heapMebibytes, undecided);
         }
     }
 }
