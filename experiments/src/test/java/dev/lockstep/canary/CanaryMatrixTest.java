@@ -2,121 +2,163 @@ package dev.lockstep.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.canary.CanaryProtocol.Defect;
-import dev.lockstep.canary.EntryPoint.Report;
+import dev.lockstep.canary.Defect.Scope;
 import dev.lockstep.scenario.Scenario;
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumMap;
-import java.util.Map;
-import java.util.stream.Stream;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** Each defect against each entry point: a cell must fail, or say that it did not check. */
+/** Each defect against each entry point, with default checks: a cell must fail, or have a reason why it cannot. */
 @Tag("slow")
 class CanaryMatrixTest {
 
-    private static final String CHECKS = "{linearizability: true, watchdog: 500ms, synchronousHop: 10ms}";
-    private static final String LATENCY_BOUND = "latency.p50<15ms";
-    private static final String NO_BOUND = "messages>0";
-
-    private static final Map<Defect, String> CAUGHT_BY = new EnumMap<>(Map.of(
-            Defect.WRONG_READS,
-            "linearizability",
-            Defect.LOST_WRITES,
-            "linearizability",
-            Defect.NO_PROGRESS,
-            "(progress|recovery)",
-            Defect.NEVER_CONVERGES,
-            "convergence"));
+    private static final Set<Defect> BREAK_A_CLAIM = EnumSet.range(Defect.WRONG_READS, Defect.SILENT_LATE);
 
     @TempDir
     private Path directory;
 
-    static Stream<Arguments> cells() {
-        return Stream.of(EntryPoint.values())
-                .flatMap(entry -> CAUGHT_BY.keySet().stream().map(defect -> Arguments.of(entry, defect)));
-    }
-
-    /** Commands without {@code --out} write capsules to the working directory. */
     @AfterAll
     static void deleteCapsules() throws IOException {
-        try (DirectoryStream<Path> capsules = Files.newDirectoryStream(Path.of(""), "capsule-canary*")) {
-            for (Path capsule : capsules) {
-                Files.delete(capsule);
+        Matrix.deleteCapsules();
+    }
+
+    @TestFactory
+    List<DynamicTest> aDefectFailsWithDefaultChecks() {
+        Matrix matrix = new Matrix();
+        for (EntryPoint entry : EntryPoint.values()) {
+            for (Defect defect : BREAK_A_CLAIM) {
+                if (whyNotMet(entry, defect).isEmpty() && Matrix.isSampled(entry, defect, entry.cost())) {
+                    matrix.add(
+                            entry,
+                            defect.name(),
+                            () -> entry.test(subject(entry, defect)),
+                            report -> assertCell(entry, defect, report));
+                }
+            }
+            if (Matrix.IS_COMPLETE || entry.cost() <= 2) {
+                matrix.add(
+                        entry,
+                        "no defect",
+                        () -> entry.test(subject(entry, Defect.NONE)),
+                        report -> assertThat(report.failed()).as(report.text()).isFalse());
             }
         }
+        return matrix.tests();
     }
 
-    @ParameterizedTest
-    @MethodSource("cells")
-    void aDefectFailsTheCheckThatIsEnabledForIt(EntryPoint entry, Defect defect) throws Exception {
-        Report report = test(entry, defect, CHECKS, NO_BOUND);
-
-        assertThat(report.failed()).as(report.text()).isTrue();
-        assertThat(report.text()).containsPattern(failure(defect)).doesNotContain("all checks held");
+    /** Why an entry point never puts the store into the situation in which it has a defect. */
+    private static Optional<String> whyNotMet(EntryPoint entry, Defect defect) {
+        if (entry != EntryPoint.EXPLORE_EXHAUSTIVE) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(
+                switch (defect.scope) {
+                    case ONE_CLIENT -> "its scope has a single client";
+                    case ONE_SIZE -> "its scope has three replicas";
+                    case LATE -> "its longest run ends less than the progress limit after the defect begins";
+                    default -> null;
+                });
     }
 
-    @ParameterizedTest
-    @MethodSource("cells")
-    void withDefaultChecksADefectFailsOrItsCheckIsReportedAsOpen(EntryPoint entry, Defect defect) throws Exception {
-        Report report = test(entry, defect, "{}", NO_BOUND);
-
-        String check = defect == Defect.NO_PROGRESS ? "progress" : CAUGHT_BY.get(defect);
-        assertThat(report.text())
-                .containsPattern(failure(defect) + "|(?i)" + check + "\\W+(status\\W+)?(not.run|undecided)");
+    /** Real threads do not show whether queues explain a stall, unless nothing succeeds or other clients are served promptly. */
+    private static boolean staysUndecided(EntryPoint entry, Defect defect) {
+        return entry == EntryPoint.JAVA_REAL_RUN
+                && defect.leavesUnserved()
+                && EnumSet.of(Scope.READS, Scope.WRITES, Scope.FROM_LOAD_ON, Scope.LATE)
+                        .contains(defect.scope);
     }
 
+    /** Convergence has a deadline only if the scenario bounds a hop. */
     @ParameterizedTest
-    @EnumSource
-    void aTenfoldSlowdownIsReported(EntryPoint entry) throws Exception {
-        Report report = test(entry, Defect.TEN_TIMES_SLOWER, "{}", LATENCY_BOUND);
+    @EnumSource(
+            names = {"RUN", "TRIALS", "GROUPS", "SWEEP", "COMPARE_ARMS", "BENCH", "SERVE", "JAVA_RUNNER", "PROPERTY"})
+    void replicasThatNeverConvergeFailWithASynchronousHopAndAreReportedAsUncheckedWithout(EntryPoint entry)
+            throws Exception {
+        Subject bounded = subject(entry, Defect.NEVER_CONVERGES)
+                .with("checks.synchronousHop=10ms", "workload={openLoop: {rate: 10, stop: 2s}}", "duration=4s");
 
-        switch (entry) {
-            case EXPLORE -> assertThat(report.text()).contains("latency and throughput are not checked");
-            case EXPERIMENT -> assertThat(report.text()).containsPattern(" [4-9]\\d\\.\\d+ ± ");
-            case COMPARE -> assertThat(report.text()).containsPattern("latencyP50Millis.*-(89|90)\\.\\d");
+        assertFails(entry, entry.test(bounded), "convergence");
+        assertThat(entry.test(subject(entry, Defect.NEVER_CONVERGES)).text())
+                .containsPattern("(?i)convergence\\W+(status\\W+)?not.run");
+    }
 
-            default -> assertThat(report.failed()).as(report.text()).isTrue();
+    /** No protocol claims a speed, so only the entry points that take a threshold or a baseline can fail. */
+    @ParameterizedTest
+    @EnumSource(
+            names = {
+                "RUN",
+                "TRIALS",
+                "GROUPS",
+                "SWEEP",
+                "SWEEP_MERGED",
+                "SATURATE",
+                "TUNE",
+                "BENCH",
+                "BASELINE_COMPARE",
+                "SERVE",
+                "JAVA_RUNNER",
+                "JAVA_SWEEP",
+                "PROPERTY"
+            })
+    void aTenfoldSlowdownCrossesAThresholdThatTheStoreOtherwiseMeets(EntryPoint entry) throws Exception {
+        Report slow =
+                entry.test(subject(entry, Defect.TEN_TIMES_SLOWER).steady().boundedBy("latency.p50<15ms"));
+        Report usual = entry.test(subject(entry, Defect.NONE).steady().boundedBy("latency.p50<15ms"));
+
+        assertThat(slow.failed()).as(slow.text()).isTrue();
+        assertThat(usual.failed()).as(usual.text()).isFalse();
+    }
+
+    private static void assertCell(EntryPoint entry, Defect defect, Report report) {
+        if (staysUndecided(entry, defect) && !report.failed()) {
+            assertThat(report.text()).containsPattern("(?i)progress\\W+status\\W+undecided");
+        } else {
+            assertFails(entry, report, defect.leavesUnserved() ? "(progress|recovery|liveness)" : "linearizability");
         }
     }
 
-    @ParameterizedTest
-    @EnumSource
-    void theStoreWithoutADefectPasses(EntryPoint entry) throws Exception {
-        // on real threads, time limits would measure the machine
-        Report report = entry == EntryPoint.REAL
-                ? test(entry, Defect.NONE, "{linearizability: true}", NO_BOUND)
-                : test(entry, Defect.NONE, CHECKS, LATENCY_BOUND);
-
-        assertThat(report.failed()).as(report.text()).isFalse();
-        assertThat(report.text()).containsPattern("(?i)linearizability\\W+(status\\W+)?passed");
+    private static void assertFails(EntryPoint entry, Report report, String check) {
+        assertThat(report.failed()).as(report.text()).isTrue();
+        if (entry == EntryPoint.COMPARE_STORED) {
+            return; // it counts the failed runs, and names no check
+        }
+        assertThat(report.text())
+                .containsPattern(
+                        "(violation of |invariant\\W+|FAILS .*)%1$s|%1$s  *(is violated|failed)".formatted(check))
+                .doesNotContain("all checks held");
     }
 
-    private static String failure(Defect defect) {
-        return "(violation of |invariant\\W+)%1$s|%1$s is violated".formatted(CAUGHT_BY.get(defect));
-    }
-
-    private Report test(EntryPoint entry, Defect defect, String checks, String bound) throws Exception {
+    /** A scenario that meets every defect: it has the defective size, two clients, a burst of load, and a late part. */
+    private Subject subject(EntryPoint entry, Defect defect) throws IOException {
         Scenario scenario = Scenario.fromYaml("""
                 name: canary
                 protocol: canary
-                nodes: 3
+                nodes: %d
                 clients: 2
                 options: {defect: %s}
                 network: {topology: {mesh: {delay: 2ms}}}
-                workload: {openLoop: {rate: 100, start: 0s, stop: 600ms, operations: {keys: {count: 2}, readShare: 0.5}}}
-                checks: %s
-                duration: 1200ms
-                """.formatted(defect, checks));
-        return entry.test(new EntryPoint.Subject(scenario, bound, directory));
+                workload:
+                  openLoop:
+                    rate: {spike: {base: 10, peak: 800, at: 500ms, lasts: 60ms}}
+                    start: 0s
+                    operations: {keys: {count: 2}, readShare: 0.5}
+                duration: 16s
+                """.formatted(CanaryProtocol.DEFECTIVE_SIZE, defect));
+        Subject subject = new Subject(scenario, Subject.NO_BOUND, Files.createTempDirectory(directory, "cell"));
+        if (entry == EntryPoint.CALIBRATE) {
+            return subject.with("options.lateMillis=10");
+        }
+        return entry.isRealTime() ? subject.with("duration=7s", "options.lateMillis=700") : subject;
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.canary;
 
+import dev.lockstep.canary.Defect.Symptom;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.gossip.Agreement;
 import dev.lockstep.gossip.ConvergesWithin;
@@ -11,7 +12,6 @@ import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Invoke;
-import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Protocol;
@@ -19,7 +19,9 @@ import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.protocol.Value;
 import dev.lockstep.statemachine.KeyValueStore;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.Arrays;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -27,30 +29,34 @@ import java.util.TreeMap;
 
 /**
  * A key-value store with one selectable defect. Node 0 serves clients from a durable log and announces the length of that log to
- * the other replicas. Like a minimal third-party protocol, it declares no invariants, execution order, quorum or metrics.
+ * the other replicas. Like a minimal third-party protocol, it claims linearizability and declares no invariants,
+ * execution order, quorum or metrics.
  */
 public final class CanaryProtocol implements Protocol<CanaryProtocol.Options> {
 
-    /** If this system property is set, the defect is off. It stands for the code as it was before a regression. */
-    static final String REPAIRED = "lockstep.canary.repaired";
+    /** A system property that overrides the defect of the options. It stands for a change to the protocol's code. */
+    static final String DEFECT = "lockstep.canary.defect";
 
-    private static final Duration PERIOD = Duration.ofMillis(50);
+    static final int DEFECTIVE_SIZE = 4;
+
+    private static final Duration PERIOD = Duration.ofMillis(200);
     private static final int PRIMARY = 0;
+    private static final int MOST_RETRIES_PER_TICK = 4;
+    /** A client is under load if it invokes this many operations within {@link #BURST_NANOS}. */
+    private static final int BURST = 6;
 
-    /** What is wrong. */
-    public enum Defect {
-        NONE,
-        WRONG_READS,
-        LOST_WRITES,
-        NO_PROGRESS,
-        NEVER_CONVERGES,
-        TEN_TIMES_SLOWER
-    }
+    private static final long BURST_NANOS = 50_000_000;
 
-    /** The defect, and the interval at which clients repeat their requests. */
-    public record Options(Defect defect, Duration retry) {
-        boolean has(Defect one) {
-            return defect == one && !Boolean.getBoolean(REPAIRED);
+    /**
+     * The options.
+     *
+     * @param retry the interval at which clients repeat their requests
+     * @param lateMillis when a late defect begins; no duration, because it must not count as a timeout
+     * @param linearizable whether it claims linearizability
+     */
+    public record Options(Defect defect, Duration retry, int lateMillis, boolean linearizable) {
+        private Defect actualDefect() {
+            return Defect.valueOf(System.getProperty(DEFECT, defect.name()));
         }
     }
 
@@ -66,7 +72,7 @@ public final class CanaryProtocol implements Protocol<CanaryProtocol.Options> {
     }
 
     /** Travels back and forth until no detour is left. */
-    record Request(Invoke invoke, int detours) implements Small {
+    record Request(Invoke invoke, Symptom symptom, int detours) implements Small {
         @Override
         public long contentHash() {
             return invoke.contentHash() + detours;
@@ -94,20 +100,25 @@ public final class CanaryProtocol implements Protocol<CanaryProtocol.Options> {
 
     @Override
     public Options defaultOptions() {
-        return new Options(Defect.NONE, PERIOD);
+        return new Options(Defect.NONE, Duration.ofMillis(100), 9_000, true);
     }
 
     @Override
     public void validate(Options options, Cluster cluster) {}
 
     @Override
+    public boolean isLinearizable(Options options, Cluster cluster) {
+        return options.linearizable;
+    }
+
+    @Override
     public Node replica(Options options, Cluster cluster, NodeContext context) {
-        return new Replica(options, cluster);
+        return new Replica(options.actualDefect(), cluster);
     }
 
     @Override
     public Node client(Options options, Cluster cluster, NodeContext context) {
-        return new Client(options);
+        return new Client(options, cluster);
     }
 
     @Override
@@ -135,13 +146,13 @@ public final class CanaryProtocol implements Protocol<CanaryProtocol.Options> {
     }
 
     private static final class Replica implements Node {
-        private final Options options;
+        private final Defect defect;
         private final Cluster cluster;
         private final KeyValueStore store = new KeyValueStore();
         private final Map<Long, Outcome> outcomes = new TreeMap<>();
 
-        Replica(Options options, Cluster cluster) {
-            this.options = options;
+        Replica(Defect defect, Cluster cluster) {
+            this.defect = defect;
             this.cluster = cluster;
         }
 
@@ -150,7 +161,7 @@ public final class CanaryProtocol implements Protocol<CanaryProtocol.Options> {
             for (long position = context.storage().firstPosition();
                     position < context.storage().endPosition();
                     position++) {
-                execute((Invoke) context.storage().read(position));
+                execute((Request) context.storage().read(position));
             }
             context.storage().force();
             if (context.id() == PRIMARY) {
@@ -160,14 +171,14 @@ public final class CanaryProtocol implements Protocol<CanaryProtocol.Options> {
 
         @Override
         public void receive(NodeContext context, int from, Message message) {
-            if (message instanceof LogLength length && !options.has(Defect.NEVER_CONVERGES)) {
+            if (message instanceof LogLength length && defect.symptom != Symptom.DIVERGES) {
                 context.emit(length);
-            } else if (message instanceof Request request && !options.has(Defect.NO_PROGRESS)) {
+            } else if (message instanceof Request request && request.symptom != Symptom.SILENT) {
                 context.send(
                         from,
                         request.detours > 0
-                                ? new Request(request.invoke, request.detours - 1)
-                                : respond(context, request.invoke));
+                                ? new Request(request.invoke, request.symptom, request.detours - 1)
+                                : respond(context, request));
             }
         }
 
@@ -181,24 +192,23 @@ public final class CanaryProtocol implements Protocol<CanaryProtocol.Options> {
             context.setTimer(timer, PERIOD.toNanos());
         }
 
-        private Response respond(NodeContext context, Invoke invoke) {
+        private Response respond(NodeContext context, Request request) {
+            Invoke invoke = request.invoke;
             if (!outcomes.containsKey(invoke.operationId())) {
-                context.storage().append(invoke, invoke.sizeBytes());
+                context.storage().append(request, invoke.sizeBytes());
                 context.storage().force();
-                execute(invoke);
+                execute(request);
             }
             return new Response(invoke.operationId(), outcomes.get(invoke.operationId()));
         }
 
-        private void execute(Invoke invoke) {
-            boolean isRead = invoke.operation() instanceof KeyValueOperation.Get;
+        private void execute(Request request) {
+            Invoke invoke = request.invoke;
             Outcome outcome;
-            if (isRead && options.has(Defect.WRONG_READS)) {
-                outcome = new Outcome(true, Value.of("garbage"));
-            } else if (!isRead && options.has(Defect.LOST_WRITES)) {
-                outcome = Outcome.DONE;
-            } else {
+            if (request.symptom != Symptom.WRONG) {
                 outcome = store.apply(invoke.operation());
+            } else {
+                outcome = invoke.operation().isReadOnly() ? new Outcome(true, Value.of("garbage")) : Outcome.DONE;
             }
             outcomes.put(invoke.operationId(), outcome);
         }
@@ -206,21 +216,29 @@ public final class CanaryProtocol implements Protocol<CanaryProtocol.Options> {
 
     private static final class Client implements Node {
         private final Options options;
+        private final Defect defect;
+        private final Cluster cluster;
         private final SortedMap<Long, Request> pending = new TreeMap<>();
+        private final Deque<Long> recentNanos = new ArrayDeque<>();
+        private boolean wasLoaded;
+        private long startNanos;
 
-        Client(Options options) {
+        Client(Options options, Cluster cluster) {
             this.options = options;
+            this.defect = options.actualDefect();
+            this.cluster = cluster;
         }
 
         @Override
         public void start(NodeContext context) {
+            startNanos = context.monotonicNanos();
             timeout(context, Tick.TICK);
         }
 
         @Override
         public void receive(NodeContext context, int from, Message message) {
             if (message instanceof Invoke invoke) {
-                send(context, new Request(invoke, options.has(Defect.TEN_TIMES_SLOWER) ? 9 : 0));
+                invoke(context, invoke, isAffected(context, invoke) ? defect.symptom : Symptom.NONE);
             } else if (message instanceof Request returned) {
                 Request sent = pending.get(returned.invoke.operationId());
                 if (sent != null && returned.detours < sent.detours) {
@@ -233,8 +251,33 @@ public final class CanaryProtocol implements Protocol<CanaryProtocol.Options> {
 
         @Override
         public void timeout(NodeContext context, Timer timer) {
-            pending.values().stream().limit(16).forEach(request -> context.send(PRIMARY, request));
+            pending.values().stream().limit(MOST_RETRIES_PER_TICK).forEach(request -> context.send(PRIMARY, request));
             context.setTimer(timer, options.retry.toNanos());
+        }
+
+        private void invoke(NodeContext context, Invoke invoke, Symptom symptom) {
+            if (symptom == Symptom.FAILS) {
+                context.emit(new ClientEvent.Failed(invoke.operationId(), "unavailable"));
+            } else {
+                send(context, new Request(invoke, symptom, symptom == Symptom.SLOW ? 9 : 0));
+            }
+        }
+
+        private boolean isAffected(NodeContext context, Invoke invoke) {
+            long nowNanos = context.monotonicNanos();
+            recentNanos.add(nowNanos);
+            boolean isLoaded = recentNanos.size() == BURST && nowNanos - recentNanos.remove() < BURST_NANOS;
+            wasLoaded |= isLoaded;
+            return switch (defect.scope) {
+                case ALL -> true;
+                case READS -> invoke.operation().isReadOnly();
+                case WRITES -> !invoke.operation().isReadOnly();
+                case ONE_CLIENT -> context.id() == cluster.replicas() + 1;
+                case ONE_SIZE -> cluster.replicas() == DEFECTIVE_SIZE;
+                case DURING_LOAD -> isLoaded;
+                case FROM_LOAD_ON -> wasLoaded;
+                case LATE -> nowNanos - startNanos > options.lateMillis * 1_000_000L;
+            };
         }
 
         private void send(NodeContext context, Request request) {

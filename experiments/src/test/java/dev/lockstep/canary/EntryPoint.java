@@ -1,215 +1,130 @@
 package dev.lockstep.canary;
 
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.catchThrowableOfType;
+import static dev.lockstep.canary.Commands.lockstep;
+import static dev.lockstep.canary.Commands.onCapsule;
 
-import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.cli.Lockstep;
-import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.experiment.Experiment;
-import dev.lockstep.experiment.ExperimentResult;
-import dev.lockstep.property.PropertyRun;
-import dev.lockstep.property.Simulations;
-import dev.lockstep.scenario.RunResult;
-import dev.lockstep.scenario.Runner;
-import dev.lockstep.scenario.Scenario;
-import dev.lockstep.serve.LabServer;
-import dev.lockstep.threshold.Thresholds;
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.PrintStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.LinkedHashMap;
+import com.google.common.collect.ImmutableList;
 import java.util.List;
-import java.util.Map;
-import net.jqwik.api.ForAll;
-import net.jqwik.api.Property;
-import net.jqwik.api.ShrinkingMode;
 
-/** Every way to get a verdict from Lockstep. A command that gives one belongs here. */
+/**
+ * The columns of both matrices: every way to get a verdict or a metric from Lockstep. Each names the commands, options and Java
+ * methods that it covers, and {@link EntryPointsTest} compares those with what exists.
+ */
 enum EntryPoint {
-    RUN,
-    TRIALS,
+    RUN("run"),
+    TRIALS("run --trials"),
     GROUPS,
-    EXPLORE,
-    SWEEP,
-    COMPARE,
-    EXPERIMENT,
-    SATURATE,
-    TUNE,
-    BENCH,
-    BASELINE,
-    REAL,
-    SERVE,
-    JQWIK,
-    JAVA_API;
+    REAL("real"),
+    PREDICT("predict"),
+    CALIBRATE("calibrate"),
+    SWEEP("sweep"),
+    SWEEP_RESUMED("sweep --resume"),
+    SWEEP_WITH_CONTROL("sweep --control"),
+    SWEEP_MERGED("sweep --shard", "merge"),
+    COMPARE_ARMS("compare --arm"),
+    COMPARE_STORED("compare --stored"),
+    SCORECARD("compare", "compare --scenario", "compare --sizes"),
+    SATURATE("saturate"),
+    DIAGNOSE("diagnose"),
+    TUNE("tune"),
+    BENCH("bench"),
+    GROWTH("bench --growth"),
+    BASELINE_SAVE("baseline save"),
+    BASELINE_COMPARE("baseline compare"),
+    EXPLORE("explore"),
+    EXPLORE_BY_NAME,
+    EXPLORE_EXHAUSTIVE("explore --strategy"),
+    EXPLORE_MERGED("explore --shard"),
+    REPLAY("replay"),
+    REPLAY_ALL("replay --all"),
+    SHRINK("shrink"),
+    SERVE("serve"),
+    JAVA_RUNNER("Runner.run", "Runner.prepare"),
+    JAVA_REAL_RUN("RealRun.new"),
+    JAVA_EXPERIMENT("Experiment.run"),
+    JAVA_SWEEP("Sweep.run", "Sweep.prepare"),
+    JAVA_SCORECARD("Scorecard.run"),
+    JAVA_REPLAY("Capsule.replay"),
+    JAVA_DEBUGGER("Debugger.of"),
+    STEP_TEST("TestCluster.start"),
+    PROPERTY("Simulations.check"),
+    GENERATED_SCENARIOS("LockstepDomain.getArbitraryProviders");
 
-    private static final ThreadLocal<Subject> UNDER_PROPERTY = new ThreadLocal<>();
+    private final ImmutableList<String> covered;
 
-    /**
-     * What is tested.
-     *
-     * @param bound a threshold on its performance
-     * @param directory where files go
-     */
-    record Subject(Scenario scenario, String bound, Path directory) {
-
-        private String write(String name, Object value) throws IOException {
-            return Files.writeString(
-                            directory.resolve(name), LockstepMapper.json().write(value))
-                    .toString();
-        }
-
-        private String suite() throws IOException {
-            List<String> lenient = List.of("messages>0");
-            return write(
-                    "suite.yaml",
-                    Map.of(
-                            "cases",
-                            List.of(Map.of(
-                                    "name",
-                                    "canary",
-                                    "category",
-                                    "faults",
-                                    "description",
-                                    "canary",
-                                    "scenario",
-                                    scenario,
-                                    "target",
-                                    lenient,
-                                    "acceptable",
-                                    lenient,
-                                    "critical",
-                                    List.of(bound)))));
-        }
+    EntryPoint(String... covered) {
+        this.covered = ImmutableList.copyOf(covered);
     }
 
-    /** Whether the entry point signalled a failure, and all that it reported. */
-    record Report(boolean failed, String text) {}
+    List<String> covered() {
+        return covered;
+    }
 
-    /** Tests a subject as a user would. */
-    Report test(Subject subject) throws Exception {
-        String file = subject.write("scenario.yaml", subject.scenario);
-        String bound = "--threshold=" + subject.bound;
-        String out = "--out=" + subject.directory.resolve("out");
+    /** Whether a run takes its duration in wall-clock time. */
+    boolean isRealTime() {
+        return this == REAL || this == PREDICT || this == JAVA_REAL_RUN;
+    }
+
+    /** The CPU time of a cell, relative to the others. A matrix runs one in this many cells of the column. */
+    int cost() {
         return switch (this) {
-            case RUN -> lockstep("run", file, bound, out);
-            case TRIALS -> lockstep("run", file, "--trials=3", bound, out);
-            case GROUPS ->
-                lockstep("run", file, "--set=groups=2", "--set=nodes=" + 2 * subject.scenario.nodes(), bound, out);
-            case EXPLORE -> lockstep("explore", file, "--seeds=1..8", "--jobs=1", out);
-            case SWEEP -> lockstep("sweep", file, "--set=clients=2,4", "--seeds=1..2", bound, out);
-            case COMPARE -> lockstep("compare", file, "--arm=options.defect=NONE", "--seeds=1..5", out);
-            case EXPERIMENT -> experiment(subject);
-            case SATURATE -> lockstep("saturate", file, "--seeds=1", "--most=400", "--precision=25%", bound);
-            case TUNE ->
-                lockstep(
-                        "tune",
-                        file,
-                        "--minimize=messages",
-                        "--over=options.retry=50ms,60ms",
-                        "--seeds=1..3",
-                        "--subject-to=" + subject.bound);
-            case BENCH -> lockstep("bench", "--suite", subject.suite(), "--seeds=1");
-            case BASELINE -> baseline(subject);
-            case REAL -> lockstep("real", file, "--warm-up=1ms", "--no-sampling", bound, out);
-            case SERVE -> serve(subject);
-            case JQWIK -> property(subject);
-            case JAVA_API -> grade(subject, Runner.run(subject.scenario, 1));
+            case CALIBRATE, EXPLORE, EXPLORE_BY_NAME, EXPLORE_EXHAUSTIVE, EXPLORE_MERGED, JAVA_SCORECARD, PREDICT -> 7;
+            case REAL, SCORECARD, GROWTH, JAVA_REAL_RUN, GENERATED_SCENARIOS, SHRINK -> 4;
+            case SWEEP_RESUMED, SWEEP_WITH_CONTROL, SWEEP_MERGED, COMPARE_STORED, BASELINE_COMPARE, DIAGNOSE -> 3;
+            case COMPARE_ARMS, TUNE, BASELINE_SAVE, SERVE, REPLAY_ALL, JAVA_EXPERIMENT -> 2;
+            default -> 1;
         };
     }
 
-    private static Report lockstep(String... words) {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        PrintStream stream = new PrintStream(bytes, true, StandardCharsets.UTF_8);
-        int exitCode = Lockstep.execute(words, stream, stream);
-        String text = bytes.toString(StandardCharsets.UTF_8);
-        assertThat(exitCode).as(text).isIn(0, 1);
-        return new Report(exitCode == 1, text);
-    }
-
-    private static Report experiment(Subject subject) {
-        ExperimentResult result = Experiment.of(subject.scenario)
-                .seeds(1, 2)
-                .saveTo(subject.directory.resolve("out"))
-                .run();
-        AssertionError failure = catchThrowableOfType(AssertionError.class, result::assertPassed);
-        return new Report(failure != null, result.toString());
-    }
-
-    private static Report baseline(Subject subject) throws IOException {
-        String baseline = subject.directory.resolve("baseline.json").toString();
-        System.setProperty(CanaryProtocol.REPAIRED, "true");
-        try {
-            Report saved = lockstep("baseline", "save", baseline, "--suite", subject.suite(), "--seeds=1..5");
-            assertThat(saved.failed).as(saved.text).isFalse();
-        } finally {
-            System.clearProperty(CanaryProtocol.REPAIRED);
-        }
-        return lockstep("baseline", "compare", baseline);
-    }
-
-    private static Report serve(Subject subject) throws Exception {
-        LockstepMapper json = LockstepMapper.json();
-        Map<String, String> fields = new LinkedHashMap<>();
-        json.toTree(subject.scenario)
-                .properties()
-                .forEach(field -> fields.put(field.getKey(), field.getValue().toString()));
-        String body =
-                json.write(Map.of("scenario", "raft-quorums", "fields", fields, "thresholds", List.of(subject.bound)));
-        HttpClient client = HttpClient.newHttpClient();
-        try (LabServer server = new LabServer(new LabServer.Settings("127.0.0.1", 0, null, 1, null), complaint -> {})) {
-            URI api = URI.create("http://127.0.0.1:" + server.port() + "/api/");
-            HttpRequest request = HttpRequest.newBuilder(api.resolve("start"))
-                    .header("Content-Type", "application/json")
-                    .POST(HttpRequest.BodyPublishers.ofString(body))
-                    .build();
-            while (true) {
-                JsonNode job = json.readTree(client.send(request, HttpResponse.BodyHandlers.ofString())
-                        .body());
-                String state = job.path("state").asText();
-                if (!List.of("WAITING", "RUNNING").contains(state)) {
-                    assertThat(state).as(job.toString()).isIn("HELD", "FAILED");
-                    return new Report(state.equals("FAILED"), job.toString());
-                }
-                request = HttpRequest.newBuilder(
-                                api.resolve("job?from=1000&id=" + job.get("id").asText()))
-                        .build();
-            }
-        }
-    }
-
-    private static Report property(Subject subject) {
-        UNDER_PROPERTY.set(subject);
-        try {
-            PropertyRun run = PropertyRun.of(AnySeed.class, subject.directory);
-            return new Report(run.failure().isPresent(), run.printed() + run.failure());
-        } finally {
-            UNDER_PROPERTY.remove();
-        }
-    }
-
-    private static Report grade(Subject subject, RunResult result) {
-        Thresholds thresholds = Thresholds.parse(List.of(subject.bound), List.of());
-        thresholds.add(result, "canary");
-        return new Report(
-                !result.held() || !thresholds.areKept(), LockstepMapper.json().write(result) + thresholds.crossed());
-    }
-
-    static final class AnySeed {
-
-        @Property(tries = 3, seed = "1", shrinking = ShrinkingMode.OFF)
-        void passes(@ForAll long seed) {
-            Subject subject = UNDER_PROPERTY.get();
-            assertThat(grade(subject, Simulations.check(subject.scenario, seed)).failed)
-                    .as(subject.bound)
-                    .isFalse();
-        }
+    /** Tests a subject as a user would. */
+    Report test(Subject subject) throws Exception {
+        return switch (this) {
+            case RUN -> Commands.run(subject);
+            case TRIALS -> Commands.run(subject, "--trials=2");
+            case GROUPS -> Commands.groups(subject);
+            case REAL -> Commands.real("real", subject);
+            case PREDICT -> Commands.real("predict", subject);
+            case CALIBRATE -> Commands.calibrate(subject);
+            case SWEEP -> Commands.sweep(subject, "out");
+            case SWEEP_RESUMED -> Commands.resumedSweep(subject);
+            case SWEEP_WITH_CONTROL ->
+                Commands.sweep(
+                        subject, "out", "--control=nodes=" + subject.scenario().nodes());
+            case SWEEP_MERGED -> Commands.mergedSweep(subject);
+            case COMPARE_ARMS ->
+                lockstep("compare", subject.file(), "--arm=shuffleTies=true", "--seeds=1..2", subject.out());
+            case COMPARE_STORED -> Commands.compareStored(subject);
+            case SCORECARD -> Commands.scorecard(subject);
+            case SATURATE -> Commands.saturate(subject);
+            case DIAGNOSE -> lockstep("diagnose", subject.file(), "--seeds=1..2");
+            case TUNE -> Commands.tune(subject);
+            case BENCH -> lockstep("bench", "--suite", subject.suite(), "--seeds=1");
+            case GROWTH -> Commands.growth(subject);
+            case BASELINE_SAVE -> Commands.saveBaseline(subject);
+            case BASELINE_COMPARE -> Commands.compareBaseline(subject);
+            case EXPLORE -> Commands.explore(subject, "out", "--seeds=1..4");
+            case EXPLORE_BY_NAME ->
+                Commands.exploreByName(
+                        subject,
+                        "--seeds=1..12",
+                        "--cover=none",
+                        "--set=nodes=" + subject.scenario().nodes());
+            case EXPLORE_EXHAUSTIVE -> Commands.exploreByName(subject, "--strategy=exhaustive", "--depth=2");
+            case EXPLORE_MERGED -> Commands.mergedExploration(subject);
+            case REPLAY -> onCapsule(subject, capsule -> lockstep("replay", capsule.toString()));
+            case REPLAY_ALL -> onCapsule(subject, capsule -> lockstep("replay", "--all=" + capsule.getParent()));
+            case SHRINK -> onCapsule(subject, capsule -> lockstep("shrink", capsule.toString(), "--runs=8"));
+            case SERVE -> Commands.serve(subject);
+            case JAVA_RUNNER -> JavaCalls.runner(subject);
+            case JAVA_REAL_RUN -> JavaCalls.realRun(subject);
+            case JAVA_EXPERIMENT -> JavaCalls.experiment(subject);
+            case JAVA_SWEEP -> JavaCalls.sweep(subject);
+            case JAVA_SCORECARD -> JavaCalls.scorecard(subject);
+            case JAVA_REPLAY -> JavaCalls.replay(subject);
+            case JAVA_DEBUGGER -> JavaCalls.debugger(subject);
+            case STEP_TEST -> JavaCalls.stepTest(subject);
+            case PROPERTY -> JavaCalls.property(JavaCalls.AnySeed.class, subject);
+            case GENERATED_SCENARIOS -> JavaCalls.property(JavaCalls.AnyScenario.class, subject);
+        };
     }
 }

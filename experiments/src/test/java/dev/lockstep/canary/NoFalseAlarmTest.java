@@ -3,78 +3,136 @@ package dev.lockstep.canary;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.common.collect.ImmutableList;
-import com.google.common.collect.Iterables;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.Set;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/** The mirror of the canary matrix: correct protocols in harsh environments fail no check. */
+/** The mirror of the canary matrix: with default checks, correct protocols in harsh environments fail at no entry point. */
 @Tag("slow")
 class NoFalseAlarmTest {
 
-    private static final List<String> CONSENSUS = List.of("raft", "pbft");
-    private static final List<String> GOSSIP = List.of("anti-entropy", "rumor", "broadcast", "swim");
+    /** Stores. The last two are plug-ins, and the canary declares neither a quorum nor timeouts. */
+    private static final List<String> STORES = List.of("raft", "pbft", "anti-entropy", "canary-register", "canary");
+
+    private static final List<String> OTHERS = List.of("rumor", "broadcast", "swim");
+
+    /** These take no faults and no duration from the subject, so most environments would repeat the same runs. */
+    private static final Set<EntryPoint> OWN_ENVIRONMENT = EnumSet.of(
+            EntryPoint.CALIBRATE,
+            EntryPoint.SCORECARD,
+            EntryPoint.JAVA_SCORECARD,
+            EntryPoint.GROWTH,
+            EntryPoint.EXPLORE_BY_NAME,
+            EntryPoint.EXPLORE_EXHAUSTIVE,
+            EntryPoint.GENERATED_SCENARIOS);
+
+    /** These begin with a failed run, which JAVA_RUNNER shows not to exist. */
+    private static final Set<EntryPoint> NEED_A_CAPSULE =
+            EnumSet.of(EntryPoint.REPLAY, EntryPoint.REPLAY_ALL, EntryPoint.SHRINK, EntryPoint.JAVA_REPLAY);
 
     enum Environment {
+        WAN("network.topology={regions: {names: [us-east-1, ap-southeast-2, sa-east-1]}}", "network.loss=0.02"),
         OVERLOAD(
                 "costs.receiveMessage=5ms",
                 "workload={openLoop: {rate: {spike: {base: 10, peak: 600, at: 4s, lasts: 2s}}}}"),
         SLOW_DISKS("disk.fsync=200ms"),
         SLOW_NODE("faults=[{slow: {node: 0, at: 3s, lasts: 8s, cpuFactor: 5000, diskFactor: 1000}}]"),
-        WAN("network.topology={regions: {names: [us-east-1, ap-southeast-2, sa-east-1]}}", "network.loss=0.02");
+        OVERLAPPING_SLOW_FAULTS("faults=[{slow: {node: 0, at: 2s, lasts: 12s, cpuFactor: 300, diskFactor: 100}},"
+                + " {slow: {node: 0, at: 3s, lasts: 12s, cpuFactor: 300, diskFactor: 100}}]"),
+        LOSS("network.ordering=DATAGRAM", "network.loss=0.2"),
+        MINORITY_CRASHED("faults=[{crash: {node: 0, at: 3s}}]"),
+        QUORUM_LOST("faults=[{crash: {node: 0, at: 3s}}, {crash: {node: 1, at: 3s}}, {crash: {node: 2, at: 3s}}]"),
+        CLIENT_ISOLATED("faults=[{isolate: {node: 5, at: 3s}}]"),
+        TOO_SHORT_FOR_AN_ELECTION("duration=100ms", "workload={openLoop: {rate: 200, start: 0s}}");
 
         private final ImmutableList<String> settings;
 
         Environment(String... settings) {
             this.settings = ImmutableList.copyOf(settings);
         }
+
+        /** Whether it names no node but the first, and so fits any cluster. */
+        boolean fitsAnySize() {
+            return this != QUORUM_LOST && this != CLIENT_ISOLATED;
+        }
     }
 
     @TempDir
     private Path directory;
 
-    static List<Arguments> cells() {
-        List<Arguments> cells = new ArrayList<>();
-        for (String protocol : Iterables.concat(CONSENSUS, GOSSIP)) {
+    @TestFactory
+    List<DynamicTest> noProtocolFailsInAnyEnvironment() {
+        Matrix matrix = new Matrix();
+        for (String protocol :
+                ImmutableList.<String>builder().addAll(STORES).addAll(OTHERS).build()) {
             for (Environment environment : Environment.values()) {
-                IntStream.of(1, 2, 4)
-                        .filter(nodes -> nodes >= Protocols.named(protocol).fewestReplicas())
-                        .forEach(nodes -> cells.add(Arguments.of(protocol, environment, nodes)));
+                for (int nodes : environment.fitsAnySize() ? List.of(1, 2, 4) : List.of(4)) {
+                    if (nodes >= Protocols.named(protocol).fewestReplicas()) {
+                        add(matrix, EntryPoint.JAVA_RUNNER, protocol, environment, nodes);
+                    }
+                }
             }
         }
-        return cells;
+        return matrix.tests();
     }
 
-    @ParameterizedTest
-    @MethodSource("cells")
-    void noCheckFails(String protocol, Environment environment, int nodes) throws Exception {
+    /** The stores take turns, unless the matrix is complete. */
+    @TestFactory
+    List<DynamicTest> noEntryPointFailsACorrectStore() {
+        Matrix matrix = new Matrix();
+        int turn = 0;
+        for (EntryPoint entry : EnumSet.complementOf(EnumSet.copyOf(NEED_A_CAPSULE))) {
+            for (Environment environment : Environment.values()) {
+                if (isTested(entry, environment)) {
+                    List<String> stores = Matrix.IS_COMPLETE ? STORES : List.of(STORES.get(turn++ % STORES.size()));
+                    stores.forEach(store -> add(matrix, entry, store, environment, 4));
+                }
+            }
+        }
+        return matrix.tests();
+    }
+
+    private static boolean isTested(EntryPoint entry, Environment environment) {
+        if (OWN_ENVIRONMENT.contains(entry)) {
+            return environment == Environment.SLOW_DISKS;
+        }
+        return Matrix.isSampled(entry, environment, entry.cost() + 4);
+    }
+
+    private void add(Matrix matrix, EntryPoint entry, String protocol, Environment environment, int nodes) {
+        matrix.add(
+                entry,
+                protocol + " on " + nodes + " nodes, " + environment,
+                () -> entry.test(subject(entry, protocol, environment, nodes)),
+                report -> assertThat(isAlarm(entry, report)).as(report.text()).isFalse());
+    }
+
+    /** {@code saturate} also exits with 1 if no load meets its thresholds, as without a quorum. */
+    private static boolean isAlarm(EntryPoint entry, Report report) {
+        return report.failed() && (entry != EntryPoint.SATURATE || report.text().contains("A CHECK FAILED"));
+    }
+
+    private Subject subject(EntryPoint entry, String protocol, Environment environment, int nodes) throws IOException {
         Scenario scenario = ScenarioTree.parse("""
                 name: mirror
                 protocol: %s
                 nodes: %d
                 clients: 2
                 workload: {openLoop: {rate: 10}}
-                checks: {linearizability: %s}
-                duration: 20s
-                """.formatted(protocol, nodes, CONSENSUS.contains(protocol)))
+                duration: %s
+                """.formatted(protocol, nodes, entry.isRealTime() ? "9s" : "40s"))
                 .with(environment.settings)
                 .bind();
-
-        for (EntryPoint entry : List.of(EntryPoint.TRIALS, EntryPoint.GROUPS, EntryPoint.EXPLORE)) {
-            Path files = Files.createDirectory(directory.resolve(entry.name()));
-            EntryPoint.Report report = entry.test(new EntryPoint.Subject(scenario, "messages>=0", files));
-
-            assertThat(report.failed()).as("%s: %s", entry, report.text()).isFalse();
-        }
+        return new Subject(scenario, Subject.NO_BOUND, Files.createTempDirectory(directory, "cell"));
     }
 }

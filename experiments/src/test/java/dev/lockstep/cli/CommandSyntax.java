@@ -33,6 +33,18 @@ public final class CommandSyntax {
                         || command.getCommandSpec().negatedOptionsMap().containsKey(name));
     }
 
+    /** Each command, such as {@code baseline save}, and each of its options, such as {@code bench --growth}. */
+    public List<String> commandsAndOptions() {
+        List<String> all = new ArrayList<>();
+        commands(root).skip(1).map(CommandLine::getCommandSpec).forEach(command -> {
+            String name =
+                    command.qualifiedName().substring(root.getCommandName().length() + 1);
+            all.add(name);
+            command.options().forEach(option -> all.add(name + " " + option.longestName()));
+        });
+        return all;
+    }
+
     /** What is wrong with a complete command line. */
     public List<String> errors(List<String> words) {
         return errors(words, error -> true);

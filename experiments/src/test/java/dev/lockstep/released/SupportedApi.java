@@ -15,7 +15,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /** The top-level types that users may rely on: those that {@code docs/api.md} names, and those in their signatures. */
-final class SupportedApi {
+public final class SupportedApi {
 
     private static final Pattern ROW = Pattern.compile("\\| `([a-z.]+)` \\| (`[A-Z].*) \\|");
     private static final Pattern SIMPLE_NAME = Pattern.compile("\\w+");
@@ -23,6 +23,11 @@ final class SupportedApi {
     private static final Supplier<Set<String>> ALL = Suppliers.memoize(SupportedApi::reachable);
 
     private SupportedApi() {}
+
+    /** The names of all supported types, sorted. */
+    public static Set<String> types() {
+        return ALL.get();
+    }
 
     static boolean contains(String type) {
         return ALL.get().contains(type);

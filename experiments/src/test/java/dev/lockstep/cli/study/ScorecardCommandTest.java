@@ -66,18 +66,21 @@ class ScorecardCommandTest {
     @ParameterizedTest
     @ValueSource(strings = {"WRONG_READS", "LOST_WRITES"})
     void aDefectThatNoCheckCoversShowsInTheMeasurements(String defect) {
-        String out = compare("gossip canary --set canary.options.defect=" + defect + SMALL).out;
+        String out = compare("gossip canary --set canary.options.linearizable=false --set canary.options.defect="
+                        + defect + SMALL)
+                .out;
         assertThat(out.replace('\n', ' '))
                 .containsPattern("canary [^;]*loses [\\d,]{3,} .*acknowledged writes")
                 .contains("not checked: linearizability of gossip, canary");
     }
 
     @Test
-    void aPlugInThatServesNothingIsNeitherScoredNorPassed() {
-        Output output = compare("gossip canary --set canary.options.defect=NO_PROGRESS" + SMALL);
+    void aPlugInThatServesNothingFailsAndGetsNoScore() {
+        Output output = compare("gossip canary --set canary.options.defect=SILENT" + SMALL);
+        assertThat(output.exitCode).isOne();
         assertThat(output.out)
-                .containsPattern("p50 latency \\(ms\\) .* no operation succeeded")
-                .contains("UNDECIDED")
+                .containsPattern("p50 latency \\(ms\\) .* check failed")
+                .contains("violation of progress")
                 .doesNotContain("highest peak throughput", "all checks held");
     }
 

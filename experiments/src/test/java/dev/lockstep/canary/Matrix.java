@@ -1,0 +1,60 @@
+package dev.lockstep.canary;
+
+import static org.junit.jupiter.api.DynamicTest.dynamicTest;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.DynamicTest;
+
+/** Turns cells into tests. Cells on real threads mostly wait, so they run in parallel, after all others. */
+final class Matrix {
+
+    /** With {@code -Dcanary=all}, no cell is left out to save time. */
+    static final boolean IS_COMPLETE = "all".equals(System.getProperty("canary"));
+
+    private final List<DynamicTest> simulated = new ArrayList<>();
+    private final List<DynamicTest> inRealTime = new ArrayList<>();
+    private final List<Thread> unstarted = new ArrayList<>();
+
+    /** Whether a cell is among one in {@code stride} of its column. Neighbouring columns get different rows. */
+    static boolean isSampled(EntryPoint entry, Enum<?> row, int stride) {
+        return IS_COMPLETE || (entry.ordinal() + row.ordinal()) % stride == 0;
+    }
+
+    void add(EntryPoint entry, String row, Callable<Report> cell, Consumer<Report> assertion) {
+        String name = entry + ", " + row;
+        if (!entry.isRealTime()) {
+            simulated.add(dynamicTest(name, () -> assertion.accept(cell.call())));
+            return;
+        }
+        FutureTask<Report> report = new FutureTask<>(cell);
+        unstarted.add(new Thread(report, name));
+        inRealTime.add(dynamicTest(name, () -> {
+            unstarted.forEach(Thread::start);
+            unstarted.clear();
+            assertion.accept(report.get());
+        }));
+    }
+
+    List<DynamicTest> tests() {
+        List<DynamicTest> all = new ArrayList<>(simulated);
+        all.addAll(inRealTime);
+        return all;
+    }
+
+    /** Entry points without an output directory write capsules to the working directory. */
+    static void deleteCapsules() throws IOException {
+        try (DirectoryStream<Path> capsules = Files.newDirectoryStream(Path.of(""), "capsule-canary*")) {
+            for (Path capsule : capsules) {
+                Files.delete(capsule);
+            }
+        }
+    }
+}
