@@ -1,5 +1,6 @@
 package dev.lockstep.growth;
 
+import dev.lockstep.check.Undecided;
 import dev.lockstep.growth.UsageMeter.CheckFailedException;
 import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.protocol.Protocol;
@@ -103,6 +104,18 @@ public final class GrowthBenchmark {
             return full != null && full.isComplete() && row().grade() == GrowthRow.Grade.FLAGGED;
         }
 
+        /** A fault may explain an unserved client, so every row depends on the checks of the complete calm runs. */
+        private List<String> undecidedChecks() {
+            List<String> open = new ArrayList<>();
+            (condition == Condition.CALM ? runs : calm).forEach((size, usage) -> {
+                if (usage.isComplete() && !usage.undecided().isEmpty()) {
+                    Undecided first = usage.undecided().get(0);
+                    open.add(size.label() + " without faults: " + first.check() + " is " + first.text());
+                }
+            });
+            return open;
+        }
+
         GrowthRow row() {
             List<String> all = new ArrayList<>(problems);
             runs.forEach((size, usage) -> {
@@ -110,11 +123,9 @@ public final class GrowthBenchmark {
                     all.add(size.label() + " exceeded its CPU budget at " + (int) (100 * usage.progress()) + " %");
                 } else if (!usage.isComparable()) {
                     all.add(size.label() + " was too short to measure");
-                } else if (!usage.undecided().isEmpty()) {
-                    all.add(size.label() + " left a check open: "
-                            + usage.undecided().get(0).text());
                 }
             });
+            all.addAll(undecidedChecks());
             Usage calmFull = calm.get(Size.FULL);
             if (condition != Condition.CALM && (calmFull == null || !calmFull.isComparable())) {
                 all.add("there is no complete calm run to compare with");

@@ -50,7 +50,7 @@ public record GrowthRow(
 
     public enum Grade {
         OK,
-        /** Nothing was flagged, but a run is missing or incomplete, or has an undecided check. */
+        /** Nothing was flagged, but a run is missing or incomplete, or a calm one has an undecided check. */
         UNDECIDED,
         FLAGGED,
         /** A check failed. */

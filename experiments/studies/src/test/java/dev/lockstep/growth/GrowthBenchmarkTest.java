@@ -35,6 +35,13 @@ class GrowthBenchmarkTest {
     }
 
     @Test
+    void underFaultsOnlyTheChecksOfTheCalmRunsMustBeDecided() {
+        GrowthRow stalled = row(Condition.PARTITIONED, run -> run.isFaulty ? run.unserved() : run);
+        assertThat(stalled.grade()).isEqualTo(Grade.OK);
+        assertThat(row(Condition.PARTITIONED, Run::unserved).grade()).isEqualTo(Grade.UNDECIDED);
+    }
+
+    @Test
     void aScanOfAllNodesIsFlagged() {
         assertFlags(Condition.CALM, run -> run.cpuTimes(run.nodes), Aspect.CPU_BY_NODES);
     }
