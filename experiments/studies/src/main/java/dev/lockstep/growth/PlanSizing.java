@@ -95,7 +95,7 @@ final class PlanSizing {
         StopWatch watch = StopWatch.start();
         Run run = Runner.prepare(scenario.toBuilder().eventLimit(MOST_WORK).build(), UsageMeter.SEED);
         // on this thread alone, whose CPU time is measured
-        Simulation simulation = run.simulation();
+        Simulation simulation = run.observedSimulation();
         try {
             return run.findViolation(ProgressListener.cancellingWhen(() -> watch.cpuSeconds() > budgetSeconds))
                             .isPresent()

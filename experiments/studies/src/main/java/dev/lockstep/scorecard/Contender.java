@@ -42,7 +42,9 @@ public record Contender(Scenario scenario) {
     /** This contender without the check of linearizability, unless its protocol claims that. */
     Contender withoutPresumedLinearizability() {
         return scenario.deployment().isPresumedLinearizable()
-                ? new Contender(scenario.toBuilder().checks(scenario.checks().withoutLinearizability()).build())
+                ? new Contender(scenario.toBuilder()
+                        .checks(scenario.checks().withoutLinearizability())
+                        .build())
                 : this;
     }
 

@@ -117,8 +117,9 @@ public final class ScorecardBuilder {
         seeds.requireRoom(protocols.size() * (2 + sizes.size() + Disruption.values().length));
         List<String> notes = new ArrayList<>();
         OpenLoop load = load(notes);
-        List<Contender> contenders =
-                protocols.keySet().stream().map(name -> withRequestedChecks(contender(name, load))).toList();
+        List<Contender> contenders = protocols.keySet().stream()
+                .map(name -> withRequestedChecks(contender(name, load)))
+                .toList();
         notes.addAll(0, unusedParts(contenders));
         List<Scenario> scenarios = contenders.stream().map(Contender::scenario).toList();
         scenarios.forEach(scenario -> notes.addAll(scenario.notes()));
@@ -230,7 +231,8 @@ public final class ScorecardBuilder {
             unused.add("administration");
         }
         if (!environment.checks().equals(Checks.defaults())
-                && contenders.stream().noneMatch(contender -> contender.scenario().checks().equals(environment.checks()))) {
+                && contenders.stream()
+                        .noneMatch(contender -> contender.scenario().checks().equals(environment.checks()))) {
             unused.add("checks");
         }
         if (!protocols.containsKey(environment.protocol())

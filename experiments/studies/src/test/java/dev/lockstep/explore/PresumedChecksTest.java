@@ -1,14 +1,14 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.scorecard.ScorecardPlan;
-import dev.lockstep.scorecard.ScorecardBuilder;
-import dev.lockstep.scorecard.Contender;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scorecard.Contender;
+import dev.lockstep.scorecard.ScorecardBuilder;
+import dev.lockstep.scorecard.ScorecardPlan;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
