@@ -25,9 +25,6 @@ import java.util.stream.Stream;
 /** Tests a subject with the command line, as a user would. */
 final class Commands {
 
-    /** The second column of a scorecard: a test protocol that is cheap to simulate. */
-    static final String PARTNER = "canary-register";
-
     private static final HttpClient CLIENT = HttpClient.newHttpClient();
 
     private Commands() {}
@@ -100,11 +97,16 @@ final class Commands {
         return subject.steady().with("nodes=" + (subject.scenario().nodes() + 1), "costs.receiveMessage=1ms");
     }
 
+    /** The second column of a scorecard: another test protocol that is correct and cheap to simulate. */
+    static String partner(Subject subject) {
+        return subject.scenario().protocol().equals("canary-register") ? "canary" : "canary-register";
+    }
+
     static Report scorecard(Subject subject) {
         return lockstep(
                 "compare",
                 subject.scenario().protocol(),
-                PARTNER,
+                partner(subject),
                 "--scenario=" + scorecardEnvironment(subject).file(),
                 "--sizes=" + subject.scenario().nodes(),
                 "--seeds=1..2",

@@ -71,7 +71,7 @@ final class JavaCalls {
     }
 
     static Report scorecard(Subject subject) {
-        String text = Scorecard.of(subject.scenario().protocol(), Commands.PARTNER)
+        String text = Scorecard.of(subject.scenario().protocol(), Commands.partner(subject))
                 .in(Commands.scorecardEnvironment(subject).scenario())
                 .sizes(subject.scenario().nodes())
                 .seeds(1, 2)

@@ -94,12 +94,19 @@ class NoFalseAlarmTest {
         for (EntryPoint entry : EnumSet.complementOf(EnumSet.copyOf(NEED_A_CAPSULE))) {
             for (Environment environment : Environment.values()) {
                 if (isTested(entry, environment)) {
-                    List<String> stores = Matrix.IS_COMPLETE ? STORES : List.of(STORES.get(turn++ % STORES.size()));
-                    stores.forEach(store -> add(matrix, entry, store, environment, 4));
+                    stores(entry, turn++).forEach(store -> add(matrix, entry, store, environment, 4));
                 }
             }
         }
         return matrix.tests();
+    }
+
+    private static List<String> stores(EntryPoint entry, int turn) {
+        if (entry == EntryPoint.CALIBRATE || entry == EntryPoint.GENERATED_SCENARIOS) {
+            // the stages of the one end before an election, and the other names its protocol in an annotation
+            return List.of("canary");
+        }
+        return Matrix.IS_COMPLETE ? STORES : List.of(STORES.get(turn % STORES.size()));
     }
 
     private static boolean isTested(EntryPoint entry, Environment environment) {

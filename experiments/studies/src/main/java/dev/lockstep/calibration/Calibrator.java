@@ -113,8 +113,8 @@ public final class Calibrator {
         }
         check();
         if (base.clients() > 0 && succeeded == 0) {
-            throw new InvalidInputException("no operation of " + base.protocol() + " succeeded in stages of "
-                    + DurationText.format(stageTime) + ": increase --stage");
+            progress.accept("WARNING: no operation succeeded in stages of " + DurationText.format(stageTime)
+                    + ", so the model lacks the cost of serving one: increase --stage");
         }
         CallbackFit callbacks = new CallbackFit(timed);
         ProcessFit threads = new ProcessFit(stages, callbacks);
