@@ -207,7 +207,7 @@ public final class ClientStarvation {
         }
         long fromNanos = operations.backlogSinceNanos;
         long untilNanos = nowNanos;
-        if (isBlocked(operations)) {
+        if (isBlocked(operations) && period.survivesLostRequests()) {
             fromNanos = Math.max(operations.sinceNanos, period.owedNanos());
         } else if (operations.owedFailures >= Math.max(implausibleLosses, minFailures(operations))) {
             fromNanos = operations.firstOwedNanos;
@@ -227,7 +227,7 @@ public final class ClientStarvation {
         }
     }
 
-    /** Even an operation that a fault has lost must complete if it keeps its client from invoking others. */
+    /** Whether the pending operations keep the client from invoking others. */
     private boolean isBlocked(UnservedOperations operations) {
         return limits.isClosedLoop()
                 && operations.kind == null

@@ -147,6 +147,11 @@ final class StablePeriod {
         return owedNanos != NEVER && (core == null || core.clients().get(client)) && isCoreOwingProgress();
     }
 
+    /** Whether the protocol claims anything about faults, so that a lost request must not block a client for ever. */
+    boolean survivesLostRequests() {
+        return guarantees.completesEveryOperation() || !guarantees.tolerated().isEmpty();
+    }
+
     boolean hasFaults() {
         return !faults.isEmpty();
     }

@@ -26,7 +26,7 @@ class CheckLedgerTest {
                 .extracting(CheckResult::name, CheckResult::status, CheckResult::reason)
                 .containsExactly(
                         tuple("raft-safety", PASSED, ""),
-                        tuple("linearizability", NOT_RUN, "checks.linearizability is false"),
+                        tuple("linearizability", PASSED, ""),
                         tuple("progress", PASSED, ""),
                         tuple("recovery", NOT_RUN, "checks.recovery is not set"),
                         tuple("convergence", NOT_RUN, "checks.synchronousHop is not set"));
@@ -122,7 +122,7 @@ class CheckLedgerTest {
         RunResult result = raft("faults=[{crash: {node: " + server + ", at: 3s, restartAfter: 3s, disk: WIPE}}]");
 
         assertThat(CheckText.verdict(result.checks())).isEqualTo("no check failed, but UNDECIDED: raft-safety");
-        assertThat(result.checked()).isEmpty();
+        assertThat(result.checked()).containsExactly("linearizability");
     }
 
     @Test
@@ -161,7 +161,7 @@ class CheckLedgerTest {
     @Test
     void runsWithoutAnyCheckAreNotCountedAsPassed() {
         CheckSummary summary = CheckSummary.of(raft().checks())
-                .plus(raft("checks={invariants: false, watchdog: null}").checks());
+                .plus(raft("checks={invariants: false, watchdog: null, linearizability: false}").checks());
 
         assertThat(CheckText.verdict(summary, "runs"))
                 .isEqualTo("no check failed, but nothing was checked in 1 of 2 runs");

@@ -117,6 +117,17 @@ class ClientStarvationTest {
     }
 
     @Test
+    void aRequestThatAFaultHasLostMustNotBlockAClientOfAProtocolThatToleratesFaults() {
+        String[] changes = {"workload={closedLoop: {thinkTime: 50ms}}", "faults=[isolate: {node: 4, at: 2s, lasts: 1s}]"};
+        Scenario claimsNothing = ScenarioTree.parse("{protocol: echo, nodes: 3, clients: 2, duration: 30s}")
+                .with(List.of(changes))
+                .bind();
+
+        assertThat(progress(changes).status()).isEqualTo(CheckStatus.FAILED);
+        assertThat(progress(claimsNothing).status()).isEqualTo(CheckStatus.UNDECIDED);
+    }
+
+    @Test
     void aCollapseUnderOverloadIsUndecided() {
         CheckResult check = progress("costs.receiveMessage=100ms", "options.givesUp=true");
 

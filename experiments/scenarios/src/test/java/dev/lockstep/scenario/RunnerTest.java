@@ -51,7 +51,7 @@ class RunnerTest {
 
     @Test
     void theResultNamesWhatWasChecked() {
-        assertThat(Runner.run(RAFT, 3).checked()).containsExactly("raft-safety");
+        assertThat(Runner.run(RAFT, 3).checked()).containsExactly("raft-safety", "linearizability");
         Scenario linearizable =
                 RAFT.toBuilder().checks(new Checks(false, null, null, true)).build();
         assertThat(Runner.run(linearizable, 3).checked()).containsExactly("linearizability");

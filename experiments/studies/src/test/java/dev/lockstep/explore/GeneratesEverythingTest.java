@@ -1,5 +1,6 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.data.UnsetFields;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.byzantine.Behaviours;
@@ -90,7 +91,7 @@ class GeneratesEverythingTest {
         for (int seed = 0; seed < SCENARIO_SAMPLES; seed++) {
             Scenario scenario = swarm.scenario(seed);
             for (RecordComponent field : Scenario.class.getRecordComponents()) {
-                if (!OTHER_FIELDS.contains(field.getName())) {
+                if (!OTHER_FIELDS.contains(field.getName()) && field.getType() != UnsetFields.class) {
                     census.add(field.getName(), scenario, field);
                 }
             }

@@ -97,7 +97,6 @@ class SweepExecutionTest {
                 "appendAvailability",
                 "compareAndSetAvailability",
                 "deleteAvailability",
-                "staleReadShare",
                 "stalenessP50Millis",
                 "stalenessP99Millis"));
         assertThat(cell.measures().keySet()).containsExactlyElementsOf(expected);
