@@ -2,7 +2,6 @@ package dev.lockstep.canary;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.lockstep.canary.Defect.Scope;
 import dev.lockstep.scenario.Scenario;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,14 +70,6 @@ class CanaryMatrixTest {
                 });
     }
 
-    /** Real threads do not show whether queues explain a stall, unless nothing succeeds or other clients are served promptly. */
-    private static boolean staysUndecided(EntryPoint entry, Defect defect) {
-        return entry == EntryPoint.JAVA_REAL_RUN
-                && defect.leavesUnserved()
-                && EnumSet.of(Scope.READS, Scope.WRITES, Scope.FROM_LOAD_ON, Scope.LATE)
-                        .contains(defect.scope);
-    }
-
     /** Convergence has a deadline only if the scenario bounds a hop. */
     @ParameterizedTest
     @EnumSource(
@@ -121,11 +112,7 @@ class CanaryMatrixTest {
     }
 
     private static void assertCell(EntryPoint entry, Defect defect, Report report) {
-        if (staysUndecided(entry, defect) && !report.failed()) {
-            assertThat(report.text()).containsPattern("(?i)progress\\W+status\\W+undecided");
-        } else {
-            assertFails(entry, report, defect.leavesUnserved() ? "(progress|recovery|liveness)" : "linearizability");
-        }
+        assertFails(entry, report, defect.leavesUnserved() ? "(progress|recovery|liveness)" : "linearizability");
     }
 
     private static void assertFails(EntryPoint entry, Report report, String check) {

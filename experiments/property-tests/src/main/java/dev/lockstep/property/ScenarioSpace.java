@@ -258,11 +258,11 @@ record ScenarioSpace(
                 .build();
     }
 
-    /** Generated faults may stall a correct cluster, so a run that outlasts the limit on stalls has no watchdog. */
+    /** Generated faults may stall a correct cluster, so in a run that outlasts the default watchdog a stall is only undecided. */
     private Checks checks() {
         Checks checks = Checks.defaults();
         Duration watchdog = checks.watchdog();
-        checks = watchdog != null && watchdog.compareTo(duration) < 0 ? checks.withoutWatchdog() : checks;
+        checks = watchdog != null && watchdog.compareTo(duration) < 0 ? checks.withWatchdog(duration) : checks;
         checks = recovery == null ? checks : checks.withRecovery(recovery);
         return linearizability ? checks.withLinearizability() : checks;
     }

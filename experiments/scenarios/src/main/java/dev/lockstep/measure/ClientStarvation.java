@@ -5,7 +5,6 @@ import static dev.lockstep.measure.StablePeriod.NEVER;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.data.DurationText;
-import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
@@ -62,7 +61,7 @@ public final class ClientStarvation {
     private record Starvation(int client, long fromNanos, long nanos, boolean wereOthersServed, String detail) {}
 
     private final Cluster cluster;
-    private final int group;
+    private final GroupNodes nodes;
     private final ProgressLimits limits;
     private final StablePeriod period;
 
@@ -88,11 +87,11 @@ public final class ClientStarvation {
     private @Nullable Undecided undecided;
 
     /** A check for one group of one run. */
-    public ClientStarvation(GroupIds ids, int group, LivenessGuarantees guarantees, ProgressLimits limits) {
-        this.cluster = ids.one();
-        this.group = group;
+    public ClientStarvation(GroupNodes nodes, LivenessGuarantees guarantees, ProgressLimits limits) {
+        this.cluster = nodes.group();
+        this.nodes = nodes;
         this.limits = limits;
-        this.period = new StablePeriod(ids, group, guarantees, limits);
+        this.period = new StablePeriod(nodes, guarantees, limits);
         this.unserved = new UnservedOperations[cluster.clients() * SLOTS];
         this.implausibleLosses = implausibleLosses();
     }
@@ -268,7 +267,7 @@ public final class ClientStarvation {
             return;
         }
         String overload =
-                starvation.wereOthersServed ? null : limits.overload(group, Duration.ofNanos(starvation.nanos));
+                starvation.wereOthersServed ? null : limits.overload(nodes, Duration.ofNanos(starvation.nanos));
         if (overload == null) {
             throw new InvariantViolation(Watchdog.NAME, starvation.detail + REMEDY)
                     .rule("client-starved")

@@ -39,5 +39,5 @@ public interface ProgressLimits {
 
     /** Called at the end of the run: why overload may explain a wait of this length in a group, or null if it cannot. */
     @Nullable
-    String overload(int group, Duration wait);
+    String overload(GroupNodes group, Duration wait);
 }

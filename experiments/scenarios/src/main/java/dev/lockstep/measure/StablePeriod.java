@@ -4,7 +4,6 @@ import com.google.common.collect.Comparators;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.fault.FaultType;
-import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.AdministrationEvent;
@@ -24,8 +23,7 @@ final class StablePeriod {
     /** Most periods of a run with many faults are too short for a verdict, and are never assessed. */
     private static final long ASSESS_AFTER_NANOS = ProgressLimits.MIN_LIMIT.toNanos() / 2;
 
-    private final GroupIds ids;
-    private final int group;
+    private final GroupNodes nodes;
     private final LivenessGuarantees guarantees;
     private final ProgressLimits limits;
     private final LastingFaults faults;
@@ -46,12 +44,11 @@ final class StablePeriod {
     private boolean wasAdministered;
     private boolean isBeyondFaultModel;
 
-    StablePeriod(GroupIds ids, int group, LivenessGuarantees guarantees, ProgressLimits limits) {
-        this.ids = ids;
-        this.group = group;
+    StablePeriod(GroupNodes nodes, LivenessGuarantees guarantees, ProgressLimits limits) {
+        this.nodes = nodes;
         this.guarantees = guarantees;
         this.limits = limits;
-        this.faults = LastingFaults.inEffect(ids.all(), ids.one(), node -> ids.inRun(group, node));
+        this.faults = LastingFaults.inEffect(nodes.run(), nodes.group(), nodes.idInRun());
     }
 
     /** Whether an event begins a new period. */
@@ -73,7 +70,8 @@ final class StablePeriod {
         return FaultType.of(fault).scope() != FaultType.Scope.PLAN
                 && (fault.targets().isEmpty()
                         || fault.targets().stream()
-                                .anyMatch(target -> target.isRole() || ids.groupOf(target.id()) == group));
+                                .anyMatch(target ->
+                                        target.isRole() || nodes.isMember().test(target.id())));
     }
 
     /** Begins a new period with an event that {@linkplain #isEndedBy ends} this one. */
@@ -83,7 +81,7 @@ final class StablePeriod {
         wasAdministered |= event instanceof AdministrationEvent.Requested;
         isBeyondFaultModel |= NodeLifecycle.losesSyncedData(event)
                 || (wasAdministered && !limits.survivesAdministration())
-                || (event instanceof NodeLifecycle.Compromised && ids.one().isClient(node));
+                || (event instanceof NodeLifecycle.Compromised && nodes.group().isClient(node));
         hasChanged = true;
         beganNanos = timeNanos;
         assessAtNanos = timeNanos + ASSESS_AFTER_NANOS;

@@ -33,8 +33,7 @@ record CheckLedger(
         List<Undecided> undecided) {
 
     private static final String CUT_SHORT = "a violation ended the run";
-    private static final String NOT_COUNTED =
-            "it may have checked nothing; implement Invariant.examined() to report that";
+    private static final String NOT_COUNTED = "it may have checked nothing; implement Invariant.examined()";
 
     /**
      * The ledger of a run that reached its end.

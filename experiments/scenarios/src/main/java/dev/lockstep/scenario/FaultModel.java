@@ -171,8 +171,13 @@ public final class FaultModel {
                                 .filter(actual -> actual.compareTo(hop) <= 0)
                                 .isPresent();
             case TIMEOUTS -> safetyOnly || timeoutsCover(HOPS_PER_TIMEOUT);
-            case CAPACITY -> safetyOnly || peakRate(scenario.workload()) <= scenario.groups() * environment.capacity();
+            case CAPACITY -> safetyOnly || isWithinCapacity();
         };
+    }
+
+    /** Whether the offered load never exceeds what the cluster sustains without batching. */
+    boolean isWithinCapacity() {
+        return peakRate(scenario.workload()) <= scenario.groups() * environment.capacity();
     }
 
     private boolean addsNoCheck(FaultModel other) {

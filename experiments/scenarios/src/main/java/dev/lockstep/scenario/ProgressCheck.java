@@ -7,6 +7,7 @@ import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.NodeFailures;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.ClientStarvation;
+import dev.lockstep.measure.GroupNodes;
 import dev.lockstep.measure.LivenessGuarantees;
 import dev.lockstep.measure.ProgressLimits;
 import dev.lockstep.measure.Watchdog;
@@ -73,7 +74,12 @@ final class ProgressCheck implements ProgressLimits {
                 quorum,
                 deployment.quorumRule(),
                 node -> groups.groupOf(node) == group ? groups.within(node) : -1,
-                scenario.clients() == 0 ? null : new ClientStarvation(groups, group, guarantees(), this)));
+                scenario.clients() == 0 ? null : new ClientStarvation(nodesOf(group), guarantees(), this)));
+    }
+
+    private GroupNodes nodesOf(int group) {
+        return new GroupNodes(
+                groups.all(), groups.one(), node -> groups.inRun(group, node), node -> groups.groupOf(node) == group);
     }
 
     /** The protocol's rules follow every event, so a run in which every node stays healthy does without them. */
@@ -169,17 +175,18 @@ final class ProgressCheck implements ProgressLimits {
 
     /** Observers may lag behind the simulation, so queues are read only at its end, as means over the whole run. */
     @Override
-    public @Nullable String overload(int group, Duration wait) {
+    public @Nullable String overload(GroupNodes group, Duration wait) {
         Simulation host = simulation;
         if (host == null) {
-            return assembly.clientMeasure().counts().succeeded() > 0
+            boolean isLight = !isClosedLoop && new FaultModel(scenario).isWithinCapacity();
+            return !isLight && assembly.clientMeasure().counts().succeeded() > 0
                     ? "overload cannot be ruled out on real threads"
                     : null;
         }
         long usualNanos =
                 environment.get().hop().minus(environment.get().delay()).toNanos();
         for (int replica = 0; replica < groups.one().replicas(); replica++) {
-            int node = groups.inRun(group, replica);
+            int node = group.idInRun().applyAsInt(replica);
             long waited = Math.max(1, Integer.toUnsignedLong(host.inboxDepartures(node)));
             if (host.inboxNanos(node) > wait.toNanos() / 2 && host.inboxNanos(node) / waited > usualNanos) {
                 return "replica " + replica + " was overloaded";
@@ -189,7 +196,7 @@ final class ProgressCheck implements ProgressLimits {
             }
         }
         for (int node = 0; node < groups.one().size(); node++) {
-            if (assembly.network().cardNanos(groups.inRun(group, node)) > wait.toNanos() / 2.0) {
+            if (assembly.network().cardNanos(group.idInRun().applyAsInt(node)) > wait.toNanos() / 2.0) {
                 return "the NIC of node " + node + " may have been saturated";
             }
         }

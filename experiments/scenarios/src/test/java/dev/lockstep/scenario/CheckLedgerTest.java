@@ -161,7 +161,8 @@ class CheckLedgerTest {
     @Test
     void runsWithoutAnyCheckAreNotCountedAsPassed() {
         CheckSummary summary = CheckSummary.of(raft().checks())
-                .plus(raft("checks={invariants: false, watchdog: null, linearizability: false}").checks());
+                .plus(raft("checks={invariants: false, watchdog: null, linearizability: false}")
+                        .checks());
 
         assertThat(CheckText.verdict(summary, "runs"))
                 .isEqualTo("no check failed, but nothing was checked in 1 of 2 runs");

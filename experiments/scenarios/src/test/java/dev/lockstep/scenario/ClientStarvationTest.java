@@ -118,7 +118,11 @@ class ClientStarvationTest {
 
     @Test
     void aRequestThatAFaultHasLostMustNotBlockAClientOfAProtocolThatToleratesFaults() {
-        String[] changes = {"workload={closedLoop: {thinkTime: 50ms}}", "faults=[isolate: {node: 4, at: 2s, lasts: 1s}]"};
+        String[] changes = {
+            "network.ordering=DATAGRAM",
+            "workload={closedLoop: {thinkTime: 50ms}}",
+            "faults=[isolate: {node: 4, at: 2s, lasts: 1s}]"
+        };
         Scenario claimsNothing = ScenarioTree.parse("{protocol: echo, nodes: 3, clients: 2, duration: 30s}")
                 .with(List.of(changes))
                 .bind();

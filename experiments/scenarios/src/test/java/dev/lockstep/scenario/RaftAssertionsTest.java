@@ -25,7 +25,8 @@ class RaftAssertionsTest {
     void lostCommittedEntriesViolateAnInvariantAndNoAssertion() {
         ScenarioTree tree = ScenarioTree.parse(LOST_ENTRIES);
         Scenario checked = tree.bind();
-        Scenario unchecked = tree.with(List.of("checks.invariants=false", "checks.linearizability=false")).bind();
+        Scenario unchecked = tree.with(List.of("checks.invariants=false", "checks.linearizability=false"))
+                .bind();
         List<Violation> violations = new ArrayList<>();
         for (int seed = 1; seed <= 5; seed++) {
             violations.addAll(Runner.run(checked, seed).violations());

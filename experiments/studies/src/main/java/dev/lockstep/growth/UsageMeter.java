@@ -44,7 +44,7 @@ final class UsageMeter implements ProgressListener {
     static Usage measure(Scenario scenario, Duration budget) {
         double before = HeapSampler.liveMebibytes();
         Run run = Runner.prepare(scenario, SEED);
-        Simulation simulation = run.simulation();
+        Simulation simulation = run.observedSimulation();
         UsageMeter meter = new UsageMeter(simulation, scenario.duration(), budget);
         RunResult result =
                 run.execute(ProgressListener.both(ProgressListener.cancellingWhen(Thread::interrupted), meter));

@@ -1,9 +1,9 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.data.UnsetFields;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.byzantine.Behaviours;
+import dev.lockstep.data.UnsetFields;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultGenerator;
 import dev.lockstep.fault.FaultPlan;
