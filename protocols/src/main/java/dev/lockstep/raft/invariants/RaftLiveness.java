@@ -66,7 +66,7 @@ public final class RaftLiveness implements LivenessRule {
 
     @Override
     public void follow(long timeNanos, int node, ProtocolEvent event) {
-        system.follow(timeNanos, node, event);
+        system.followMembers(node, event);
         if (!options.witnesses().isEmpty()) {
             witnesses.follow(node, event);
         }

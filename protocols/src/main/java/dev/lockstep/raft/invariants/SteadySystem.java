@@ -53,17 +53,22 @@ final class SteadySystem {
     void follow(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof NodeLifecycle
                 || event instanceof RaftEvent.TransferStarted
-                || event instanceof RaftEvent.TransferGivenUp) {
+                || event instanceof RaftEvent.TransferGivenUp
+                || event instanceof RaftEvent.ConfigurationUsed) {
             disturbed(timeNanos);
-            if (event instanceof NodeLifecycle.Crashed && node == leader) {
-                leader = NOBODY;
-            }
         } else if (event instanceof AdministrationEvent action) {
             actions += action instanceof AdministrationEvent.Requested ? 1 : -1;
             disturbed(timeNanos);
+        }
+        followMembers(node, event);
+    }
+
+    /** Follows only the leader and the configurations. It tests for classes, which is much faster than for interfaces. */
+    void followMembers(int node, ProtocolEvent event) {
+        if (event instanceof NodeLifecycle.Crashed) {
+            leader = node == leader ? NOBODY : leader;
         } else if (event instanceof RaftEvent.ConfigurationUsed changed) {
             used[node] = changed.configuration();
-            disturbed(timeNanos);
         } else if (event instanceof RaftEvent.ConfigurationCommitted committed) {
             used[node] = committed.configuration();
         } else if (event instanceof RaftEvent.Recovered recovered) {
