@@ -106,9 +106,13 @@ final class AuditedNode {
     }
 
     void receives(long nowNanos, int from, long message, int sizeBytes, boolean tiesInOrder) {
+        // a copy that may have been lost, and would have been handled by now, yields to its duplicate
         Copy received = copies.stream()
                 .filter(copy -> copy.id == message && copy.from == from)
-                .min(Comparator.comparingLong(Copy::atNanos).thenComparingLong(Copy::sequence))
+                .min(Comparator.comparing((Copy copy) ->
+                                isUnsure(copy) && Math.max(freeNanos, copy.atNanos) < nowNanos && !drifted)
+                        .thenComparingLong(Copy::atNanos)
+                        .thenComparingLong(Copy::sequence))
                 .orElseThrow(() -> new AssertionError("message " + message + " came once too often"));
         for (Copy other : copies) {
             assertThat(received.atNanos <= other.atNanos || isUnsure(other))

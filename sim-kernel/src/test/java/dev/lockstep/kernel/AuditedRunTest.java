@@ -7,6 +7,7 @@ import dev.lockstep.host.Host;
 import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
 import java.util.function.Consumer;
+import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 
@@ -23,6 +24,12 @@ class AuditedRunTest {
 
         assertThat(simulation.stopReason()).isEqualTo(StopReason.IDLE);
         assertThat(simulation.events()).isGreaterThan(ACTIONS);
+    }
+
+    @Example
+    void aDuplicateArrivesAfterItsOriginalWasLostAtARestart() {
+        assertThat(audited(6672940619710962216L, true, Simulation::run).stopReason())
+                .isEqualTo(StopReason.IDLE);
     }
 
     @Property(tries = 50)
