@@ -13,7 +13,6 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.OperationKind;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Comparator;
@@ -58,7 +57,8 @@ public final class ClientStarvation {
     private static final String REMEDY = " (set checks.watchdog to a longer one, or to null for none)";
 
     /** A wait that exceeded its limit. */
-    private record Starvation(int client, long fromNanos, long nanos, boolean wereOthersServed, String detail) {}
+    private record Starvation(
+            int client, long fromNanos, long nanos, boolean rulesOutOverload, BitSet faulty, String detail) {}
 
     private final Cluster cluster;
     private final GroupNodes nodes;
@@ -129,6 +129,7 @@ public final class ClientStarvation {
         if (operations.invoked == 0) {
             operations.groupInvoked = invoked;
             operations.groupServed = servedPromptly;
+            operations.faultyNanos = period.faultyNanos(timeNanos);
         }
         operations.invoke(timeNanos, timeNanos >= period.owedNanos() ? implausibleLosses : 0);
     }
@@ -154,6 +155,7 @@ public final class ClientStarvation {
     private void complete(long timeNanos, long invokedNanos, boolean isSuccess, UnservedOperations operations) {
         examine(operations, timeNanos);
         if (isSuccess) {
+            examineAcrossFaults(operations, timeNanos);
             operations.clear();
             operations.hasEverSucceeded = true;
         } else {
@@ -214,15 +216,36 @@ public final class ClientStarvation {
         }
         long nanos = untilNanos - fromNanos;
         boolean wereOthersServed = wereOthersServed(operations);
+        // writes can overload a disk while reads are served
+        boolean rulesOutOverload =
+                wereOthersServed && (operations.kind == null || operations.kind == OperationKind.GET);
         if (nanos > MIN_LIMIT_NANOS
-                && isWorse(nanos, wereOthersServed)
+                && isWorse(nanos, rulesOutOverload)
                 && nanos > period.limit(wereOthersServed).toNanos()
                 && period.owesProgressTo(operations.client)
                 && !isUnsupported(operations.kind)) {
             String detail = describe(operations, untilNanos) + ", although " + period.describe()
                     + (fromNanos > operations.sinceNanos ? " from " + DurationText.formatNanos(fromNanos) + " on" : "")
                     + "; the limit is " + DurationText.format(period.limit(wereOthersServed));
-            worst = new Starvation(operations.client, fromNanos, nanos, wereOthersServed, detail);
+            worst = new Starvation(
+                    operations.client, fromNanos, nanos, rulesOutOverload, period.faultyReplicas(), detail);
+        }
+    }
+
+    /** Frequent faults leave no period long enough for a verdict. A wait that far exceeds their total length is still no pass. */
+    private void examineAcrossFaults(UnservedOperations operations, long nowNanos) {
+        if (nowNanos - operations.sinceNanos <= MIN_LIMIT_NANOS || undecided != null) {
+            return;
+        }
+        long faultyNanos = period.faultyNanos(nowNanos) - operations.faultyNanos;
+        long unexplainedNanos = nowNanos - operations.sinceNanos - 2 * faultyNanos;
+        if (faultyNanos > 0
+                && operations.invoked >= Math.max(implausibleLosses, MIN_FAILURES_OF_KIND)
+                && wereOthersServed(operations)
+                && unexplainedNanos > limits.limit().toNanos()) {
+            String reason = describe(operations, nowNanos) + ", with faults in effect for only "
+                    + DurationText.formatNanos(faultyNanos) + " of that time";
+            undecided = undecidedSince(operations.sinceNanos, 0, reason);
         }
     }
 
@@ -244,8 +267,8 @@ public final class ClientStarvation {
     }
 
     /** A starvation that overload cannot explain takes precedence, then the longer one. */
-    private boolean isWorse(long nanos, boolean wereOthersServed) {
-        return worst == null || (wereOthersServed == worst.wereOthersServed ? nanos > worst.nanos : wereOthersServed);
+    private boolean isWorse(long nanos, boolean rulesOutOverload) {
+        return worst == null || (rulesOutOverload == worst.rulesOutOverload ? nanos > worst.nanos : rulesOutOverload);
     }
 
     /** A protocol that does not declare its operations may reject all of a kind. */
@@ -263,11 +286,13 @@ public final class ClientStarvation {
         endPeriod(endNanos);
         Starvation starvation = worst;
         if (starvation == null) {
-            undecided = suspicion(endNanos).orElse(null);
+            undecided = suspicion(endNanos).orElse(undecided);
             return;
         }
-        String overload =
-                starvation.wereOthersServed ? null : limits.overload(nodes, Duration.ofNanos(starvation.nanos));
+        String overload = starvation.rulesOutOverload
+                ? null
+                : limits.overload(
+                        nodes, starvation.faulty, starvation.fromNanos, starvation.fromNanos + starvation.nanos);
         if (overload == null) {
             throw new InvariantViolation(Watchdog.NAME, starvation.detail + REMEDY)
                     .rule("client-starved")
@@ -297,6 +322,11 @@ public final class ClientStarvation {
                 && (nanos > endNanos / 2 || nanos > limits.suspicious().toNanos());
     }
 
+    /** Whether a wait has exceeded its limit. */
+    boolean hasStarved() {
+        return worst != null;
+    }
+
     /** What is left open after {@link #finish}. */
     List<Undecided> undecided() {
         return undecided == null ? List.of() : List.of(undecided);
@@ -309,7 +339,8 @@ public final class ClientStarvation {
 
     private static String describe(UnservedOperations operations, long untilNanos) {
         return operations.symptom() + " from " + DurationText.formatNanos(operations.sinceNanos) + " to "
-                + DurationText.formatNanos(untilNanos) + " (" + (operations.invoked - operations.pending) + " failed, "
+                + DurationText.formatNanos(untilNanos) + " (" + (operations.invoked - operations.pending)
+                + " failed or timed out, "
                 + operations.pending + " pending)";
     }
 

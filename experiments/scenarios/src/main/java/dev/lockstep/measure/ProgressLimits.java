@@ -3,6 +3,7 @@ package dev.lockstep.measure;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.OperationKind;
 import java.time.Duration;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /** What the scenario of a run allows before an unserved client is a failure. It is consulted only about long waits. */
@@ -37,7 +38,7 @@ public interface ProgressLimits {
     @Nullable
     Boolean supports(OperationKind kind);
 
-    /** Called at the end of the run: why overload may explain a wait of this length in a group, or null if it cannot. */
+    /** Called at the end of the run: why overload of nodes other than the faulty ones may explain a wait, or null if it cannot. */
     @Nullable
-    String overload(GroupNodes group, Duration wait);
+    String overload(GroupNodes group, BitSet faulty, long fromNanos, long untilNanos);
 }

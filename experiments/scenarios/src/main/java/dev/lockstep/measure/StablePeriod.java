@@ -4,11 +4,13 @@ import com.google.common.collect.Comparators;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.NodeFault;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.AdministrationEvent;
 import dev.lockstep.protocol.PermanentFault;
 import java.time.Duration;
+import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,6 +24,9 @@ final class StablePeriod {
 
     /** Most periods of a run with many faults are too short for a verdict, and are never assessed. */
     private static final long ASSESS_AFTER_NANOS = ProgressLimits.MIN_LIMIT.toNanos() / 2;
+
+    private static final Duration SLIGHT_STEP = Duration.ofMillis(100);
+    private static final double SLIGHT_DRIFT_PPM = 1_000;
 
     private final GroupNodes nodes;
     private final LivenessGuarantees guarantees;
@@ -68,15 +73,23 @@ final class StablePeriod {
 
     private boolean affectsGroup(Fault fault) {
         return FaultType.of(fault).scope() != FaultType.Scope.PLAN
+                && !isSlightClockError(fault)
                 && (fault.targets().isEmpty()
                         || fault.targets().stream()
                                 .anyMatch(target ->
                                         target.isRole() || nodes.isMember().test(target.id())));
     }
 
+    /** Clocks are this far off in a healthy cluster, too. */
+    private static boolean isSlightClockError(Fault fault) {
+        return fault instanceof NodeFault.Clock clock
+                && clock.step().abs().compareTo(SLIGHT_STEP) <= 0
+                && Math.abs(clock.driftPartsPerMillion()) <= SLIGHT_DRIFT_PPM;
+    }
+
     /** Begins a new period with an event that {@linkplain #isEndedBy ends} this one. */
     void begin(long timeNanos, int node, ProtocolEvent event) {
-        faultyNanos += faults.isEmpty() ? 0 : timeNanos - beganNanos;
+        faultyNanos = faultyNanos(timeNanos);
         faults.follow(timeNanos, node, event);
         wasAdministered |= event instanceof AdministrationEvent.Requested;
         isBeyondFaultModel |= NodeLifecycle.losesSyncedData(event)
@@ -148,6 +161,21 @@ final class StablePeriod {
     /** Whether the protocol claims anything about faults, so that a lost request must not block a client for ever. */
     boolean survivesLostRequests() {
         return guarantees.completesEveryOperation() || !guarantees.tolerated().isEmpty();
+    }
+
+    /** The time so far during which a fault was in effect. */
+    long faultyNanos(long nowNanos) {
+        return faultyNanos + (faults.isEmpty() ? 0 : nowNanos - beganNanos);
+    }
+
+    /** The replicas outside the healthy quorum. */
+    BitSet faultyReplicas() {
+        BitSet faulty = new BitSet();
+        if (core != null) {
+            faulty.set(0, nodes.group().replicas());
+            faulty.andNot(core.replicas());
+        }
+        return faulty;
     }
 
     boolean hasFaults() {

@@ -28,6 +28,9 @@ final class UnservedOperations {
 
     long groupServed;
 
+    /** {@link StablePeriod#faultyNanos} at that time. */
+    long faultyNanos;
+
     /** Of those invoked while progress was owed: how many are pending, and how many have failed. */
     int owedPending;
 

@@ -164,7 +164,7 @@ public final class Watchdog implements Invariant {
             return List.of();
         }
         List<Undecided> ofGroup = stallOfGroup();
-        return ofGroup.isEmpty() && starvation != null ? starvation.undecided() : ofGroup;
+        return starvation != null && (ofGroup.isEmpty() || starvation.hasStarved()) ? starvation.undecided() : ofGroup;
     }
 
     private List<Undecided> stallOfGroup() {

@@ -15,6 +15,7 @@ import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.workload.OperationKinds;
 import java.time.Duration;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -173,9 +174,8 @@ final class ProgressCheck implements ProgressLimits {
         return kind == OperationKind.PUT ? Boolean.TRUE : null;
     }
 
-    /** Observers may lag behind the simulation, so queues are read only at its end, as means over the whole run. */
     @Override
-    public @Nullable String overload(GroupNodes group, Duration wait) {
+    public @Nullable String overload(GroupNodes group, BitSet faulty, long fromNanos, long untilNanos) {
         Simulation host = simulation;
         if (host == null) {
             boolean isLight = !isClosedLoop && new FaultModel(scenario).isWithinCapacity();
@@ -185,21 +185,6 @@ final class ProgressCheck implements ProgressLimits {
         }
         long usualNanos =
                 environment.get().hop().minus(environment.get().delay()).toNanos();
-        for (int replica = 0; replica < groups.one().replicas(); replica++) {
-            int node = group.idInRun().applyAsInt(replica);
-            long waited = Math.max(1, Integer.toUnsignedLong(host.inboxDepartures(node)));
-            if (host.inboxNanos(node) > wait.toNanos() / 2 && host.inboxNanos(node) / waited > usualNanos) {
-                return "replica " + replica + " was overloaded";
-            } else if (host.diskNanos(node) > wait.toNanos() / 2
-                    && host.diskNanos(node) / Math.max(1, host.syncs(node)) > usualNanos) {
-                return "the disk of replica " + replica + " was overloaded";
-            }
-        }
-        for (int node = 0; node < groups.one().size(); node++) {
-            if (assembly.network().cardNanos(group.idInRun().applyAsInt(node)) > wait.toNanos() / 2.0) {
-                return "the NIC of node " + node + " may have been saturated";
-            }
-        }
-        return null;
+        return new Overload(assembly, host, group, fromNanos, untilNanos).describe(faulty, usualNanos);
     }
 }

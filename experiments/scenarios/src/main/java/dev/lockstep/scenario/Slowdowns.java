@@ -24,6 +24,9 @@ final class Slowdowns {
     /** Stands for the nodes of a fault that are not known before the run. */
     private static final int ANY_NODE = -1;
 
+    /** The host models no larger one. */
+    private static final double MAX_FACTOR = 1e9;
+
     private static final double MAX_NANOS = 1e18;
 
     /** The factors are logarithms, so that a long product neither overflows nor loses its small terms. */
@@ -86,6 +89,10 @@ final class Slowdowns {
         return new Window(at, end, StrictMath.log(Math.max(1, cpu)), StrictMath.log(Math.max(1, disk)));
     }
 
+    private static double factor(double logarithm) {
+        return Math.min(MAX_FACTOR, StrictMath.exp(logarithm));
+    }
+
     /** The slowest work begins just before one of the windows ends. */
     private Duration completedAt(List<Window> windows) {
         windows.sort(Comparator.comparing(Window::at));
@@ -102,7 +109,7 @@ final class Slowdowns {
                 logDisk += window.logDiskFactor;
             } else {
                 open.remove();
-                double nanos = environment.workNanos(StrictMath.exp(logCpu), StrictMath.exp(logDisk));
+                double nanos = environment.workNanos(factor(logCpu), factor(logDisk));
                 if (nanos > negligible.toNanos()) {
                     latest =
                             Comparators.max(latest, first.end.plusMillis(Math.round(Math.min(nanos, MAX_NANOS) / 1e6)));

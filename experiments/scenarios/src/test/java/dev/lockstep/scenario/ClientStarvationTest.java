@@ -131,6 +131,45 @@ class ClientStarvationTest {
         assertThat(progress(claimsNothing).status()).isEqualTo(CheckStatus.UNDECIDED);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "faults=[pause: {node: 2, at: 1s, lasts: 3s}]",
+                "faults=[pause: {node: 2, at: 1s, lasts: 29s}]",
+                "faults=[clock: {node: 2, at: 1s, step: 1ms}]",
+                "network.bandwidth={rate: 200kbps}"
+            })
+    void queuesOutsideTheWaitOrTheQuorumDoNotExcuseAStall(String change) {
+        assertThat(progress("options={victims: ALL, from: 20s}", "duration=30s", change)
+                        .status())
+                .isEqualTo(CheckStatus.FAILED);
+    }
+
+    @Test
+    void aLongWaitAmongFrequentShortFaultsIsUndecided() {
+        CheckResult check = progress(
+                "options={victims: ONE_CLIENT, from: 2s, until: 18s}",
+                "faults=[pause: {node: 2, at: 1s, lasts: 100ms, every: 2s, times: 9}]");
+
+        assertThat(check.status()).isEqualTo(CheckStatus.UNDECIDED);
+        assertThat(check.reason()).contains("with faults in effect for only 800ms");
+    }
+
+    @Test
+    void aDiskThatCannotKeepUpWithTheWritesIsNoViolationWhileReadsAreServed() {
+        CheckResult check = progress(Scenario.fromYaml("""
+                protocol: raft
+                nodes: 3
+                clients: 1
+                options: {giveUpAfter: 1s, reads: {mode: LOCAL_STALE}, initialState: {term: 1, leader: 0}}
+                workload: {openLoop: {rate: 100, operations: {readShare: 0.95, valueSize: 100kB}}}
+                disk: {writeByteNanos: 6000}
+                """));
+
+        assertThat(check.status()).isEqualTo(CheckStatus.UNDECIDED);
+        assertThat(check.reason()).contains("was overloaded");
+    }
+
     @Test
     void aCollapseUnderOverloadIsUndecided() {
         CheckResult check = progress("costs.receiveMessage=100ms", "options.givesUp=true");
