@@ -14,10 +14,11 @@ class OperationCostTest {
     private static final double ALLOWED = 1.13;
 
     @ParameterizedTest
-    @CsvSource({"raft, 5, 11.52, 1490", "pbft, 4, 35.04, 9405"})
-    void anOperationTakesNoMoreEventsAndMemoryThanItDid(String protocol, int nodes, double events, double bytes)
-            throws IOException {
-        String cluster = "protocol: " + protocol + ", nodes: " + nodes;
+    @CsvSource({"raft, 5, false, 11.52, 1490", "raft, 5, auto, 11.52, 2047", "pbft, 4, auto, 35.04, 9405"})
+    void anOperationTakesNoMoreEventsAndMemoryThanItDid(
+            String protocol, int nodes, String linearizability, double events, double bytes) throws IOException {
+        String cluster =
+                "protocol: " + protocol + ", nodes: " + nodes + ", checks: {linearizability: " + linearizability + "}";
 
         OperationCost cost = OperationCost.of(cluster);
 
