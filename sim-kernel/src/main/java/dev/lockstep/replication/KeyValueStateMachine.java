@@ -1,5 +1,8 @@
 package dev.lockstep.replication;
 
+import dev.lockstep.protocol.KeyValueOperation.Get;
+import java.nio.BufferUnderflowException;
+import java.util.Optional;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.KeyValueOperation.Append;
 import dev.lockstep.protocol.KeyValueOperation.CompareAndSet;
@@ -92,6 +95,25 @@ public final class KeyValueStateMachine implements StateMachine {
     public Outcome decode(KeyValueOperation operation, byte[] result) {
         ByteBuffer in = ByteBuffer.wrap(result);
         return new Outcome(in.getInt() != 0, Bytes.readOptionalValue(in));
+    }
+
+    /** Reverses {@link #encode}. Returns empty for bytes in any other encoding. */
+    static Optional<KeyValueOperation> operation(byte[] command) {
+        ByteBuffer in = ByteBuffer.wrap(command);
+        try {
+            String key = Bytes.readString(in);
+            KeyValueOperation operation = switch (in.getInt()) {
+                case GET -> new Get(key);
+                case PUT -> new Put(key, Bytes.readValue(in));
+                case APPEND -> new Append(key, Bytes.readValue(in));
+                case COMPARE_AND_SET -> new CompareAndSet(key, Bytes.readOptionalValue(in), Bytes.readValue(in));
+                case DELETE -> new Delete(key);
+                default -> null;
+            };
+            return in.hasRemaining() ? Optional.empty() : Optional.ofNullable(operation);
+        } catch (BufferUnderflowException | IllegalArgumentException otherEncoding) {
+            return Optional.empty();
+        }
     }
 
     private static byte[] result(boolean applied, @Nullable Value value) {
