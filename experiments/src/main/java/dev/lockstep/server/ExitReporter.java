@@ -1,5 +1,6 @@
 package dev.lockstep.server;
 
+import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.byzantine.ForwardingContext;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.Message;
@@ -17,7 +18,7 @@ import java.util.stream.Collectors;
  * A node decorator that adds the last log lines to the exit of a process, and identifies the exit by its status and last
  * error. The call site would not do, because servers exit through one method whatever the cause.
  */
-final class ExitReporter implements Node {
+final class ExitReporter implements NodeWrapper {
     /** Stack frames, and words with digits: ids, counters, addresses and the names of numbered files. */
     private static final Pattern VARIABLE_TEXT = Pattern.compile(" at \\S+\\(\\S*\\)|[^\\s:,]*\\d[^\\s:,]*");
 
@@ -29,6 +30,11 @@ final class ExitReporter implements Node {
 
     ExitReporter(Node process) {
         this.process = process;
+    }
+
+    @Override
+    public Object wrapped() {
+        return process;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.lockstep.fault;
 
+import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.byzantine.ForwardingContext;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * A node decorator that buffers messages during a stall and terminates the process when its disk rejects a write. A
  * server that cannot persist its state must not acknowledge anything.
  */
-final class InterceptedNode implements Node {
+final class InterceptedNode implements NodeWrapper {
 
     /** Signals the node to process its buffered messages. */
     static final Message RESUME = new StallEnded();
@@ -55,6 +56,11 @@ final class InterceptedNode implements Node {
         } catch (ProcessExit exit) {
             exit(context, exit);
         }
+    }
+
+    @Override
+    public @Nullable Object wrapped() {
+        return node;
     }
 
     @Override

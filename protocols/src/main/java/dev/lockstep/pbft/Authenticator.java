@@ -96,4 +96,9 @@ public final class Authenticator {
         long who = author + ((long) incarnation << 32);
         return Mix.mix(Mix.mix(who, content), onlyFor == null ? 0 : onlyFor.hashCode());
     }
+
+    @Override
+    public String toString() {
+        return (signature ? "signature of " : "MACs of ") + author;
+    }
 }

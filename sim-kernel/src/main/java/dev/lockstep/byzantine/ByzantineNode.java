@@ -1,5 +1,6 @@
 package dev.lockstep.byzantine;
 
+import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
@@ -16,7 +17,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Wraps a correct node and passes its messages and writes through the active Byzantine behaviours. */
-final class ByzantineNode implements Node {
+final class ByzantineNode implements NodeWrapper {
 
     private final Node correct;
     private final Cluster cluster;
@@ -29,6 +30,11 @@ final class ByzantineNode implements Node {
         this.correct = correct;
         this.cluster = cluster;
         this.compromises = compromises;
+    }
+
+    @Override
+    public Object wrapped() {
+        return correct;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package dev.lockstep.byzantine;
 
+import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * communicates with its counterpart. External input goes to the first copy, and new options to both. Only the first copy emits events, because
  * observers could not interpret two histories under one id.
  */
-final class TwinNode implements Node {
+final class TwinNode implements NodeWrapper {
 
     private static final int FIRST = 0;
     private static final int SECOND = 1;
@@ -37,6 +38,11 @@ final class TwinNode implements Node {
         this.factory = factory;
         this.first = first;
         this.compromises = compromises;
+    }
+
+    @Override
+    public Object wrapped() {
+        return first;
     }
 
     @Override

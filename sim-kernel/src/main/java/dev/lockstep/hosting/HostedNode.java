@@ -1,5 +1,6 @@
 package dev.lockstep.hosting;
 
+import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.Damaged;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
@@ -9,7 +10,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** A node that runs a guest. */
-final class HostedNode implements Node {
+final class HostedNode implements NodeWrapper {
 
     private final Function<? super Services, ? extends Guest> factory;
     private final CallbackScope scope = new CallbackScope();
@@ -20,6 +21,11 @@ final class HostedNode implements Node {
     HostedNode(TaskTurns turns, Function<? super Services, ? extends Guest> factory) {
         executor = new HostedExecutor(scope, turns);
         this.factory = factory;
+    }
+
+    @Override
+    public @Nullable Object wrapped() {
+        return guest;
     }
 
     @Override

@@ -262,6 +262,13 @@ public final class SimulatedStorage implements Storage {
         return new SyncedStorage(this, nowNanos);
     }
 
+    /** Returns false if every write is certain to be durable at this time. */
+    @Internal
+    public boolean mayHaveUnsyncedWrites(long nowNanos) {
+        undo.settle(nowNanos);
+        return cache != null || undo.pending() > 0;
+    }
+
     /** Returns a copy without the writes that are not durable at the given time. */
     @Internal
     public SimulatedStorage syncedCopy(long nowNanos) {

@@ -10,7 +10,7 @@ import dev.lockstep.scenario.RunFailedException;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.story.ContentText;
+import dev.lockstep.state.ContentText;
 import dev.lockstep.story.Recording;
 import dev.lockstep.story.Sentence;
 import dev.lockstep.trace.Dispatch;

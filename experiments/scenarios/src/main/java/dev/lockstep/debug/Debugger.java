@@ -1,5 +1,10 @@
 package dev.lockstep.debug;
 
+import dev.lockstep.state.ContentText;
+import dev.lockstep.state.Digests;
+import dev.lockstep.state.FieldTree;
+import dev.lockstep.state.StorageState;
+import dev.lockstep.story.EventWords;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.node.Internal;
@@ -31,6 +36,12 @@ public final class Debugger implements AutoCloseable {
     private final Scenario scenario;
     private final long seed;
     private final @Nullable Violation expected;
+    private final Digests digests = new Digests(this::unreadMessages);
+    private final EventWords words;
+
+    /** The last event whose message was passed to {@link #digests}. */
+    private long lastRead;
+
     private RunExecution execution;
     /** The current position. The underlying execution may be ahead of it. */
     private long event;
@@ -39,7 +50,8 @@ public final class Debugger implements AutoCloseable {
         this.scenario = scenario;
         this.seed = seed;
         this.expected = expected;
-        this.execution = new RunExecution(scenario, seed, dispatch -> {});
+        this.words = EventWords.of(scenario, digests);
+        this.execution = newExecution();
     }
 
     /** Returns a debugger at the start of a capsule's run. */
@@ -164,6 +176,30 @@ public final class Debugger implements AutoCloseable {
         return execution.storage(node);
     }
 
+    /** Returns the display name of a node. */
+    @Internal
+    public String name(int node) {
+        return words.name(node);
+    }
+
+    /** Describes an event with its content. */
+    @Internal
+    public String describe(Dispatch dispatch) {
+        return words.describe(dispatch);
+    }
+
+    /** Formats a message or another value. */
+    @Internal
+    public String text(@Nullable Object value) {
+        return ContentText.of("", value, ContentText.MAX_LENGTH, digests);
+    }
+
+    /** Returns the fields of a node after the current event; none if it is down. */
+    @Internal
+    public FieldTree fields(int node) {
+        return FieldTree.of(node(node), digests);
+    }
+
     /** A message that a node passed to its context for sending. */
     @Internal
     public record Sent(int to, Message message) {}
@@ -228,6 +264,20 @@ public final class Debugger implements AutoCloseable {
         return expected == null || expected.facts().occurredNanos() != null ? null : expected;
     }
 
+    Digests digests() {
+        return digests;
+    }
+
+    RunExecution newExecution() {
+        return new RunExecution(scenario, seed, words, dispatch -> {});
+    }
+
+    private List<Object> unreadMessages() {
+        List<Object> messages = execution.contentsAfter(lastRead);
+        lastRead = Math.max(lastRead, execution.event());
+        return messages;
+    }
+
     private boolean advance() {
         return execution.advance();
     }
@@ -245,6 +295,6 @@ public final class Debugger implements AutoCloseable {
 
     private void rewind(Consumer<Dispatch> before) {
         execution.close();
-        execution = new RunExecution(scenario, seed, before);
+        execution = new RunExecution(scenario, seed, words, before);
     }
 }

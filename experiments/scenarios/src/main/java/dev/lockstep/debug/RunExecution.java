@@ -1,5 +1,8 @@
 package dev.lockstep.debug;
 
+import com.google.common.collect.Lists;
+import dev.lockstep.state.StateRecorder;
+import dev.lockstep.state.StorageState;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.fault.GroupedRoles;
 import dev.lockstep.host.NodeLifecycle;
@@ -48,9 +51,9 @@ final class RunExecution implements DispatchListener, Observer {
      *
      * @param before called with each event just before it is dispatched
      */
-    RunExecution(Scenario scenario, long seed, Consumer<Dispatch> before) {
+    RunExecution(Scenario scenario, long seed, EventWords words, Consumer<Dispatch> before) {
         this.before = before;
-        this.words = EventWords.of(scenario);
+        this.words = words;
         this.run = Runner.prepare(scenario, seed, List.of(this), node -> new SendWatcher(node, sent::add));
         run.simulation().listen(this);
     }
@@ -146,7 +149,18 @@ final class RunExecution implements DispatchListener, Observer {
 
     StorageState storage(int node) {
         SimulatedStorage storage = (SimulatedStorage) run.simulation().hooks().storage(node);
-        return StorageState.of(storage, run.simulation().nowNanos());
+        return StorageState.of(storage, run.simulation().nowNanos(), 0);
+    }
+
+    @Nullable
+    Object storageItem(int node, String name) {
+        return StorageState.item(run.simulation().hooks().storage(node), name);
+    }
+
+    /** Returns the contents of the cached events after the given one. */
+    List<Object> contentsAfter(long event) {
+        int count = (int) Math.max(0, Math.min(steps.size(), event() - event));
+        return Lists.transform(steps.subList(steps.size() - count, steps.size()), step -> step.dispatch().content());
     }
 
     List<Debugger.Sent> sent() {
@@ -158,16 +172,12 @@ final class RunExecution implements DispatchListener, Observer {
         Cluster cluster = run.scenario().cluster();
         List<RunState.NodeState> nodes = new ArrayList<>();
         for (int node = 0; node < cluster.size(); node++) {
-            int id = node;
-            List<String> roles = run.roles().names().stream()
-                    .filter(role -> GroupedRoles.nodeIn(run.roles(), role, GroupedRoles.groupOf(run.roles(), id)) == id)
-                    .toList();
             SortedMap<String, Long> timers = new TreeMap<>();
             for (Map.Entry<Timer, Long> timer : run.simulation().timers(node).entrySet()) {
                 timers.put(timer.getKey().name(), timer.getValue());
             }
             nodes.add(new RunState.NodeState(
-                    node, words.name(node), run.simulation().isUp(node), roles, timers));
+                    node, words.name(node), run.simulation().isUp(node), StateRecorder.rolesOf(run, node), timers));
         }
         List<RunState.OnItsWay> messages = inFlight.stream()
                 .filter(message -> message.arrivesNanos() >= now)

@@ -1,5 +1,6 @@
 package dev.lockstep.groups;
 
+import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
@@ -13,7 +14,7 @@ import dev.lockstep.node.Timer;
 import org.jspecify.annotations.Nullable;
 
 /** Wraps a node so that it sees only its own group, under local ids. */
-final class GroupNode implements Node {
+final class GroupNode implements NodeWrapper {
 
     private final GroupIds ids;
     private final Node node;
@@ -31,6 +32,11 @@ final class GroupNode implements Node {
     }
 
     Node inner() {
+        return node;
+    }
+
+    @Override
+    public Object wrapped() {
         return node;
     }
 

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the selected events into the sentences of a causal trace. Each names the node, its action, and the message or
- * silence that triggered it.
+ * timer that triggered it.
  */
 final class CausalTraceBuilder {
 
@@ -32,7 +32,7 @@ final class CausalTraceBuilder {
         this.recording = recording;
         this.formatter = recording.formatter();
         this.scope = recording.scope();
-        this.dispatches = recording.recorder().dispatches();
+        this.dispatches = recording.graph().dispatches();
         this.silence = new SilenceDetector(dispatches, recording.cluster());
     }
 
@@ -112,7 +112,7 @@ final class CausalTraceBuilder {
             EventSelector.Candidate candidate, List<EventSelector.Candidate> remaining, int merged) {
         EventSelector.Candidate next = remaining.get(0);
         // the times of conflicting operations matter, so each has its own line
-        return merged < MAX_MERGED_CLAUSES
+        return merged < MAX_MERGED_CLAUSES && candidate.period() == next.period()
                 && !(recording.conflict().isPresent() && next.observed().payload() instanceof ClientEvent)
                 && candidate.description().needsSubject()
                 && next.description().needsSubject()
@@ -131,16 +131,19 @@ final class CausalTraceBuilder {
         }
         text.append(
                 candidate.description().needsSubject() ? candidate.description().clause() : withRole(candidate));
-        if (!others.isEmpty()) {
-            text.append(", and so ")
-                    .append(others.size() == 1 ? "does " : "do ")
-                    .append(names(others));
-        } else if (candidate.description().needsSubject() && observed.node() >= 0) {
+        if (candidate.description().needsSubject() && observed.node() >= 0) {
             text.append(reason(observed));
         }
+        if (!others.isEmpty()) {
+            text.append(", and so ").append(others.size() == 1 ? "does " : "do ").append(names(others));
+        }
+        long event = observed.event();
         for (int i = 0; i < next.size(); i++) {
+            ObservedEvent following = next.get(i).observed();
             text.append(i == next.size() - 1 ? ", and " : ", ")
-                    .append(next.get(i).description().clause());
+                    .append(next.get(i).description().clause())
+                    .append(following.event() == event ? "" : reason(following));
+            event = following.event();
         }
         return new Sentence(observed.event(), observed.timeNanos(), observed.node(), text.toString());
     }
@@ -161,29 +164,13 @@ final class CausalTraceBuilder {
         return clause;
     }
 
-    /** Returns a clause that names the message or silence that triggered the event, or an empty string. */
+    /** Returns a clause that names the message or timer that triggered the event, or an empty string. */
     private String reason(ObservedEvent observed) {
-        Dispatch dispatch = dispatchOf(observed);
-        if (dispatch == null || dispatch.node() != observed.node()) {
-            return "";
-        } else if (dispatch.kind() == Dispatch.Kind.TIMER) {
-            return silence.before(dispatch);
-        } else if (dispatch.kind() != Dispatch.Kind.MESSAGE
-                || dispatch.from() < 0
-                || dispatch.from() == dispatch.node()) {
+        Dispatch dispatch = recording.graph().event(observed.event());
+        if (dispatch == null || dispatch.node() != observed.node() || dispatch.from() < 0 || dispatch.kind() == Dispatch.Kind.START) {
             return "";
         }
-        Message message = (Message) dispatch.content();
-        String ports = message instanceof SocketMessage segment ? " " + segment.ports() : "";
-        return ", on " + message.kindName() + ports + " from " + formatter.name(dispatch.from());
-    }
-
-    private @Nullable Dispatch dispatchOf(ObservedEvent observed) {
-        if (dispatches.isEmpty()) {
-            return null;
-        }
-        long index = observed.event() - dispatches.get(0).event();
-        return index < 0 || index >= dispatches.size() ? null : dispatches.get((int) index);
+        return ", on " + formatter.trigger(dispatch) + (dispatch.kind() == Dispatch.Kind.TIMER ? silence.before(dispatch) : "");
     }
 
     private String names(List<Integer> nodes) {

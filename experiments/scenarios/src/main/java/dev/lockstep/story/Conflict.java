@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.protocol.OperationText;
 import dev.lockstep.check.Contradiction;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.protocol.KeyValueOperation;
@@ -59,16 +60,16 @@ record Conflict(
 
     /** Returns a label such as {@code get k0 → "a"}. */
     static String label(LoggedOperation logged) {
-        String request = EventFormatter.request(logged.operation());
+        String request = OperationText.of(logged.operation());
         Outcome outcome = logged.outcome();
         if (outcome == null) {
             return request + " (no response)";
         } else if (logged.operation() instanceof KeyValueOperation.CompareAndSet) {
             return request + (outcome.applied() ? " → applied" : " → not applied") + ", found "
-                    + EventFormatter.value(outcome.value());
+                    + OperationText.value(outcome.value());
         }
         return logged.operation().isReadOnly() || outcome.value() != null
-                ? request + " → " + EventFormatter.value(outcome.value())
+                ? request + " → " + OperationText.value(outcome.value())
                 : request;
     }
 

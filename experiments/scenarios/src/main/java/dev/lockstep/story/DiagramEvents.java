@@ -1,11 +1,18 @@
 package dev.lockstep.story;
 
+import com.google.common.collect.Lists;
 import dev.lockstep.node.Message;
+import dev.lockstep.state.ContentText;
 import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The events of a diagram in columnar form. Their contents are stored in blocks that the page decompresses on demand.
@@ -15,53 +22,78 @@ final class DiagramEvents {
     /** The number of events per block of contents. */
     static final int BLOCK = 2_000;
 
-    private static final int MAX_TEXT_LENGTH = 400;
+    private static final int MAX_NAME_LENGTH = 120;
 
+    private final List<Dispatch> dispatches;
+    private final EventFormatter formatter;
+    private final PackedColumns numbers = new PackedColumns();
     private final PackedColumns gaps = new PackedColumns();
     private final PackedColumns nodes = new PackedColumns();
     private final PackedColumns senders = new PackedColumns();
     private final PackedColumns kindsOfEvents = new PackedColumns();
     private final PackedColumns causes = new PackedColumns();
-    private final List<String> texts = new ArrayList<>();
     private final Map<String, Integer> kindIndexes = new LinkedHashMap<>();
     private final List<Kind> kinds = new ArrayList<>();
-    private final StringBuilder block = new StringBuilder();
+    private long number;
     private long timeNanos;
-    private Object lastContent = "";
-    private String lastText = "";
 
     /** An event kind and its number of occurrences. */
     record Kind(String type, String name, int count) {}
 
-    /** The data embedded in the page. Each item is compressed separately. */
-    record Packed(String head, List<String> columns, List<String> texts) {}
+    /**
+     * The compressed contents of the events.
+     *
+     * @param omitted the number of events whose content is left out
+     */
+    record Contents(List<String> blocks, int omitted) {}
 
-    DiagramEvents(List<Dispatch> dispatches) {
-        int added = 0;
-        for (Dispatch dispatch : dispatches) {
-            add(dispatch);
-            block.append(text(dispatch.content()));
-            if (++added % BLOCK == 0 || added == dispatches.size()) {
-                texts.add(PackedColumns.packed(block.toString()));
-                block.setLength(0);
-            } else {
-                block.append('\0');
-            }
-        }
+    /** Encodes events that are in order, but need not be consecutive. */
+    DiagramEvents(List<Dispatch> dispatches, EventFormatter formatter) {
+        this.dispatches = dispatches;
+        this.formatter = formatter;
+        dispatches.forEach(this::add);
     }
 
     List<Kind> kinds() {
         return kinds;
     }
 
-    Packed with(String head) {
-        return new Packed(
-                PackedColumns.packed(head),
-                List.of(gaps.packed(), nodes.packed(), senders.packed(), kindsOfEvents.packed(), causes.packed()),
-                texts);
+    List<String> columns() {
+        return Stream.of(gaps, nodes, senders, kindsOfEvents, causes, numbers).map(PackedColumns::packed).toList();
+    }
+
+    /** Returns the contents of the {@code required} events, and of as many of the latest as fit in about this size. */
+    Contents contents(long maxBytes, Set<Long> required) {
+        List<String> blocks = new ArrayList<>();
+        long remaining = maxBytes;
+        int omitted = 0;
+        for (List<Dispatch> events : Lists.reverse(Lists.partition(dispatches, BLOCK))) {
+            String block = remaining < 0 ? "" : block(events, event -> true);
+            remaining -= block.length();
+            if (remaining < 0) {
+                block = block(events, required::contains);
+                omitted += (int) events.stream().filter(event -> !required.contains(event.event())).count();
+            }
+            blocks.add(block);
+        }
+        return new Contents(Lists.reverse(blocks), omitted);
+    }
+
+    private String block(List<Dispatch> events, LongPredicate isIncluded) {
+        // the receivers of a broadcast share one message object
+        IdentityHashMap<Object, String> texts = new IdentityHashMap<>();
+        return PackedColumns.packed(events.stream()
+                .map(event -> isIncluded.test(event.event()) ? texts.computeIfAbsent(event.content(), this::text) : "")
+                .collect(Collectors.joining("\0")));
+    }
+
+    private String text(Object content) {
+        return formatter.content(content, ContentText.MAX_LENGTH).replace('\0', ' ');
     }
 
     private void add(Dispatch dispatch) {
+        numbers.add(dispatch.event() - number);
+        number = dispatch.event();
         gaps.add(dispatch.timeNanos() - timeNanos);
         timeNanos = dispatch.timeNanos();
         nodes.add(dispatch.node() + 1L);
@@ -72,9 +104,9 @@ final class DiagramEvents {
 
     private int kindOf(Dispatch dispatch) {
         String name = switch (dispatch.kind()) {
-            case MESSAGE -> ((Message) dispatch.content()).kindName();
+            case MESSAGE -> ContentText.truncated(((Message) dispatch.content()).kindName(), MAX_NAME_LENGTH);
             case START -> "start";
-            default -> ContentText.of(dispatch.content());
+            default -> ContentText.of(dispatch.content(), MAX_NAME_LENGTH);
         };
         String key = dispatch.kind() + " " + name;
         int index = kindIndexes.computeIfAbsent(key, first -> {
@@ -84,14 +116,5 @@ final class DiagramEvents {
         Kind kind = kinds.get(index);
         kinds.set(index, new Kind(kind.type(), kind.name(), kind.count() + 1));
         return index;
-    }
-
-    /** Formats an event's content. A broadcast shares one message object, so the last result is cached. */
-    private String text(Object content) {
-        if (content != lastContent) {
-            lastText = ContentText.of(content, MAX_TEXT_LENGTH).replace('\0', ' ');
-            lastContent = content;
-        }
-        return lastText;
     }
 }

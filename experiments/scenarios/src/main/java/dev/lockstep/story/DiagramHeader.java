@@ -21,16 +21,14 @@ import org.jspecify.annotations.Nullable;
  * The contents of a diagram other than its events, serialized for the page's script. All times are in nanoseconds of
  * virtual time.
  *
- * @param first the number of the first event
+ * @param earlier the number of events of the causal slice that precede the consecutive ones; other positions exclude them
  * @param block the number of events per block of contents
  * @param marks the protocol events, most important first
  * @param down the intervals in which nodes were down or paused
  * @param conflict the operations that cannot be linearized; empty for other violations
  */
 record DiagramHeader(
-        long first,
-        int count,
-        int block,
+        int earlier, int count, int block, int replicas,
         long startTime,
         long endTime,
         List<String> nodes,
@@ -69,7 +67,7 @@ record DiagramHeader(
     /** The time and name of the failed check. */
     record End(long time, String name) {}
 
-    static DiagramHeader of(Recording recording, List<Dispatch> dispatches, List<DiagramEvents.Kind> kinds) {
+    static DiagramHeader of(Recording recording, List<Dispatch> dispatches, int earlier, List<DiagramEvents.Kind> kinds) {
         long first = dispatches.isEmpty() ? 0 : dispatches.get(0).event();
         long start = first <= 1 ? 0 : dispatches.get(0).timeNanos();
         long end = SpaceTimeDiagram.endsEarly(recording, dispatches)
@@ -82,9 +80,7 @@ record DiagramHeader(
         }
         Violation violation = recording.violation();
         return new DiagramHeader(
-                first,
-                dispatches.size(),
-                DiagramEvents.BLOCK,
+                earlier, earlier + dispatches.size(), DiagramEvents.BLOCK, recording.cluster().replicas(),
                 start,
                 end,
                 nodes,
@@ -203,7 +199,7 @@ record DiagramHeader(
             addMark(marks, recording, observed, first, count, formatter, 2);
         }
         List<ObservedEvent> observedEvents = recording.recorder().observedEvents();
-        for (int i = observedEvents.size() - 1; i >= 0 && marks.size() < MAX_MARKS; i--) {
+        for (int i = observedEvents.size() - 1; i >= 0 && marks.size() < MAX_MARKS && observedEvents.get(i).event() >= first; i--) {
             addMark(marks, recording, observedEvents.get(i), first, count, formatter, 1);
         }
         // where marks overlap, the latest is shown: "becomes leader" rather than "starts an election"
@@ -223,9 +219,7 @@ record DiagramHeader(
             EventFormatter formatter,
             int wanted) {
         EventFormatter.Description description = formatter.describe(observed);
-        boolean isMajor =
-                description.weight() == Weight.TURN || (description.weight() == null && recording.isRare(observed));
-        int weight = description.weight() == Weight.DETAIL ? 0 : isMajor ? 2 : 1;
+        int weight = description.weight() == Weight.DETAIL ? 0 : recording.isMajor(observed) ? 2 : 1;
         if (weight == wanted && description.needsSubject() && observed.node() >= 0) {
             long event = observed.event() - first;
             int index = event < 0 || event >= count ? -1 : (int) event;

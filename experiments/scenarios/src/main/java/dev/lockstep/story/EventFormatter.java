@@ -1,5 +1,12 @@
 package dev.lockstep.story;
 
+import dev.lockstep.node.Message;
+import dev.lockstep.node.SocketMessage;
+import dev.lockstep.protocol.OperationText;
+import dev.lockstep.state.ContentText;
+import dev.lockstep.state.Digests;
+import dev.lockstep.state.Parts;
+import dev.lockstep.trace.Dispatch;
 import dev.lockstep.control.Decision;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
@@ -27,13 +34,14 @@ import org.jspecify.annotations.Nullable;
 /** Describes observed events in English: lifecycle, fault, client and administration events, and the protocol's own. */
 final class EventFormatter {
 
-    private static final int MAX_VALUE_LENGTH = 40;
+    private static final int MAX_VALUE_LENGTH = 80;
 
     private final Narrator narrator;
     private final Cluster cluster;
-    private final FieldReader components = new FieldReader();
+    private final Digests digests;
 
-    EventFormatter(Narrator narrator, Cluster cluster) {
+    EventFormatter(Narrator narrator, Cluster cluster, Digests digests) {
+        this.digests = digests;
         this.narrator = narrator;
         this.cluster = cluster;
     }
@@ -69,13 +77,49 @@ final class EventFormatter {
     record Description(@Nullable Weight weight, String clause, boolean needsSubject) {
 
         static Description of(Telling narration) {
-            return new Description(narration.weight(), narration.clause(), true);
+            return new Description(narration.weight(), ContentText.truncated(narration.clause(), ContentText.MAX_LENGTH), true);
         }
     }
 
     /** Returns the display name of a node. */
     String name(int node) {
         return (cluster.isClient(node) ? "client " : "node ") + node;
+    }
+
+    /** Describes a protocol event with its node. An event without a description is shown by its name and fields. */
+    String sentence(ObservedEvent observed) {
+        Description description = describe(observed);
+        String clause = description.clause().isEmpty() ? generic(observed.payload()) : description.clause();
+        return description.needsSubject() && observed.node() >= 0 ? name(observed.node()) + " " + clause : clause;
+    }
+
+    /** Describes a dispatched event with its content. */
+    String dispatch(Dispatch event) {
+        String content = content(event.content(), ContentText.MAX_LENGTH);
+        return switch (event.kind()) {
+            case START -> name(event.node()) + " starts";
+            case MESSAGE -> name(event.node()) + " receives " + content + " from " + sender(event);
+            case TIMER -> name(event.node()) + ": timer " + content + " expires";
+            case ACTION -> content;
+        };
+    }
+
+    /** Names what triggered an event, such as {@code Vote from node 2} or {@code timer ELECTION}. */
+    String trigger(Dispatch event) {
+        if (event.content() instanceof Message message && event.kind() == Dispatch.Kind.MESSAGE) {
+            String ports = message instanceof SocketMessage segment ? " " + segment.ports() : "";
+            return message.kindName() + ports + (EventGraph.isRemote(event) ? " from " + sender(event) : "");
+        }
+        return (event.kind() == Dispatch.Kind.TIMER ? "timer " : "") + shortened(event.content());
+    }
+
+    /** Formats a message or another value. */
+    String content(@Nullable Object content, int maxLength) {
+        return ContentText.of("", content, maxLength, digests);
+    }
+
+    private String sender(Dispatch event) {
+        return event.from() < 0 ? "outside" : event.from() == event.node() ? "itself" : name(event.from());
     }
 
     private static Telling lifecycle(NodeLifecycle event) {
@@ -115,7 +159,7 @@ final class EventFormatter {
     private static String client(ClientEvent event) {
         String operation = "operation " + event.operationId();
         if (event instanceof ClientEvent.Invoked invoked) {
-            return "invokes " + operation + ", " + request(invoked.operation());
+            return "invokes " + operation + ", " + shortened(invoked.operation());
         } else if (event instanceof ClientEvent.Succeeded succeeded) {
             return "learns that " + operation + " " + outcome(succeeded.outcome());
         } else if (event instanceof ClientEvent.Failed failed) {
@@ -126,33 +170,11 @@ final class EventFormatter {
         throw new IllegalStateException("no description for " + event);
     }
 
-    /** Describes an operation, such as {@code put k0 "a"}. */
-    static String request(Operation operation) {
-        if (!(operation instanceof KeyValueOperation keyed)) {
-            return shortened(operation);
-        }
-        Value written = ConflictSearch.written(keyed);
-        return operation.kind() + " " + keyed.key()
-                + (keyed instanceof KeyValueOperation.CompareAndSet swap ? " " + value(swap.expected()) + " to" : "")
-                + (written == null ? "" : " " + value(written));
-    }
-
-    /** Quotes a value. A long value is truncated at the front, because its end shows the latest appends. */
-    static String value(@Nullable Value value) {
-        if (value == null) {
-            return "nothing";
-        }
-        String text = value.text();
-        return "\""
-                + (text.length() <= MAX_VALUE_LENGTH ? text : "…" + text.substring(text.length() - MAX_VALUE_LENGTH))
-                + "\"";
-    }
-
     private static String outcome(Outcome outcome) {
         if (outcome.equals(Outcome.DONE)) {
             return "completed with no value";
         }
-        return (outcome.applied() ? "returned " : "was not applied and found ") + value(outcome.value());
+        return (outcome.applied() ? "returned " : "was not applied and found ") + OperationText.value(outcome.value());
     }
 
     private static String administration(AdministrationEvent event) {
@@ -174,9 +196,9 @@ final class EventFormatter {
             return name;
         }
         List<String> parts = new ArrayList<>();
-        components.read(fields, (component, value) -> {
+        Parts.fields(fields, (component, value) -> {
             if (parts.size() < 4) {
-                parts.add(spaced(component) + " " + shortened(value));
+                parts.add(spaced(component) + " " + ContentText.of(component, value, MAX_VALUE_LENGTH, digests));
             }
         });
         return name + (parts.isEmpty() ? "" : " (" + String.join(", ", parts) + ")");

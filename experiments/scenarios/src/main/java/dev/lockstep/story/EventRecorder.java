@@ -1,5 +1,12 @@
 package dev.lockstep.story;
 
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.host.TriggerListener;
+import dev.lockstep.host.TriggerPoint;
+import dev.lockstep.scenario.Run;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.TreeSet;
 import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Observer;
@@ -20,9 +27,10 @@ import org.jspecify.annotations.Nullable;
  * Records the most recent dispatched events of a run, the protocol events emitted during them, and notable earlier
  * events. Memory use is bounded by the capacity, regardless of the length of the run.
  */
-final class EventRecorder implements DispatchListener, Observer {
+final class EventRecorder implements DispatchListener, Observer, TriggerListener {
 
     private static final int MAX_LOSSES = 20_000;
+    private static final int MAX_DEPARTURES = 20_000;
 
     /** The number of events retained after the time of a violation that is detected later. */
     static final int EVENTS_AFTER_FOCUS = 200;
@@ -31,6 +39,9 @@ final class EventRecorder implements DispatchListener, Observer {
     private final RingBuffer<Dispatch> dispatches;
     private final RingBuffer<ObservedEvent> observedEvents;
     private final RingBuffer<Loss> losses = new RingBuffer<>(MAX_LOSSES);
+    private final RingBuffer<EventGraph.Transmission> departures = new RingBuffer<>(MAX_DEPARTURES);
+    private final RingBuffer<Long> syncs;
+    private final TreeSet<Long> crashesAndRestarts = new TreeSet<>();
     private final LibraryLog log;
     private final NotableEvents notables;
     private final WaitLog waits = new WaitLog();
@@ -46,7 +57,12 @@ final class EventRecorder implements DispatchListener, Observer {
     private boolean isStopped;
 
     /** A lost message. */
-    record Loss(long sentNanos, int from, int to, String name, DropReason reason) {}
+    record Loss(long sentNanos, int from, int to, Message message, DropReason reason, long cause) {
+
+        String name() {
+            return message.kindName();
+        }
+    }
 
     /**
      * A change in the holder of a role.
@@ -64,13 +80,15 @@ final class EventRecorder implements DispatchListener, Observer {
         this.capacity = capacity;
         this.dispatches = new RingBuffer<>(capacity);
         this.observedEvents = new RingBuffer<>(capacity);
-        this.log = new LibraryLog(capacity);
+        this.syncs = new RingBuffer<>(capacity);
+this.log = new LibraryLog(capacity);
         this.notables = notables;
     }
 
-    /** Sets the role tracker, which must observe each event before this recorder does. */
-    void follow(Roles roles) {
-        this.roles = roles;
+    /** Attaches to a run, whose role tracker must observe each event before this recorder does. */
+    void follow(Run run) {
+        roles = run.roles();
+        run.listen(this);
     }
 
     /**
@@ -116,6 +134,9 @@ final class EventRecorder implements DispatchListener, Observer {
             return;
         }
         observedEvents.add(observed);
+        if (isCrashOrRestart(payload)) {
+            crashesAndRestarts.add(observed.number());
+        }
         notables.add(observed);
         for (String role : roles.names()) {
             int holder = roles.nodeIn(role);
@@ -128,7 +149,7 @@ final class EventRecorder implements DispatchListener, Observer {
 
     @Override
     public void lost(long sentNanos, int from, int to, Message message, DropReason reason, long cause) {
-        Loss loss = new Loss(sentNanos, from, to, message.kindName(), reason);
+        Loss loss = new Loss(sentNanos, from, to, message, reason, cause);
         waits.add(loss);
         if (!isStopped) {
             losses.add(loss);
@@ -143,6 +164,35 @@ final class EventRecorder implements DispatchListener, Observer {
     @Override
     public void sent(long sentNanos, long arrivesNanos, int from, int to, Message message, long cause) {
         waits.sent(sentNanos, from, to, message.kindName());
+        if (!isStopped) {
+            departures.add(new EventGraph.Transmission(cause, from, to, message, arrivesNanos, 0, null));
+        }
+    }
+
+    @Override
+    public void reached(TriggerPoint point, String type, Object subject, int node, int peer, long timeNanos) {
+        if (point == TriggerPoint.SYNC && type.equals("sync") && !isStopped) {
+ syncs.add(event);
+        }
+    }
+
+    static boolean isCrashOrRestart(ProtocolEvent event) {
+        return event instanceof NodeLifecycle.Crashed || (event instanceof NodeLifecycle.Started started && started.restart());
+    }
+
+    /** Returns a number that two events have in common only if no node crashed or restarted between them. */
+    long periodOf(ObservedEvent observed) {
+        return Objects.requireNonNullElse(crashesAndRestarts.floor(observed.number()), 0L);
+    }
+
+    /** Returns the recent events in which a node started a sync without waiting for it, in order. */
+    List<Long> syncs() {
+        return syncs.inOrder();
+    }
+
+    /** Returns the most recent messages that the network accepted for delivery, oldest first. */
+    List<EventGraph.Transmission> departures() {
+        return departures.inOrder();
     }
 
     /** Returns the latest activity of each node. */

@@ -47,7 +47,7 @@ final class EventSelector {
     private final EventFormatter formatter;
     private final ViolationScope scope;
     private final CausalPast past;
-    private final GroupIds groups;
+    
     private final @Nullable Violation violation;
 
     EventSelector(Recording recording, EventFormatter formatter, ViolationScope scope, CausalPast past) {
@@ -55,17 +55,21 @@ final class EventSelector {
         this.formatter = formatter;
         this.scope = scope;
         this.past = past;
-        this.groups = GroupIds.of(recording.scenario().groups(), recording.cluster());
+        
         this.violation = recording.violation();
     }
 
-    /** A candidate event for the trace, with its score and its penalty per repetition. */
+    /**
+     * A candidate event for the trace, with its score and its penalty per repetition.
+     *
+     * @param period equal for events that no crash or restart separates; the violating event has its own
+     */
     record Candidate(
-            ObservedEvent observed, EventFormatter.Description description, double score, double repetitionPenalty) {
+            ObservedEvent observed, EventFormatter.Description description, double score, double repetitionPenalty, long period) {
 
         /** Returns whether another node does the same at about the same time, so that one sentence covers both. */
         boolean canMergeWith(Candidate other) {
-            return description.needsSubject()
+            return period == other.period && description.needsSubject()
                     && other.description.needsSubject()
                     && description.clause().equals(other.description.clause())
                     && observed.node() != other.observed.node()
@@ -83,32 +87,27 @@ final class EventSelector {
         // a violation detected at the end of a run may have occurred long before
         long endNanos =
                 recording.conflict().map(found -> found.last().timeNanos()).orElse(scope.latestNanos());
-        List<ObservedEvent> notables = recording.recorder().notables().inOrder().stream()
-                .filter(observed -> observed.timeNanos() <= endNanos && isInFailedGroup(observed.node()))
+        List<ObservedEvent> notables = recording.relevantEvents().stream()
+                .filter(observed -> observed.timeNanos() <= endNanos )
                 .toList();
         double laterMajorEvents = 0;
         for (int i = notables.size() - 1; i >= 0; i--) {
             ObservedEvent observed = notables.get(i);
             EventFormatter.Description description = formatter.describe(observed);
-            if (description.weight() == Weight.DETAIL || hadNoEffect(observed)) {
+            if (description.weight() == Weight.DETAIL ) {
                 continue;
             }
             double score = score(observed, description) - Math.min(MAX_AGE_PENALTY, AGE_PENALTY * laterMajorEvents);
             if (score >= MIN_SCORE) {
                 // two related events of one node may be the contradiction itself, so repetition costs less
                 double repetitionPenalty =
-                        scope.sharedWith(observed.payload()) > 0 ? REPETITION_PENALTY / 3 : REPETITION_PENALTY;
-                candidates.add(new Candidate(observed, description, score, repetitionPenalty));
+                        sharedValues(observed) > 0 ? REPETITION_PENALTY / 3 : REPETITION_PENALTY;
+                long period = isViolating(observed) ? -1 : recording.recorder().periodOf(observed);
+candidates.add(new Candidate(observed, description, score, repetitionPenalty, period));
             }
             laterMajorEvents += description.weight() == Weight.TURN ? 1 : 0;
         }
         return chosen(candidates, limit);
-    }
-
-    /** Groups are independent, and each has its own terms and indexes. */
-    private boolean isInFailedGroup(int node) {
-        Integer group = violation == null ? null : violation.facts().group();
-        return group == null || node < 0 || groups.groupOf(node) == group;
     }
 
     /** Greedily picks the highest scores. Each pick lowers the score of other events of the same class and node. */
@@ -139,9 +138,14 @@ final class EventSelector {
         return chosen;
     }
 
-    private boolean hadNoEffect(ObservedEvent observed) {
-        return observed.payload() instanceof FaultEvent fault
-                && !recording.result().faults().get(fault.index()).hadEffect();
+    /** An event that covers the violation's log index counts twice: it is a step of the conflicting value itself. */
+    private int sharedValues(ObservedEvent observed) {
+        int shared = scope.sharedWith(observed.payload());
+        return recording.indexEvents().contains(observed) ? Math.max(1, shared) + 1 : shared;
+    }
+
+    private boolean isViolating(ObservedEvent observed) {
+        return violation != null && observed.event() == violation.event() && observed.node() == violation.node();
     }
 
     private double score(ObservedEvent observed, EventFormatter.Description description) {
@@ -149,7 +153,7 @@ final class EventSelector {
         if (conflict != null && observed.payload() instanceof ClientEvent client) {
             return conflict.shown().stream().anyMatch(shown -> shown.id() == client.operationId()) ? CONFLICT_SCORE : 0;
         }
-        int shared = scope.sharedWith(observed.payload());
+        int shared = sharedValues(observed);
         double score = SHARED_VALUE_BONUS * Math.min(3, shared);
         if (description.weight() == Weight.TURN) {
             score += MAJOR_SCORE;
@@ -167,13 +171,11 @@ final class EventSelector {
         if (shared == 0 && !past.contains(observed.node(), observed.event())) {
             score -= CONCURRENT_PENALTY;
         }
-        boolean isLast =
-                violation != null && observed.event() == violation.event() && observed.node() == violation.node();
-        return isLast ? score + SHARED_VALUE_BONUS : score;
+        return isViolating(observed) ? score + SHARED_VALUE_BONUS : score;
     }
 
     /** Scores an event that the protocol does not describe: a rare one counts as major. */
     private double rarityScore(ObservedEvent observed) {
-        return recording.isRare(observed) ? MAJOR_SCORE : 0;
+        return recording.isMajor(observed) ? MAJOR_SCORE : 0;
     }
 }

@@ -1,12 +1,13 @@
 package dev.lockstep.story;
 
+import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Timer;
 
 /** A node wrapper that suppresses one message delivery or timeout, identified by its event number. */
-final class EventSuppressingNode implements Node {
+final class EventSuppressingNode implements NodeWrapper {
 
     private final Node node;
     private final EventRecorder recorder;
@@ -16,6 +17,11 @@ final class EventSuppressingNode implements Node {
         this.node = node;
         this.recorder = recorder;
         this.suppressedEvent = suppressedEvent;
+    }
+
+    @Override
+    public Object wrapped() {
+        return node;
     }
 
     @Override

@@ -1,5 +1,9 @@
 package dev.lockstep.story;
 
+import dev.lockstep.node.Internal;
+import dev.lockstep.state.Digests;
+import dev.lockstep.trace.Dispatch;
+import java.util.List;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
@@ -15,8 +19,19 @@ public final class EventWords {
 
     /** Returns an instance that uses the narrator of the scenario's protocol. */
     public static EventWords of(Scenario scenario) {
-        return new EventWords(
-                new EventFormatter(Protocols.named(scenario.protocol()).narrator(), scenario.cluster()));
+        return of(scenario, new Digests(List::of));
+    }
+
+    /** Like {@link #of(Scenario)}, with the digests of a run. */
+    @Internal
+    public static EventWords of(Scenario scenario, Digests digests) {
+        return new EventWords(new EventFormatter(Protocols.named(scenario.protocol()).narrator(), scenario.cluster(), digests));
+    }
+
+    /** Describes a dispatched event with its content. */
+    @Internal
+    public String describe(Dispatch event) {
+        return formatter.dispatch(event);
     }
 
     /** Returns the display name of a node, such as {@code node 0} or {@code client 3}. */
@@ -26,8 +41,6 @@ public final class EventWords {
 
     /** Describes a protocol event in one sentence. An event without a description is shown by its name and fields. */
     public String sentence(long timeNanos, int node, ProtocolEvent event) {
-        EventFormatter.Description description = formatter.describe(new ObservedEvent(0, 0, timeNanos, node, event));
-        String clause = description.clause().isEmpty() ? formatter.generic(event) : description.clause();
-        return description.needsSubject() && node >= 0 ? name(node) + " " + clause : clause;
+        return formatter.sentence(new ObservedEvent(0, 0, timeNanos, node, event));
     }
 }

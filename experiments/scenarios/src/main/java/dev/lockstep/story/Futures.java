@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.state.ContentText;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.protocol.Telling.Weight;
@@ -73,9 +74,8 @@ public record Futures(long partNanos, Future asItWas, Future instead) {
         List<Sentence> turns = new ArrayList<>();
         for (int i = from + 1; i < events.size() && turns.size() < MAX_MAJOR_EVENTS; i++) {
             EventFormatter.Description description = formatter.describe(events.get(i));
-            if (description.weight() == Weight.TURN
-                    || (description.weight() == null && recording.isRare(events.get(i)))) {
-                turns.add(sentence(formatter, events.get(i), description));
+            if (recording.isMajor(events.get(i))) {
+turns.add(sentence(formatter, events.get(i), description));
             }
         }
         Sentence first = from >= events.size()

@@ -23,7 +23,7 @@ public final class LiveRecording {
     /** Starts recording. Must be called before the first event. */
     public void attach(Run run) {
         recorder.focusOn(run.scenario(), ViolationFacts.NONE);
-        recorder.follow(run.roles());
+        recorder.follow(run);
         run.simulation().listen(recorder);
     }
 
@@ -33,6 +33,6 @@ public final class LiveRecording {
      * @param failure the violation that the causal trace explains, or null
      */
     public Recording finish(Run run, RunResult result, @Nullable Violation failure) {
-        return new Recording(run, result, recorder, failure);
+        return new Recording(run, result, recorder, failure, null);
     }
 }

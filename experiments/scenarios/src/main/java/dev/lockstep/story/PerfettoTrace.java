@@ -5,6 +5,7 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_MICRO;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.state.ContentText;
 import dev.lockstep.node.Message;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.trace.Dispatch;
@@ -54,7 +55,7 @@ final class PerfettoTrace {
             trace.addSlice(i);
         }
         for (DiagramHeader.Mark mark :
-                DiagramHeader.of(recording, dispatches, List.of()).marks()) {
+                DiagramHeader.of(recording, dispatches, 0, List.of()).marks()) {
             trace.add("i", mark.text(), mark.node(), mark.time()).put("s", "t");
         }
         Violation violation = recording.violation();

@@ -1,5 +1,13 @@
 package dev.lockstep.story;
 
+import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
+import dev.lockstep.fault.FaultEvent;
+import dev.lockstep.groups.GroupIds;
+import dev.lockstep.protocol.Telling;
+import dev.lockstep.state.Digests;
+import java.util.Map;
+import java.util.TreeMap;
 import com.google.common.base.Suppliers;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.measure.LinearizableClients;
@@ -32,6 +40,9 @@ public final class Recording {
     /** The default number of log lines in a space-time diagram. */
     private static final int DIAGRAM_LOG_LINES = 1_000;
 
+    /** The maximum total length of those lines. */
+    private static final int DIAGRAM_LOG_LENGTH = 1_000_000;
+
     private static final int RARE_PER_REPLICA = 3;
     private static final long NO_EVENT = 0;
 
@@ -39,15 +50,32 @@ public final class Recording {
     private final RunResult result;
     private final EventRecorder recorder;
     private final @Nullable Violation violation;
-    private int diagramLogLines = DIAGRAM_LOG_LINES;
+    private final Cluster cluster;
+    private final GroupIds groups;
+
+    /** Cancels a repetition of the run; null if the run cannot be repeated from its scenario and seed. */
+    private final @Nullable ProgressListener progress;
+
     private final Supplier<Optional<Conflict>> conflict = Suppliers.memoize(this::findConflict);
     private final Supplier<Optional<Stall>> stall = Suppliers.memoize(this::findStall);
+    private final Supplier<ViolationScope> scope = Suppliers.memoize(this::findScope);
+    private final Supplier<EventGraph> graph = Suppliers.memoize(() -> new EventGraph(recorder()));
+    private final Supplier<IndexEvents> indexEvents = Suppliers.memoize(() -> new IndexEvents(this, scope().indexes()));
+    private final Supplier<Story> trace = Suppliers.memoize(() -> CausalTraceBuilder.of(this).build(Story.USUAL_SENTENCES));
+    private final Supplier<DataFlow> dataFlow = Suppliers.memoize(() -> DataFlow.of(this, DataFlow.STATE_EVENTS));
+    private final Digests digests = Digests.of(() -> Lists.transform(graph().dispatches(), Dispatch::content));
+    private final EventFormatter formatter;
+    private int diagramLogLines = DIAGRAM_LOG_LINES;
 
-    Recording(Run run, RunResult result, EventRecorder recorder, @Nullable Violation violation) {
+    Recording(Run run, RunResult result, EventRecorder recorder, @Nullable Violation violation, @Nullable ProgressListener progress) {
         this.run = run;
         this.result = result;
         this.recorder = recorder;
         this.violation = violation;
+        this.progress = progress;
+        this.cluster = run.scenario().cluster();
+        this.groups = GroupIds.of(run.scenario().groups(), cluster);
+        this.formatter = new EventFormatter(Protocols.named(run.scenario().protocol()).narrator(), cluster, digests);
     }
 
     /**
@@ -117,7 +145,7 @@ public final class Recording {
                         seed,
                         List.of(recorder),
                         node -> new EventSuppressingNode(node, recorder, suppressedEvent));
-        return record(run, recorder, recorder, progress);
+        return record(run, recorder, recorder, progress, suppressedEvent == NO_EVENT);
     }
 
     /**
@@ -131,19 +159,20 @@ public final class Recording {
         EventRecorder recorder =
                 new EventRecorder(RecordingBudget.defaultCapacity(), new NotableEvents(ViolationScope.of(null)));
         Run run = Runner.prepare(scenario, seed, List.of(recorder));
-        return record(run, recorder, new ForwardingRecorder(recorder, follower), ProgressListener.NONE);
+        return record(run, recorder, new ForwardingRecorder(recorder, follower), ProgressListener.NONE, true);
     }
 
     private static Recording record(
-            Run run, EventRecorder recorder, DispatchListener listener, ProgressListener progress) {
-        recorder.follow(run.roles());
+            Run run, EventRecorder recorder, DispatchListener listener, ProgressListener progress, boolean isRepeatable) {
+        recorder.follow(run);
         run.simulation().listen(listener);
         RunResult result = run.execute(progress);
         return new Recording(
                 run,
                 result,
                 recorder,
-                result.held() ? null : result.violations().get(0));
+                result.held() ? null : result.violations().get(0),
+ isRepeatable ? progress : null);
     }
 
     /**
@@ -173,15 +202,13 @@ public final class Recording {
     @Internal
     public Story storyOf(Dispatch event, String text, int sentences) {
         Violation synthetic = new Violation("", text, event.event(), event.timeNanos(), event.node());
-        return new Recording(run, result, recorder, synthetic).story(sentences);
+        return new Recording(run, result, recorder, synthetic, progress).story(sentences);
     }
 
     /** Returns the event with the given number, if it is retained. */
     @Internal
     public Optional<Dispatch> event(long number) {
-        List<Dispatch> retained = recorder.dispatches();
-        long index = retained.isEmpty() ? -1 : number - retained.get(0).event();
-        return index < 0 || index >= retained.size() ? Optional.empty() : Optional.of(retained.get((int) index));
+        return Optional.ofNullable(graph().event(number));
     }
 
     /**
@@ -193,6 +220,34 @@ public final class Recording {
         Story story = CausalTraceBuilder.of(this).build(sentences);
         List<String> details = details();
         return details.isEmpty() ? story : story.followedBy(details);
+    }
+
+    /** Returns the causal trace at its default length, without the {@link #details}. */
+    Story trace() {
+        return trace.get();
+    }
+
+    /**
+     * Returns the origin of each value of the violation, and at most {@code steps} steps of its causal slice with their
+     * effects. This repeats the run to read the state of the nodes.
+     */
+    @Internal
+    public List<String> dataFlow(int steps) {
+        return new DataFlowText(this, dataFlow()).lines(steps);
+    }
+
+    DataFlow dataFlow() {
+        return dataFlow.get();
+    }
+
+    /** Prepares a repetition of the run, or returns null if it cannot be repeated. */
+    @Nullable
+    Run repetition() {
+        return progress == null ? null : Runner.prepare(run.recordedScenario(), seed(), List.of());
+    }
+
+    ProgressListener cancellation() {
+        return progress == null ? ProgressListener.NONE : ProgressListener.polling(progress::poll);
     }
 
     /**
@@ -222,7 +277,11 @@ public final class Recording {
     }
 
     List<String> diagramLog() {
-        return log(diagramLogLines);
+        List<String> lines = log(diagramLogLines);
+        while (lines.stream().mapToLong(String::length).sum() > DIAGRAM_LOG_LENGTH) {
+            lines = log((lines.size() - 1) / 2);
+        }
+        return lines;
     }
 
     /** Returns whether reproducing the run requires the same JDK. */
@@ -276,19 +335,69 @@ public final class Recording {
 
     /** Returns the entities that the violation involves. */
     ViolationScope scope() {
-        ViolationScope scope = ViolationScope.of(violation, recorder.observedEvents());
-        return conflict().map(scope::with).orElse(scope);
+        return scope.get();
     }
 
-    /** Returns the formatter for this run's events. */
+    private ViolationScope findScope() {
+        ViolationScope named = ViolationScope.of(violation, recorder.observedEvents());
+        return conflict().map(named::with).orElse(named);
+    }
+
+    /** Returns the event at which the violation occurred, or the last retained event of a run without one. */
+    long focusEvent() {
+        if (violation == null) {
+            return graph().lastEventAt(Long.MAX_VALUE);
+        }
+        long nanos = violatedNanos(violation);
+        return conflict()
+                .map(found -> found.last().event())
+                .orElse(nanos == violation.timeNanos() ? violation.event() : graph().lastEventAt(nanos));
+    }
+
+    /** Groups are independent, and each has its own terms and indexes. */
+    boolean isInFailedGroup(int node) {
+        Integer group = violation == null ? null : violation.facts().group();
+        return group == null || node < 0 || groups.groupOf(node) == group;
+    }
+
+    /** Returns the protocol events that an explanation may use, in chronological order. */
+    List<ObservedEvent> relevantEvents() {
+        Map<Long, ObservedEvent> all = new TreeMap<>();
+        for (ObservedEvent observed : Iterables.concat(recorder.notables().inOrder(), indexEvents().all())) {
+            boolean hadNoEffect = observed.payload() instanceof FaultEvent fault && !result.faults().get(fault.index()).hadEffect();
+            if (!hadNoEffect && isInFailedGroup(observed.node())) {
+                all.put(observed.number(), observed);
+            }
+        }
+        return List.copyOf(all.values());
+    }
+
+    /** Returns whether the protocol calls an event major, or does not describe it and emits only a few per replica. */
+    boolean isMajor(ObservedEvent observed) {
+        Telling.Weight weight = formatter.describe(observed).weight();
+        return weight == null
+                ? recorder.notables().countOf(observed) <= (long) RARE_PER_REPLICA * cluster.replicas()
+                : weight == Telling.Weight.TURN;
+    }
+
     EventFormatter formatter() {
-        return new EventFormatter(Protocols.named(scenario().protocol()).narrator(), cluster());
+        return formatter;
     }
 
-    /** Returns whether the run has only a few events of this class per replica. */
-    boolean isRare(ObservedEvent observed) {
-        return recorder.notables().countOf(observed)
-                <= (long) RARE_PER_REPLICA * cluster().replicas();
+    EventGraph graph() {
+        return graph.get();
+    }
+
+    IndexEvents indexEvents() {
+        return indexEvents.get();
+    }
+
+    Digests digests() {
+        return digests;
+    }
+
+    Run run() {
+        return run;
     }
 
     /**
@@ -309,7 +418,7 @@ public final class Recording {
     }
 
     Cluster cluster() {
-        return run.scenario().cluster();
+        return cluster;
     }
 
     long seed() {

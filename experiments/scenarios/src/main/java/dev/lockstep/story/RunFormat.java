@@ -8,13 +8,12 @@ import java.util.Locale;
 
 /** The formats in which a recorded run can be exported. */
 public enum RunFormat {
-    /** An HTML page with a space-time diagram and the causal trace. */
+    /** An HTML page with the causal slice, the state of the nodes and a space-time diagram. */
     PICTURE(".html") {
         @Override
         String text(Recording recording, int events) {
-            return SpaceTimeDiagram.html(
-                    recording, CausalTraceBuilder.of(recording).build(Story.USUAL_SENTENCES), events);
-        }
+            return SpaceTimeDiagram.html(recording, events);
+}
     },
     /** Chrome's trace event format, for Perfetto. */
     TRACE(".json") {

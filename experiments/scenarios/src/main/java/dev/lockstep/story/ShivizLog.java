@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.state.ContentText;
 import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.state.ContentText;
 import com.google.common.hash.Hashing;
 import com.google.common.html.HtmlEscapers;
 import com.google.common.io.Resources;
@@ -18,38 +19,49 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 
 /**
- * Renders a run as a space-time diagram in one self-contained HTML file: nodes as lanes, messages as arrows, faults as
- * bands, and the causal trace alongside. All text from nodes and messages is escaped.
+ * Renders a run as one self-contained HTML page: its causal slice, the state of the nodes, the causal trace and a
+ * timeline. All text from nodes and messages is escaped.
  */
 final class SpaceTimeDiagram {
 
     private static final String RESOURCES = "dev/lockstep/story/";
     private static final List<String> SCRIPTS =
-            List.of("picture-data.js", "picture-events.js", "picture-view.js", "picture-panel.js", "picture.js");
+            List.of("picture-data.js", "picture-events.js", "picture-view.js", "picture-timeline.js", "picture-slice.js", "picture-state.js", "picture-panel.js", "picture.js");
+
+    /** The size of a page's text and data. Its code and the contents of the slice fit in the rest of 10 MB. */
+    private static final long MAX_BYTES = 9_300_000;
+
+    private static final int MAX_TEXT_LENGTH = 4_000;
+    private static final int MAX_DETAILS_LENGTH = 100_000;
 
     private SpaceTimeDiagram() {}
 
     /** Returns the page, with at most {@code events} of the most recent events. */
-    static String html(Recording recording, Story story, int events) {
-        List<Dispatch> dispatches = recording.latest(events);
-        DiagramEvents columns = new DiagramEvents(dispatches);
-        DiagramHeader head = DiagramHeader.of(recording, dispatches, columns.kinds());
-        String data =
-                LockstepMapper.json().write(columns.with(LockstepMapper.json().write(head)));
+    static String html(Recording recording, int events) {
+        String details = details(recording.details());
+        String log = log(recording.diagramLog());
+        String story = story(recording.trace(), recording.violation() != null);
+        DiagramData data = DiagramData.of(recording, events, MAX_BYTES - (details + log + story).getBytes(StandardCharsets.UTF_8).length);
         String script = SCRIPTS.stream()
                 .map(SpaceTimeDiagram::resource)
                 .collect(Collectors.joining("\n", "(function () {\n\"use strict\";\n\n", "})();\n"));
         return resource("picture.html")
                 .replace("{policy}", hash(script))
                 .replace("{title}", escaped(recording.result().scenario()))
-                .replace("{subtitle}", escaped(subtitle(recording, dispatches)))
+                .replace("{subtitle}", escaped(subtitle(recording, data.window())))
                 .replace("{verdict}", verdict(recording))
                 .replace("{heading}", recording.violation() == null ? "Main events" : "Causal trace")
+                .replace("{omissions}", omissions(data.omissions()))
+                .replace("{conflict}", details)
+                .replace("{log}", log)
+                .replace("{story}", story)
                 .replace("{style}", resource("picture.css"))
                 .replace("{script}", script)
-                .replace("{conflict}", details(recording.details()) + log(recording.diagramLog()))
-                .replace("{story}", story(story, recording.violation() != null))
-                .replace("{data}", data);
+                .replace("{data}", data.json());
+    }
+
+    private static String omissions(List<String> omissions) {
+        return omissions.isEmpty() ? "" : "<p id=\"omissions\">Left out: " + escaped(String.join("; ", omissions)) + ".</p>\n";
     }
 
     private static String subtitle(Recording recording, List<Dispatch> dispatches) {
@@ -80,7 +92,7 @@ final class SpaceTimeDiagram {
     private static String details(List<String> lines) {
         return lines.isEmpty()
                 ? ""
-                : "<pre id=\"conflict\" tabindex=\"0\">" + escaped(String.join("\n", lines)) + "</pre>\n";
+                : "<pre id=\"conflict\" tabindex=\"0\">" + escaped(ContentText.truncated(String.join("\n", lines), MAX_DETAILS_LENGTH)) + "</pre>\n";
     }
 
     private static String log(List<String> lines) {
@@ -95,13 +107,13 @@ final class SpaceTimeDiagram {
         if (violation == null) {
             RunResult result = recording.result();
             return (result.status() == CheckStatus.PASSED ? "<p class=\"good\">" : "<p>")
-                    + HtmlEscapers.htmlEscaper().escape(CheckText.verdict(result.checks())) + "</p>";
+                    + escaped(CheckText.verdict(result.checks())) + "</p>";
         }
         String text = recording
                 .conflict()
                 .map(conflict -> "violation of " + violation.invariant() + ": " + conflict.summary())
                 .orElse(violation.text());
-        return "<p class=\"bad\">" + escaped(text) + "</p>";
+        return "<p class=\"bad\">" + escaped(ContentText.truncated(text, MAX_TEXT_LENGTH)) + "</p>";
     }
 
     private static String story(Story story, boolean hasViolation) {
@@ -116,7 +128,7 @@ final class SpaceTimeDiagram {
                     .append("\"><time>")
                     .append(sentence.seconds())
                     .append(hasViolation && i == last ? "</time><span class=\"bad\">" : "</time><span>")
-                    .append(escaped(sentence.text()))
+                    .append(escaped(ContentText.truncated(sentence.text(), MAX_TEXT_LENGTH)))
                     .append("</span></button></li>\n");
         }
         return items.toString();

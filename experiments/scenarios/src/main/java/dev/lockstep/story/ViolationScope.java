@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.state.Parts;
 import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.scenario.Violation;
@@ -30,7 +31,7 @@ final class ViolationScope {
     private final ViolationFacts facts;
     private final BitSet nodes = new BitSet();
     private final Set<Subject> subjects = new LinkedHashSet<>();
-    private final FieldReader components = new FieldReader();
+    
 
     private ViolationScope(ViolationFacts facts) {
         this.facts = facts;
@@ -75,6 +76,28 @@ final class ViolationScope {
         return this;
     }
 
+    List<Long> indexes() {
+        return valuesOf(INDEX);
+    }
+
+    List<Long> operations() {
+        return valuesOf(OPERATION);
+    }
+
+    private List<Long> valuesOf(String kind) {
+        return subjects.stream().filter(subject -> subject.kind().equals(kind)).map(subject -> (Long) subject.value()).toList();
+    }
+
+    /** Returns whether a field holds a position in a log. */
+    static boolean isIndex(String field, Object value) {
+        return (value instanceof Long || value instanceof Integer) && kindOf(field).equals(INDEX);
+    }
+
+    /** Returns whether a field names one log entry, like {@code slot}, rather than a boundary, like {@code commitIndex}. */
+    static boolean namesEntry(String field, Object value) {
+        return isIndex(field, value) && wordStart(field, stemLength(field)) == 0;
+    }
+
     ViolationFacts facts() {
         return facts;
     }
@@ -112,7 +135,7 @@ final class ViolationScope {
     }
 
     private void read(ProtocolEvent event, Consumer<Subject> reader) {
-        components.read(event, (field, value) -> {
+        Parts.leaves(event, (field, value) -> {
             if (value instanceof Long || value instanceof Integer) {
                 reader.accept(new Subject(kindOf(field), ((Number) value).longValue()));
             } else if (value instanceof String) {
@@ -126,17 +149,19 @@ final class ViolationScope {
      * operation.
      */
     private static String kindOf(String field) {
-        int end = field.length();
-        if (field.endsWith("Id") || field.endsWith("Number")) {
-            end = wordStart(field, end);
-        }
+        int end = stemLength(field);
         String word = field.substring(wordStart(field, end), end).toLowerCase(Locale.ROOT);
         return switch (word) {
-            case "sequence", "slot" -> INDEX;
+            case "sequence", "seq", "slot", "instance", "position", "zxid" -> INDEX;
+            case "op" -> field.endsWith("Number") ? INDEX : OPERATION;
             case "view", "ballot", "epoch", "incarnation" -> TERM;
             case "rumor", "message" -> ITEM;
             default -> word;
         };
+    }
+
+    private static int stemLength(String field) {
+        return field.endsWith("Id") || field.endsWith("Number") ? wordStart(field, field.length()) : field.length();
     }
 
     private static int wordStart(String field, int end) {

@@ -23,54 +23,101 @@ function numbers(bytes, count, into) {
   return into;
 }
 
+function runningSums(column) {
+  for (let i = 1; i < column.length; i++) {
+    column[i] += column[i - 1];
+  }
+  return column;
+}
+
+async function inflatedText(base64) {
+  return new TextDecoder().decode(await inflated(base64));
+}
+
+/** Returns the run. The scripts identify an event by its index in the columns, and the user by its number. */
 async function readRun() {
   const packed = JSON.parse(document.getElementById("data").textContent);
-  const run = JSON.parse(new TextDecoder().decode(await inflated(packed.head)));
-  const count = run.count;
+  const run = JSON.parse(await inflatedText(packed.head));
   const columns = await Promise.all(packed.columns.map(inflated));
-  const gaps = numbers(columns[0], count, new Float64Array(count));
-  run.time = gaps;
-  for (let i = 1; i < count; i++) {
-    run.time[i] += run.time[i - 1];
-  }
-  run.node = numbers(columns[1], count, new Int32Array(count)).map((node) => node - 1);
-  run.from = numbers(columns[2], count, new Int32Array(count)).map((node) => node - 1);
-  run.kind = numbers(columns[3], count, new Uint16Array(count));
-  const back = numbers(columns[4], count, new Float64Array(count));
-  run.cause = new Int32Array(count);
-  for (let i = 0; i < count; i++) {
-    run.cause[i] = back[i] === 0 || back[i] > i ? -1 : i - back[i];
-  }
-  run.end = Math.max(run.endTime, count === 0 ? 0 : run.time[count - 1]);
-  run.start = count === 0 ? 0 : Math.min(run.time[0], run.startTime);
+  const column = (index, Type) => numbers(columns[index], run.count, new Type(run.count));
+  run.time = runningSums(column(0, Float64Array));
+  run.node = column(1, Int32Array).map((node) => node - 1);
+  run.from = column(2, Int32Array).map((node) => node - 1);
+  run.kind = column(3, Uint32Array);
+  run.number = runningSums(column(5, Float64Array));
+  run.indexOf = (number) => {
+    const event = number >= run.number[run.earlier] ? run.earlier + number - run.number[run.earlier] : run.number.subarray(0, run.earlier).indexOf(number);
+    return event < run.count ? event : -1;
+  };
+  run.causeNumber = column(4, Float64Array).map((distance, event) => (distance === 0 ? Infinity : run.number[event] - distance));
+  run.cause = Int32Array.from(run.causeNumber, run.indexOf);
+  run.marks.forEach((mark) => (mark.event += mark.event < 0 ? 0 : run.earlier));
+  run.start = run.startTime;
+  run.end = Math.max(run.endTime, run.time.at(-1) ?? 0);
+  addTexts(run, packed.texts);
+  addState(run, decodeState(JSON.parse(await inflatedText(packed.state))));
+  return run;
+}
+
+function addTexts(run, packedBlocks) {
   const blocks = new Map();
-  run.textsAround = async (event) => {
+  run.textsAround = (event) => {
     const block = Math.floor(event / run.block);
     if (!blocks.has(block)) {
-      if (blocks.size > 40) {
+      if (blocks.size > 200) {
         blocks.clear();
       }
-      blocks.set(block, new TextDecoder().decode(await inflated(packed.texts[block])).split("\u0000"));
+      blocks.set(block, inflatedText(packedBlocks[block]).then((text) => text.split("\u0000")));
     }
     return blocks.get(block);
   };
   run.text = async (event) => (await run.textsAround(event))[event % run.block];
-  return run;
+}
+
+function addState(run, state) {
+  const undelivered = new Map();
+  const marks = new Map();
+  state.undelivered.forEach((message) => entry(undelivered, message.cause, []).push(message));
+  run.marks.forEach((mark) => entry(marks, mark.event, []).unshift(mark.text));
+  run.state = state;
+  run.focus = run.indexOf(state.focus);
+  run.slice = state.slice.map(run.indexOf).filter((event) => event >= 0);
+  run.notes = (event) => state.notes[run.number[event]] ?? marks.get(event) ?? [];
+  run.undeliveredBy = (event) => undelivered.get(run.number[event]) ?? [];
+}
+
+/** Returns the value of a key in a map, after adding the initial value if there is none. */
+function entry(map, key, initial) {
+  return map.get(key) ?? map.set(key, initial).get(key);
+}
+
+function range(from, to) {
+  return Array.from({ length: to - from }, (unused, i) => from + i);
+}
+
+/** Returns the first index below a count from which a condition holds, or the count. */
+function firstWhere(count, holds) {
+  let low = 0;
+  let high = count;
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if (holds(middle)) {
+      high = middle;
+    } else {
+      low = middle + 1;
+    }
+  }
+  return low;
 }
 
 /** Returns the first event at or after a time. */
 function firstAt(run, time) {
-  let low = 0;
-  let high = run.count;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (run.time[middle] < time) {
-      low = middle + 1;
-    } else {
-      high = middle;
-    }
-  }
-  return low;
+  return firstWhere(run.count, (event) => run.time[event] >= time);
+}
+
+/** Returns whether an event handles a message from another node. */
+function isRemote(run, event) {
+  return run.from[event] >= 0 && run.from[event] !== run.node[event] && run.kinds[run.kind[event]].type === "MESSAGE";
 }
 
 /** Marks the causal past of an event: all events that happened before it, on its node or through messages. */
@@ -95,6 +142,14 @@ function causalPast(run, event) {
     }
   }
   return past;
+}
+
+function counted(count, noun) {
+  return count.toLocaleString("en") + " " + noun + (count === 1 ? "" : "s");
+}
+
+function seconds(nanos) {
+  return (nanos / 1e9).toFixed(4) + " s";
 }
 
 function duration(nanos) {

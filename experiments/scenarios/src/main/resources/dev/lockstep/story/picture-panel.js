@@ -1,52 +1,100 @@
-// The side panel: the selected event and its causes, search, and filters.
+// The details of the selected event, the messages in flight, the origins of values, and search.
+
+const MAX_LISTED = 30;
 
 const byId = (id) => document.getElementById(id);
 
-/** Returns a list entry that navigates to an event. */
-function lineOf(view, event, text) {
-  const item = document.createElement("li");
-  const button = document.createElement("button");
-  const time = document.createElement("time");
-  const words = document.createElement("span");
-  time.textContent = duration(view.run.time[event]);
-  words.textContent = text;
-  button.type = "button";
-  button.append(time, words);
-  button.addEventListener("click", () => view.select(event, true));
-  item.append(button);
+/** Creates an element. Text from a run enters the page only as text content. */
+function element(name, text = "", className = "") {
+  const created = document.createElement(name);
+  created.textContent = text;
+  if (className !== "") {
+    created.className = className;
+  }
+  return created;
+}
+
+function button(text, action, className) {
+  const created = element("button", text, className);
+  created.type = "button";
+  created.addEventListener("click", action);
+  return created;
+}
+
+/** Returns a list entry that leads to an event. */
+function lineOf(view, event, label, text) {
+  const item = element("li");
+  const link = button("", () => view.selectNumber(view.run.number[event]));
+  link.append(element("time", label), element("span", text));
+  link.title = text;
+  item.append(link);
   return item;
 }
 
 function nameOf(run, event) {
   const kind = run.kinds[run.kind[event]];
-  const node = run.nodes[run.node[event]] || "the run";
+  const node = run.nodes[run.node[event]];
   if (kind.type === "MESSAGE") {
-    return node + " gets " + kind.name + " from " + (run.from[event] < 0 ? "outside" : run.from[event] === run.node[event] ? "itself" : run.nodes[run.from[event]]);
+    return node + " receives " + kind.name + " from " + (run.from[event] < 0 ? "outside" : isRemote(run, event) ? run.nodes[run.from[event]] : "itself");
   }
-  return node + ": " + (kind.type === "TIMER" ? "timer " + kind.name + " expires" : kind.type === "START" ? "starts" : kind.name);
+  return kind.type === "TIMER" ? node + ": timer " + kind.name + " expires" : kind.type === "START" ? node + " starts" : kind.name;
+}
+
+/** Returns the messages that were sent up to an event and not yet handled, and those that it sent and that were lost. */
+function messagesAfter(run, event) {
+  const messages = [];
+  for (let later = event + 1; later < run.count; later++) {
+    if (run.causeNumber[later] <= run.number[event] && run.from[later] >= 0 && run.kinds[run.kind[later]].type === "MESSAGE") {
+      messages.push({ cause: run.causeNumber[later], from: run.from[later], to: run.node[later], delivery: later });
+    }
+  }
+  const isPending = (message) => message.cause === run.number[event] || (message.cause < run.number[event] && message.until > run.time[event]);
+  return [...messages, ...run.state.undelivered.filter(isPending)];
+}
+
+async function messageLines(view, messages, label) {
+  const { run } = view;
+  const lines = [];
+  for (const message of messages.slice(0, MAX_LISTED)) {
+    const route = run.nodes[message.from] + " → " + (message.to === message.from ? "itself" : run.nodes[message.to]);
+    const text = message.text ?? ((await run.text(message.delivery)) || run.kinds[run.kind[message.delivery]].name);
+    lines.push(lineOf(view, message.delivery ?? run.indexOf(message.cause), label(message), route + (message.outcome ? " (" + message.outcome + ")" : "") + ": " + text));
+  }
+  return messages.length > MAX_LISTED ? [...lines, element("li", "and " + (messages.length - MAX_LISTED) + " more")] : lines;
 }
 
 async function describe(view) {
   const { run, selected } = view;
-  const box = byId("event");
-  box.hidden = selected < 0;
-  if (selected < 0) {
+  const cause = run.cause[selected];
+  const messages = messagesAfter(run, selected);
+  const inFlight = messages.filter((message) => !message.isLost || message.until > run.time[selected]);
+  const content = await run.text(selected);
+  const sentLines = await messageLines(view, messages.filter((message) => message.cause === run.number[selected]), () => "sends");
+  const flightLines = await messageLines(view, inFlight, (message) => "+" + duration((message.until ?? run.time[message.delivery]) - run.time[selected]));
+  if (view.selected !== selected) {
     return;
   }
+  const delay = cause >= 0 && isRemote(run, selected) ? ", sent " + duration(run.time[selected] - run.time[cause]) + " before" : "";
+  const isMessage = run.kinds[run.kind[selected]].type === "MESSAGE";
+  byId("event").hidden = false;
   byId("event-name").textContent = nameOf(run, selected);
-  const cause = run.cause[selected];
-  const way = cause >= 0 && run.from[selected] !== run.node[selected] && run.from[selected] >= 0 ? ", sent " + duration(run.time[selected] - run.time[cause]) + " before" : "";
-  byId("event-time").textContent = "event " + (run.first + selected).toLocaleString("en") + " at " + (run.time[selected] / 1e9).toFixed(9) + " s" + way;
-  const causes = byId("causes");
-  causes.replaceChildren();
-  for (let event = cause, count = 0; event >= 0 && count < 12; event = run.cause[event], count++) {
-    causes.append(lineOf(view, event, nameOf(run, event)));
-  }
-  byId("causes-title").hidden = cause < 0;
-  const content = await run.text(selected);
-  const told = run.marks.filter((mark) => mark.event === selected).map((mark) => run.nodes[mark.node] + " " + mark.text);
-  if (view.selected === selected) {
-    byId("event-text").textContent = [content, ...told.reverse()].join("\n");
+  byId("event-time").textContent = "event " + run.number[selected] + " at " + (run.time[selected] / 1e9).toFixed(9) + " s" + delay;
+  byId("event-text").textContent = [...(isMessage ? [content || "(content left out)"] : []), ...run.notes(selected)].join("\n");
+  byId("links").replaceChildren(...(cause < 0 ? [] : [lineOf(view, cause, "caused by", nameOf(run, cause))]), ...sentLines);
+  const isComplete = selected >= run.earlier && run.state.recorded.has(run.number[selected]);
+  byId("flight-title").textContent = (isComplete ? "" : "At least ") + counted(inFlight.length, "message") + " in flight";
+  byId("flight").replaceChildren(...flightLines);
+}
+
+function listOrigins(view) {
+  const { run } = view;
+  for (const origin of run.state.origins) {
+    const list = element("ol");
+    for (const hop of origin.hops) {
+      const event = run.indexOf(hop.event);
+      list.append(lineOf(view, event, seconds(run.time[event]), hop.text));
+    }
+    byId("origins").append(element("h2", "Origin of " + origin.value), list);
   }
 }
 
@@ -61,6 +109,12 @@ async function search(view, text) {
     return;
   }
   const found = new Set(run.marks.filter((mark) => mark.event >= 0 && mark.text.toLowerCase().includes(wanted)).map((mark) => mark.event));
+  for (const [number, notes] of Object.entries(run.state.notes)) {
+    if (notes.some((note) => note.toLowerCase().includes(wanted))) {
+      found.add(run.indexOf(Number(number)));
+    }
+  }
+  found.delete(-1);
   const named = run.kinds.map((kind) => kind.name.toLowerCase().includes(wanted));
   for (let start = 0; start < run.count && found.size < 100000; start += run.block) {
     const texts = await run.textsAround(start);
@@ -84,41 +138,7 @@ function leap(view, step) {
   if (found.length > 0) {
     const next = step > 0 ? found.find((event) => event > view.selected) : found.filter((event) => event < view.selected).pop();
     const event = next === undefined ? found[step > 0 ? 0 : found.length - 1] : next;
-    view.select(event, true);
+    view.select(event);
     byId("found").textContent = (found.indexOf(event) + 1).toLocaleString("en") + " of " + found.length.toLocaleString("en");
   }
-}
-
-/** Parses a node list such as {@code 0-4, 7}. An empty list selects all nodes. */
-function nodesOf(text, run) {
-  const all = run.nodes.map((name, node) => node);
-  const wanted = new Set();
-  for (const part of text.matchAll(/(\d+)(?:\s*-\s*(\d+))?/g)) {
-    const last = Math.min(part[2] === undefined ? Number(part[1]) : Number(part[2]), run.nodes.length - 1);
-    for (let node = Number(part[1]); node <= last; node++) {
-      wanted.add(node);
-    }
-  }
-  return wanted.size === 0 ? all : all.filter((node) => wanted.has(node));
-}
-
-function listKinds(view) {
-  const list = byId("kinds").querySelector("ul");
-  const palette = colours().kinds;
-  view.run.kinds.forEach((kind, i) => {
-    const item = document.createElement("li");
-    const label = document.createElement("label");
-    const box = document.createElement("input");
-    const dot = document.createElement("i");
-    box.type = "checkbox";
-    box.checked = true;
-    dot.style.background = palette[i % palette.length];
-    box.addEventListener("change", () => {
-      box.checked ? view.hidden.delete(i) : view.hidden.add(i);
-      view.redraw();
-    });
-    label.append(box, dot, kind.name + " · " + kind.count.toLocaleString("en"));
-    item.append(label);
-    list.append(item);
-  });
 }

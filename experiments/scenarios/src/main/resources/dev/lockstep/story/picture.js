@@ -1,254 +1,163 @@
-// Handles navigation: wheel, drag, pinch, keys, buttons, and clicks on the causal trace.
+// Starts the page, and handles the selection of an event: tabs, the scrubber, playback, search and keys.
 
-function zoom(view, factor, x) {
-  const at = view.timeAt(x === undefined ? (view.left + view.width) / 2 : x);
-  const whole = (view.run.end - view.run.start) * 1.1 + 1000;
-  const width = Math.max(200, Math.min(whole, (view.to - view.from) * factor));
-  const part = (at - view.from) / (view.to - view.from);
-  view.from = at - part * width;
-  view.to = view.from + width;
-  pan(view, 0);
+const STEP_MILLIS = 700;
+const EVENT_MILLIS = 150;
+
+function notify(text) {
+  byId("note").textContent = text;
+  byId("note").hidden = text === "";
 }
 
-function pan(view, time) {
-  const width = view.to - view.from;
-  const from = Math.max(view.run.start - width * 0.9, Math.min(view.run.end - width * 0.1, view.from + time));
-  view.from = from;
-  view.to = from + width;
+function showTab(view, name) {
+  for (const tab of document.querySelectorAll("[role=tab]")) {
+    const panel = tab.getAttribute("aria-controls");
+    tab.setAttribute("aria-selected", panel === name);
+    byId(panel).hidden = panel !== name;
+  }
+  revealSelectedRow();
   view.redraw();
 }
 
-/** Brings an event into view, with the send of its message and about thirty events of context. */
-function bringIntoView(view, event) {
+/** Selects an event in all parts of the page. The timeline moves to it, unless it was clicked there. */
+async function select(view, event, movesTimeline = true) {
   const { run } = view;
-  const cause = run.cause[event];
-  const sent = cause >= 0 && run.kinds[run.kind[event]].type === "MESSAGE" ? run.time[cause] : Infinity;
-  const before = Math.min(sent, run.time[Math.max(0, event - 30)]);
-  const after = run.time[Math.min(run.count - 1, event + 10)];
-  const width = Math.min(Math.max(after - before, 2000), 4e9) * 1.3;
-  view.from = run.time[event] - width * 0.7;
-  view.to = view.from + width;
-}
-
-/** Sets the initial view to the time range of the causal trace of a failure, and at least thirty events. */
-function beginWithStory(view) {
-  const { run } = view;
-  const times = [...document.querySelectorAll("#story button")].map((sentence) => Number(sentence.dataset.time));
-  const from = Math.max(run.start, Math.min(...times, run.time[Math.max(0, firstAt(run, run.violation.time) - 30)]));
-  const width = Math.max(2000, run.violation.time - from);
-  if (width < (run.end - run.start) * 0.7) {
-    view.from = from - width * 0.06;
-    view.to = run.violation.time + width * 0.12;
+  if (event < 0 || event >= run.count) {
+    return;
+  }
+  notify("");
+  view.selected = event;
+  view.past = causalPast(run, event);
+  byId("scrubber").value = event;
+  byId("scrubber").setAttribute("aria-valuetext", "event " + run.number[event]);
+  if (movesTimeline) {
+    bringIntoView(view, event);
+  }
+  view.redraw();
+  drawState(view);
+  await Promise.all([describe(view), drawSlice(view)]);
+  if (view.selected === event) {
+    revealSelectedRow();
+    document.documentElement.dataset.selected = run.number[event];
   }
 }
 
-/** Centres on the conflicting operations, and fades the events that they did not cause. */
-function beginWithConflict(view) {
-  const { run } = view;
-  const from = Math.max(run.start, Math.min(...run.conflict.map((operation) => operation.from)));
-  const width = Math.max(2000, run.violation.time - from);
-  view.from = from - width * 0.1;
-  view.to = run.violation.time + width * 0.1;
-  view.past = new Uint8Array(run.count);
-  run.conflict.forEach((operation) => operation.events.forEach((event) => (view.past[event] = 1)));
-}
-
-/** Returns the event or mark under a point, or -1. */
-function eventAt(view, x, y) {
-  const { run } = view;
-  const mark = view.shownMarks.find((shown) => Math.hypot(shown.x - x, shown.y - y) < 9 && shown.mark.event >= 0);
-  if (mark) {
-    return mark.mark.event;
+/** Selects an event by its number, and adds the jump to the browser's history. */
+function selectNumber(view, number, note = "") {
+  const event = view.run.indexOf(number);
+  if (event >= 0 && event !== view.selected) {
+    history.replaceState(null, "", "#event-" + view.run.number[view.selected]);
+    history.pushState(null, "", "#event-" + number);
+    view.select(event);
   }
-  let best = -1;
-  let nearest = view.isDense ? Infinity : 12;
-  const first = firstAt(run, view.isDense ? view.timeAt(x - 2) : view.from);
-  const last = view.isDense ? firstAt(run, view.timeAt(x + 2)) : Math.min(run.count, firstAt(run, view.to) + 400);
-  for (let i = first; i < last; i++) {
-    const lane = view.laneOf[run.node[i]];
-    if (lane >= 0 && isShown(view, i)) {
-      const end = { x: view.x(run.time[i]), y: view.y(lane) };
-      const start = view.isDense ? null : origin(view, i);
-      const distance = Math.min(Math.hypot(end.x - x, end.y - y), start === null ? Infinity : 3 + distanceTo(start, end, x, y));
-      if (distance < nearest) {
-        nearest = distance;
-        best = i;
-      }
-    }
+  notify(event < 0 ? "Event " + number + " is not in this page." : note);
+}
+
+/** Returns the nearest step before or after an event, or -1. */
+function nearestStep(view, event, direction) {
+  if (view.detail === 0) {
+    return event + direction < view.run.count ? event + direction : -1;
   }
-  return best;
+  return [...stepsOf(view)].sort((a, b) => direction * (a - b)).find((step) => direction * (step - event) > 0) ?? -1;
 }
 
-function distanceTo(start, end, x, y) {
-  const [dx, dy] = [end.x - start.x, end.y - start.y];
-  const part = Math.max(0, Math.min(1, ((x - start.x) * dx + (y - start.y) * dy) / (dx * dx + dy * dy || 1)));
-  return Math.hypot(start.x + part * dx - x, start.y + part * dy - y);
+function pause(view) {
+  clearInterval(view.playback);
+  view.playback = undefined;
+  byId("play").textContent = "play";
 }
 
-function followPointers(view) {
-  const { canvas } = view;
-  const fingers = new Map();
-  let moved = 0;
-  const place = (event) => {
-    const box = canvas.getBoundingClientRect();
-    return { x: event.clientX - box.left, y: event.clientY - box.top };
-  };
-  const inOverview = (point) => point.y > view.height - OVERVIEW;
-  const jump = (x) => {
-    const middle = view.run.start + ((x - view.left) / (view.width - view.left - 4)) * (view.run.end - view.run.start);
-    pan(view, middle - (view.from + view.to) / 2);
-  };
-  canvas.addEventListener("pointerdown", (event) => {
-    canvas.setPointerCapture(event.pointerId);
-    fingers.set(event.pointerId, place(event));
-    moved = 0;
-    if (inOverview(place(event))) {
-      jump(place(event).x);
-    }
-  });
-  canvas.addEventListener("pointermove", (event) => {
-    const before = fingers.get(event.pointerId);
-    if (before === undefined) {
-      return;
-    }
-    const now = place(event);
-    moved += Math.abs(now.x - before.x) + Math.abs(now.y - before.y);
-    const other = [...fingers].find(([id]) => id !== event.pointerId);
-    fingers.set(event.pointerId, now);
-    if (inOverview(before)) {
-      jump(now.x);
-    } else if (other) {
-      const [old, spread] = [Math.abs(before.x - other[1].x), Math.abs(now.x - other[1].x)];
-      zoom(view, Math.max(20, old) / Math.max(20, spread), (now.x + other[1].x) / 2);
-    } else if (moved > 4) {
-      pan(view, ((before.x - now.x) / (view.width - view.left)) * (view.to - view.from));
-    }
-  });
-  const release = (event) => {
-    const at = fingers.get(event.pointerId);
-    fingers.delete(event.pointerId);
-    if (event.type === "pointerup" && at && moved <= 4 && !inOverview(at)) {
-      view.select(eventAt(view, at.x, at.y), false);
-    }
-  };
-  canvas.addEventListener("pointerup", release);
-  canvas.addEventListener("pointercancel", release);
-  canvas.addEventListener("dblclick", (event) => zoom(view, 0.2, place(event).x));
-  canvas.addEventListener("wheel", (event) => {
-    event.preventDefault();
-    if (event.shiftKey || Math.abs(event.deltaX) > Math.abs(event.deltaY)) {
-      pan(view, ((event.deltaX || event.deltaY) / view.width) * (view.to - view.from));
-    } else {
-      zoom(view, Math.pow(1.0025, Math.max(-300, Math.min(300, event.deltaY))), place(event).x);
-    }
-  }, { passive: false });
+function togglePlayback(view) {
+  if (view.playback !== undefined) {
+    pause(view);
+    return;
+  }
+  const advance = () => (nearestStep(view, view.selected, 1) < 0 ? pause(view) : view.move(1));
+  view.select(nearestStep(view, nearestStep(view, view.selected, 1) < 0 ? -1 : view.selected, 1));
+  view.playback = setInterval(advance, view.detail === 0 ? EVENT_MILLIS : STEP_MILLIS);
+  byId("play").textContent = "pause";
 }
 
 function followKeys(view) {
   const keys = {
-    "+": () => zoom(view, 0.5),
-    "=": () => zoom(view, 0.5),
-    "-": () => zoom(view, 2),
-    0: () => (view.whole(), view.redraw()),
-    ArrowLeft: () => pan(view, -(view.to - view.from) / 5),
-    ArrowRight: () => pan(view, (view.to - view.from) / 5),
-    ",": () => view.select(Math.max(0, view.selected - 1), true),
-    ".": () => view.select(Math.min(view.run.count - 1, view.selected + 1), true),
-    c: () => view.selected >= 0 && view.run.cause[view.selected] >= 0 && view.select(view.run.cause[view.selected], true),
+    ...timelineKeys(view),
+    ArrowUp: () => view.move(-1),
+    ArrowDown: () => view.move(1),
+    ",": () => view.select(view.selected - 1),
+    ".": () => view.select(view.selected + 1),
+    " ": () => togglePlayback(view),
+    c: () => view.select(view.run.cause[view.selected]),
     n: () => leap(view, 1),
     p: () => leap(view, -1),
-    Escape: () => view.select(-1, false),
     "/": () => byId("search").focus(),
   };
   document.addEventListener("keydown", (event) => {
-    const isTyping = event.target.matches("input, summary") || event.ctrlKey || event.metaKey || event.altKey;
-    if (!isTyping && keys[event.key]) {
+    const isTaken = event.target.matches(event.key === " " ? "input, select, summary, button:not(.step)" : "input, select, pre");
+    if (!isTaken && !event.ctrlKey && !event.metaKey && !event.altKey && keys[event.key]) {
       event.preventDefault();
       keys[event.key]();
     }
   });
 }
 
-function followForm(view) {
-  byId("in").addEventListener("click", () => zoom(view, 0.4));
-  byId("out").addEventListener("click", () => zoom(view, 2.5));
-  byId("all").addEventListener("click", () => (view.whole(), view.redraw()));
-  byId("nodes").addEventListener("input", (event) => {
-    view.show(nodesOf(event.target.value, view.run));
-    view.redraw();
+function followControls(view) {
+  document.querySelectorAll("[role=tab]").forEach((tab) => tab.addEventListener("click", () => showTab(view, tab.getAttribute("aria-controls"))));
+  document.querySelectorAll("#story button").forEach((line) => line.addEventListener("click", () => view.selectNumber(Number(line.dataset.event))));
+  byId("back").addEventListener("click", () => view.move(-1));
+  byId("forward").addEventListener("click", () => view.move(1));
+  byId("play").addEventListener("click", () => togglePlayback(view));
+  byId("scrubber").max = view.run.count - 1;
+  byId("scrubber").addEventListener("input", (event) => {
+    pause(view);
+    view.select(Number(event.target.value));
   });
-  document.querySelector("form").addEventListener("submit", (event) => {
+  byId("detail").addEventListener("change", (event) => {
+    view.detail = Number(event.target.value);
+    view.unfolded = [];
+    view.select(view.selected);
+  });
+  byId("fields").addEventListener("input", () => drawState(view));
+  let searching = Promise.resolve();
+  byId("search").addEventListener("input", (event) => (searching = search(view, event.target.value)));
+  byId("controls").addEventListener("submit", (event) => {
     event.preventDefault();
-    leap(view, 1);
+    searching.then(() => leap(view, 1));
   });
-  let wait = 0;
-  byId("search").addEventListener("input", (event) => {
-    clearTimeout(wait);
-    wait = setTimeout(() => search(view, event.target.value), 250);
+  addEventListener("hashchange", () => view.select(eventInAddress(view.run)));
+  addEventListener("resize", () => drawSlice(view));
+  matchMedia("(prefers-color-scheme: dark)").addEventListener("change", () => {
+    view.run.palette = colours().kinds;
+    view.select(view.selected, false);
   });
+}
+
+function eventInAddress(run) {
+  return run.indexOf(Number(/^#event-(\d+)$/.exec(location.hash)?.[1]));
 }
 
 async function begin() {
   if (typeof DecompressionStream === "undefined") {
-    byId("note").textContent = "The diagram requires a browser from 2023 or later. The causal trace is still available.";
+    notify("The diagram requires a browser from 2023 or later. The causal trace is still available.");
     return;
   }
   const run = await readRun();
+  run.palette = colours().kinds;
   const view = makeView(run, document.querySelector("canvas"));
-  let isWaiting = false;
-  view.redraw = () => {
-    if (!isWaiting) {
-      isWaiting = true;
-      requestAnimationFrame(() => {
-        isWaiting = false;
-        draw(view);
-      });
-    }
-  };
-  view.select = (event, isMoving) => {
-    view.selected = event;
-    view.past = event < 0 ? null : causalPast(run, event);
-    if (isMoving && event >= 0) {
-      bringIntoView(view, event);
-    }
-    describe(view);
-    view.redraw();
-  };
-  listKinds(view);
-  followPointers(view);
+  byId("detail").value = run.slice.length === 0 ? 0 : byId("detail").value;
+  Object.assign(view, { detail: Number(byId("detail").value), unfolded: [], expanded: new Set() });
+  view.select = (event, movesTimeline) => select(view, event, movesTimeline);
+  view.selectNumber = (number, note) => selectNumber(view, number, note);
+  view.move = (direction) => view.select(nearestStep(view, view.selected, direction));
+  followTimeline(view);
+  followControls(view);
   followKeys(view);
-  followForm(view);
-  document.querySelectorAll("#story button").forEach((sentence) =>
-    sentence.addEventListener("click", () => {
-      const event = Number(sentence.dataset.event) - run.first;
-      document.querySelectorAll("#story [aria-current]").forEach((other) => other.removeAttribute("aria-current"));
-      sentence.setAttribute("aria-current", "true");
-      if (event >= 0 && event < run.count) {
-        view.select(event, true);
-      } else {
-        byId("note").textContent = "That event precedes the recorded part of the run.";
-        byId("note").hidden = false;
-        setTimeout(() => (byId("note").hidden = true), 4000);
-      }
-    }),
-  );
-  // redraw before the new size is painted, so that the canvas never appears stretched
-  new ResizeObserver(() => draw(view)).observe(view.canvas.parentElement);
-  matchMedia("(prefers-color-scheme: dark)").addEventListener("change", view.redraw);
-  byId("note").hidden = true;
-  const wanted = /^#event-(\d+)$/.exec(location.hash);
-  if (wanted && wanted[1] - run.first >= 0 && wanted[1] - run.first < run.count) {
-    view.select(wanted[1] - run.first, true);
-  } else if (run.conflict.length > 0) {
-    beginWithConflict(view);
-  } else if (run.violation) {
-    beginWithStory(view);
+  listOrigins(view);
+  showTab(view, "slice");
+  const linked = eventInAddress(run);
+  await view.select(linked >= 0 ? linked : run.focus >= 0 ? run.focus : run.count - 1, linked >= 0);
+  if (linked < 0) {
+    openTimeline(view);
   }
-  draw(view);
   document.documentElement.dataset.drawn = run.count;
 }
 
-begin().catch((failure) => {
-  byId("note").hidden = false;
-  byId("note").textContent = "The diagram could not be drawn: " + failure.message;
-});
+begin().catch((failure) => notify("The diagram could not be drawn: " + failure.message));

@@ -1,5 +1,14 @@
 package dev.lockstep.cli.failure;
 
+import dev.lockstep.debug.LastWrite;
+import dev.lockstep.state.FieldTree;
+import dev.lockstep.trace.Dispatch;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.data.DurationText;
@@ -19,15 +28,17 @@ import java.util.Locale;
 final class DebugConsole {
 
     private static final List<String> COMMANDS = List.of(
-            "step", "back", "event", "time", "node", "end", "state", "show", "storage", "changes", "faults", "without",
+            "step", "back", "event", "time", "node", "end", "state", "show", "storage", "changes", "filter", "list", "last-write", "faults", "without",
             "help", "quit");
 
     private static final int MAX_MESSAGES = 20;
+    private static final int MAX_FIELDS = 100;
 
     private final Debugger debugger;
     private final Violation failure;
     private final CommandSession session;
     private final PrintStream out;
+    private EventFilter filter = EventFilter.NONE;
     private String last = "help";
 
     DebugConsole(Debugger debugger, Violation failure, CommandSession session) {
@@ -76,8 +87,11 @@ final class DebugConsole {
                 printHere();
             }
             case "state" -> printState();
-            case "show" -> printNode((int) Math.min(Integer.MAX_VALUE, number(words, 1)));
-            case "storage" -> printStorage((int) Math.min(Integer.MAX_VALUE, number(words, 1)));
+            case "show" -> printNode(node(words, 1), rest(words, 2));
+            case "storage" -> StorageText.lines(debugger, debugger.storage(node(words, 1))).forEach(line -> out.println("  " + line));
+            case "filter", "f" -> setFilter(words);
+            case "list", "l" -> printList(words.length > 1 ? number(words, 1) : MAX_MESSAGES);
+            case "last-write" -> toLastWrite(words);
             case "changes", "c" -> printChanges();
             case "faults" -> printFaults();
             case "without", "w" -> printWithout(words);
@@ -89,7 +103,10 @@ final class DebugConsole {
     private void move(String[] words, boolean isForward) {
         long count = words.length > 1 ? number(words, 1) : 1;
         for (long i = 0; i < count; i++) {
-            if (!(isForward ? debugger.step() : debugger.back())) {
+            if (!toMatch(isForward)) {
+                if (!filter.equals(EventFilter.NONE)) {
+                    out.println("no " + (isForward ? "later" : "earlier") + " event matches the filter");
+                }
                 break;
             }
             if (count <= MAX_MESSAGES && isForward) {
@@ -101,6 +118,57 @@ final class DebugConsole {
         } else if (debugger.isAtEnd()) {
             out.println("the run ends here");
         }
+    }
+
+    /** Moves to the nearest event that matches the filter. If there is none, stays and returns false. */
+    private boolean toMatch(boolean isForward) {
+        long start = debugger.event();
+        while (isForward ? debugger.step() : debugger.back()) {
+            if (filter.matches(debugger)) {
+                return true;
+            }
+        }
+        debugger.toEvent(start);
+        return false;
+    }
+
+    private void setFilter(String[] words) {
+        boolean namesNode = words.length > 1 && List.of("node", "client").contains(words[1]);
+        filter = EventFilter.of(namesNode ? node(words, 2) : -1, List.of(words).subList(namesNode ? 3 : 1, words.length));
+        out.println("step, back and list use " + (words.length == 1 ? "all events" : "only events that match: " + rest(words, 1)));
+    }
+
+    /** Prints the last matching events up to the current one; at the beginning, those of the whole run. */
+    private void printList(long count) {
+        long start = debugger.event();
+        debugger.toEvent(start == 0 ? failure.event() : start);
+        Deque<Step> matches = new ArrayDeque<>();
+        for (; debugger.event() > 0 && matches.size() < count; debugger.back()) {
+            if (filter.matches(debugger)) {
+                matches.addFirst(Objects.requireNonNull(debugger.here()));
+            }
+        }
+        debugger.toEvent(start);
+        matches.forEach(this::print);
+        if (matches.isEmpty()) {
+            out.println("no event" + (start == 0 ? "" : " up to this one") + " matches the filter");
+        }
+    }
+
+    private void toLastWrite(String[] words) {
+        word(words, 2, "a node and a field, as in: last-write 0 commitIndex, or: last-write 0 storage log[3]");
+        LastWrite write = LastWrite.find(debugger, node(words, 1), rest(words, 2));
+        if (write.event() == 0) {
+            out.println("no event up to this one wrote " + write.path());
+            return;
+        }
+        debugger.toEvent(write.event());
+        printHere();
+        EventChanges.section("wrote", write.changes().stream()).forEach(line -> out.println("  " + line));
+    }
+
+    private static String rest(String[] words, int from) {
+        return String.join(" ", List.of(words).subList(Math.min(from, words.length), words.length));
     }
 
     private static String word(String[] words, int index, String wanted) {
@@ -129,7 +197,13 @@ final class DebugConsole {
             out.println("at the beginning, before event 1");
             return;
         }
-        out.println(EventText.of(here.dispatch()));
+        print(here);
+    }
+
+    private void print(Step here) {
+        Dispatch event = here.dispatch();
+        out.println("#" + event.event() + " at " + DurationText.formatNanos(event.timeNanos()) + ": " + debugger.describe(event)
+                + (event.cause() > 0 ? " (caused by #" + event.cause() + ")" : ""));
         here.told().forEach(told -> out.println("    " + told));
         if (here.dispatch().event() == failure.event()) {
             out.println("  ✗ " + failure.invariant() + ": " + failure.detail());
@@ -152,9 +226,9 @@ final class DebugConsole {
         out.println("messages in flight: " + state.underWay().size());
         state.underWay().stream()
                 .limit(MAX_MESSAGES)
-                .forEach(message -> out.println("  " + message.from() + " → " + message.to() + " in "
+                .forEach(message -> out.println("  " + debugger.name(message.from()) + " → " + debugger.name(message.to()) + " in "
                         + DurationText.formatNanos(message.arrivesNanos() - state.timeNanos()) + "  "
-                        + EventText.shortened(message.message())));
+                        + debugger.text(message.message())));
     }
 
     private void printChanges() {
@@ -165,26 +239,34 @@ final class DebugConsole {
         }
     }
 
-    private void printStorage(int node) {
-        requireNode(node);
-        StorageText.lines(debugger.storage(node)).forEach(line -> out.println("  " + line));
-    }
-
-    private void requireNode(int node) {
-        if (node >= debugger.state().nodes().size()) {
-            throw new InvalidInputException("node=" + node + " must be from 0 to "
-                    + (debugger.state().nodes().size() - 1));
+    private int node(String[] words, int index) {
+        long node = number(words, index);
+        int nodes = debugger.state().nodes().size();
+        if (node >= nodes) {
+            throw new InvalidInputException("node=" + node + " must be from 0 to " + (nodes - 1));
         }
+        return (int) node;
     }
 
-    private void printNode(int node) {
-        requireNode(node);
-        Object object = debugger.node(node);
-        if (object == null) {
-            out.println("node " + node + " is down");
+    /** Prints the fields whose paths contain a string. If there are too many, omits the deepest. */
+    private void printNode(int node, String wanted) {
+        if (debugger.node(node) == null) {
+            out.println(debugger.name(node) + " is down");
             return;
         }
-        NodeFields.of(object).forEach(line -> out.println("  " + line));
+        FieldTree fields = debugger.fields(node);
+        List<FieldTree.Slot> all = fields.values().values().stream().filter(slot -> slot.path().contains(wanted)).toList();
+        Set<FieldTree.Slot> shown = all.stream()
+                .sorted(Comparator.comparing((FieldTree.Slot slot) -> slot.path().contains("[")).thenComparingInt(FieldTree.Slot::depth))
+                .limit(MAX_FIELDS)
+                .collect(Collectors.toSet());
+        all.stream().filter(shown::contains).forEach(slot -> out.println("  " + slot.path() + " = " + slot.text()));
+        if (all.isEmpty()) {
+            out.println(debugger.name(node) + " has no field" + (wanted.isEmpty() ? "s" : " whose path contains " + wanted));
+        } else if (all.size() > shown.size()) {
+            out.println("  and " + (all.size() - shown.size()) + " more: 'show " + node + " TEXT' selects the paths that contain TEXT");
+        }
+        fields.omissions().forEach(omission -> out.println("  not read: " + omission));
     }
 
     private void printFaults() {
@@ -236,7 +318,12 @@ final class DebugConsole {
               node N            jump to the next event of node N
               end               jump to the event at which the check failed
               state             show nodes, roles, timers and in-flight messages
-              show N            show the fields of node N
+              filter [node N] [WORD...]
+                                limit step, back and list to matching events; without arguments, remove the limit
+              list [N]          list the last N matching events (default: 20)
+              last-write N FIELD
+                                jump to the last event that changed a field of node N, or: storage ITEM
+              show N [TEXT]     show the fields of node N, or those whose path contains TEXT
               storage N         show the storage of node N, synced and unsynced
               changes           show the fields, storage and timers that this event changed, and what it sent
               faults            list the faults with their numbers

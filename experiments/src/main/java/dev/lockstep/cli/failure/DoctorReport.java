@@ -10,7 +10,7 @@ import dev.lockstep.doctor.JvmProfile;
 import dev.lockstep.probe.CallLocation;
 import dev.lockstep.probe.Leak;
 import dev.lockstep.report.TextTable;
-import dev.lockstep.story.ContentText;
+import dev.lockstep.state.ContentText;
 import java.io.PrintStream;
 import java.util.Comparator;
 import java.util.EnumMap;

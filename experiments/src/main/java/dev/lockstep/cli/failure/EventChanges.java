@@ -1,9 +1,10 @@
 package dev.lockstep.cli.failure;
 
+import com.google.common.collect.Maps;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.debug.Debugger;
 import dev.lockstep.debug.RunState;
-import dev.lockstep.debug.StorageState;
+import dev.lockstep.state.StorageState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
@@ -37,12 +38,12 @@ final class EventChanges {
         List<Snapshot> after = snapshots(debugger, node);
         List<String> lines = new ArrayList<>();
         for (int i = 0; i < after.size(); i++) {
-            List<String> changes = changes(before.get(i), after.get(i));
+            List<String> changes = changes(debugger, before.get(i), after.get(i));
             if (node >= 0) {
                 changes.addAll(section(
                         "messages sent",
                         debugger.sent().stream()
-                                .map(sent -> "to " + sent.to() + "  " + EventText.shortened(sent.message()))));
+                                .map(sent -> "to " + debugger.name(sent.to()) + "  " + debugger.text(sent.message()))));
             }
             if (!changes.isEmpty()) {
                 lines.add(after.get(i).node().name());
@@ -58,17 +59,15 @@ final class EventChanges {
     private static List<Snapshot> snapshots(Debugger debugger, int node) {
         List<RunState.NodeState> nodes = debugger.state().nodes();
         return (node < 0 ? IntStream.range(0, nodes.size()) : IntStream.of(node))
-                .mapToObj(id -> {
-                    Object object = node < 0 ? null : debugger.node(id);
-                    return new Snapshot(
-                            nodes.get(id),
-                            object == null ? Collections.emptyMap() : FieldPaths.of(object),
-                            debugger.storage(id));
-                })
-                .toList();
+                .mapToObj(id -> new Snapshot(nodes.get(id), node < 0 ? Collections.emptyMap() : fields(debugger, id), debugger.storage(id)))
+.toList();
     }
 
-    private static List<String> changes(Snapshot before, Snapshot after) {
+    private static Map<String, String> fields(Debugger debugger, int node) {
+        return Maps.transformValues(debugger.fields(node).values(), slot -> String.valueOf(slot.text()));
+    }
+
+    private static List<String> changes(Debugger debugger, Snapshot before, Snapshot after) {
         List<String> lines = new ArrayList<>();
         if (before.node().isUp() != after.node().isUp()) {
             lines.add(after.node().isUp() ? "is up" : "is down");
@@ -77,12 +76,12 @@ final class EventChanges {
                 "fields",
                 changed(before.fields(), after.fields())
                         .map(path -> path + ": "
-                                + EventText.shortened(before.fields().getOrDefault(path, "(none)")) + " → "
-                                + EventText.shortened(after.fields().getOrDefault(path, "(none)")))));
+                                + before.fields().getOrDefault(path, "(none)") + " → "
+                                + after.fields().getOrDefault(path, "(none)"))));
         lines.addAll(section(
                 "storage",
                 changed(before.storage().written(), after.storage().written())
-                        .map(name -> StorageText.line(after.storage(), name))));
+                        .map(name -> StorageText.line(debugger, after.storage(), name))));
         Map<String, Long> timers = after.node().timers();
         lines.addAll(section(
                 "timers",
@@ -100,7 +99,7 @@ final class EventChanges {
         return names.stream().filter(name -> !Objects.equals(before.get(name), after.get(name)));
     }
 
-    private static List<String> section(String heading, Stream<String> items) {
+    static List<String> section(String heading, Stream<String> items) {
         List<String> all = items.toList();
         List<String> lines = new ArrayList<>();
         if (!all.isEmpty()) {

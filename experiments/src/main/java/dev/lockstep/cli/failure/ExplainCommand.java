@@ -24,10 +24,11 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code lockstep explain}. */
 @Command(
         name = "explain",
-        description = "Replay a failed run and print its causal trace, one sentence per event.%n",
+        description = "Replay a failed run and print its causal trace, the origin of each conflicting value, and the steps that led to the violation.%n",
         footer = {"", "Exit codes: 0 the failure was explained, 1 it did not recur, 2 bad input."})
 public final class ExplainCommand extends Subcommand {
 
+    private static final int DEFAULT_STEPS = 30;
     private static final int DEFAULT_LOG_LINES = 30;
 
     @Parameters(paramLabel = "CAPSULE", description = "The capsule (reproduction file) written by a failed run.")
@@ -35,6 +36,9 @@ public final class ExplainCommand extends Subcommand {
 
     @Option(names = "--sentences", paramLabel = "N", description = "Maximum number of sentences. Default: 16.")
     private int sentences = Story.USUAL_SENTENCES;
+
+    @Option(names = "--steps", paramLabel = "N", description = "Maximum number of steps of the causal slice, each with its effects. 0 prints only the causal trace. Default: 30.")
+    private int steps = DEFAULT_STEPS;
 
     @Option(
             names = "--log-lines",
@@ -53,6 +57,9 @@ public final class ExplainCommand extends Subcommand {
     @Override
     protected int execute() {
         OptionValues.requirePositive("--sentences", sentences);
+        if (steps < 0) {
+            throw new InvalidInputException("--steps " + steps + " must be at least 0");
+        }
         picture.validate();
         int logLimit = logLimit();
         Capsule capsule = Capsule.read(file);
@@ -79,16 +86,20 @@ public final class ExplainCommand extends Subcommand {
             return ExitCode.FAILED;
         }
         out.print(recording.story(sentences).text());
-        List<String> log = recording.log(logLimit);
-        if (!log.isEmpty()) {
-            out.println();
-            log.forEach(out::println);
-        }
+        printSection(steps == 0 ? List.of() : recording.dataFlow(steps));
+        printSection(recording.log(logLimit));
         if (logLines != null) {
             recording.limitDiagramLog(logLimit);
         }
         picture.write(recording, out);
         return ExitCode.HELD;
+    }
+
+    private void printSection(List<String> lines) {
+        if (!lines.isEmpty()) {
+            session.out().println();
+            lines.forEach(session.out()::println);
+        }
     }
 
     private int logLimit() {

@@ -1,5 +1,6 @@
 package dev.lockstep.threads;
 
+import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.hosting.ThreadedProcess;
 import dev.lockstep.hosting.WaitingThread;
 import dev.lockstep.node.Damaged;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A node that runs one incarnation of a guest. Each callback runs the guest's threads until all of them are blocked.
  */
-final class ThreadedNode implements Node {
+final class ThreadedNode implements NodeWrapper {
     private final GuestProgram program;
     private @Nullable Process process;
 
@@ -42,6 +43,11 @@ final class ThreadedNode implements Node {
 
     ThreadedNode(GuestProgram program) {
         this.program = program;
+    }
+
+    @Override
+    public @Nullable Object wrapped() {
+        return process == null ? null : process.guest;
     }
 
     @Override

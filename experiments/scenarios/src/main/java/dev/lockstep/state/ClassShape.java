@@ -1,0 +1,133 @@
+package dev.lockstep.state;
+
+import com.google.common.primitives.Primitives;
+import dev.lockstep.node.Message;
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.Storage;
+import dev.lockstep.protocol.Value;
+import dev.lockstep.raft.LogSlice;
+import java.lang.reflect.Array;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What reflection reveals about a class.
+ *
+ * @param name its simple name, or that of its supertype if it is anonymous
+ * @param fields its readable instance fields, including inherited ones
+ * @param hasOwnText whether its author wrote a {@code toString} method
+ * @param isValue whether it also has an {@code equals} method, so that its string represents all of its state
+ * @param isJdk whether it belongs to the JDK, whose fields cannot be read
+ * @param isInfrastructure whether it belongs to the host, or holds code rather than state
+ */
+record ClassShape(
+        String name, List<Field> fields, boolean hasOwnText, boolean isValue, boolean isJdk, boolean isInfrastructure) {
+
+    private static final List<Class<?>> INFRASTRUCTURE =
+            List.of(NodeContext.class, Storage.class, Thread.class, ClassLoader.class, Executor.class);
+
+    private static final List<String> INFRASTRUCTURE_PACKAGES = List.of(
+            "dev.lockstep.threads.", "dev.lockstep.hosting.", "org.slf4j.", "java.util.concurrent.locks.", "java.lang.reflect.");
+
+    private static final ClassValue<ClassShape> SHAPES = new ClassValue<>() {
+        @Override
+        protected ClassShape computeValue(Class<?> type) {
+            try {
+                return inspect(type);
+            } catch (LinkageError | NoSuchMethodException missingDependency) {
+                return new ClassShape(type.getName() + " " + ContentText.UNREADABLE, List.of(), false, false, false, false);
+            }
+        }
+    };
+
+    static ClassShape of(Object object) {
+        return SHAPES.get(object.getClass());
+    }
+
+    /** Returns whether the object has no parts that are worth visiting. */
+    static boolean isScalar(@Nullable Object object) {
+        return object == null
+                || object instanceof String
+                || object instanceof Enum
+                || object instanceof Value
+                || object instanceof Duration
+                || Primitives.isWrapperType(object.getClass());
+    }
+
+    /** Returns the elements of an array or collection, or null for any other object. */
+    static @Nullable Iterable<?> elementsOf(Object object) {
+        if (object instanceof Object[] array) {
+            return Arrays.asList(array);
+        } else if (object.getClass().isArray()) {
+            return (Iterable<Object>) () -> IntStream.range(0, Array.getLength(object))
+                    .mapToObj(index -> Array.get(object, index))
+                    .iterator();
+        }
+        return object instanceof Collection<?> items ? items : object instanceof LogSlice slice ? slice.toList() : null;
+    }
+
+    /** Returns the content of a JDK class that holds one value, and any other object unchanged. */
+    static @Nullable Object unboxed(@Nullable Object object) {
+        if (object instanceof Optional<?> optional) {
+            return optional.orElse(null);
+        }
+        return object instanceof AtomicReference<?> reference ? reference.get() : object;
+    }
+
+    static @Nullable Object read(Field field, Object owner) {
+        try {
+            return unboxed(field.get(owner));
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(field + " was made accessible", e);
+        }
+    }
+
+    private static ClassShape inspect(Class<?> type) throws NoSuchMethodException {
+        List<Field> fields = new ArrayList<>();
+        for (Class<?> owner = type; owner != null && !isJdk(owner); owner = owner.getSuperclass()) {
+            for (Field field : owner.getDeclaredFields()) {
+                boolean isOuterInstance = field.getName().startsWith("this$");
+                if (!Modifier.isStatic(field.getModifiers()) && !isOuterInstance && field.trySetAccessible()) {
+                    fields.add(field);
+                }
+            }
+        }
+        Method toString = type.getMethod("toString");
+        boolean isGenerated = type.isRecord() && Modifier.isFinal(toString.getModifiers());
+        boolean hasOwnText = toString.getDeclaringClass() != Object.class && !isGenerated;
+        boolean hasEquals = type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
+        return new ClassShape(
+                nameOf(type), List.copyOf(fields), hasOwnText, hasOwnText && hasEquals, isJdk(type), isInfrastructure(type));
+    }
+
+    private static String nameOf(Class<?> type) {
+        if (!type.isAnonymousClass() && !type.isHidden()) {
+            return type.getSimpleName();
+        }
+        return (type.getInterfaces().length > 0 ? type.getInterfaces()[0] : type.getSuperclass()).getSimpleName();
+    }
+
+    private static boolean isJdk(Class<?> type) {
+        return type.getClassLoader() == null || type.getClassLoader().equals(ClassLoader.getPlatformClassLoader());
+    }
+
+    private static boolean isInfrastructure(Class<?> type) {
+        return INFRASTRUCTURE.stream().anyMatch(supertype -> supertype.isAssignableFrom(type))
+                || (INFRASTRUCTURE_PACKAGES.stream().anyMatch(type.getName()::startsWith)
+                        && Stream.of(Message.class, Record.class, Enum.class, Map.class, Collection.class)
+                                .noneMatch(data -> data.isAssignableFrom(type)));
+    }
+}

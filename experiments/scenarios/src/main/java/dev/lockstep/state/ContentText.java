@@ -1,0 +1,175 @@
+package dev.lockstep.state;
+
+import com.google.common.collect.Sets;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.hosting.EncodedMessage;
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.OperationText;
+import dev.lockstep.protocol.Value;
+import dev.lockstep.replication.CommandText;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HexFormat;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Formats messages and other values in a form that is the same in every run. Commands are decoded, arrays show their
+ * content, and a class without a {@code toString} method shows its fields.
+ */
+public final class ContentText {
+
+    /** Stands for a value whose methods throw. */
+    public static final String UNREADABLE = "(unreadable)";
+
+    /** The default maximum length. */
+    public static final int MAX_LENGTH = 400;
+
+    private static final Pattern IDENTITY_STRING = Pattern.compile("(?<![\\w.$])(?:\\w++\\.)*+([A-Z][\\w$]*+)@[0-9a-f]{1,16}\\b");
+    private static final int MAX_DEPTH = 8;
+    private static final int MAX_BYTES = 16;
+    private static final int MAX_VALUE_LENGTH = 40;
+    private static final int MAX_SUBSTITUTIONS = 50;
+
+    private final StringBuilder text = new StringBuilder();
+    private final Set<Object> enclosing = Sets.newIdentityHashSet();
+    private final int maxLength;
+    private final @Nullable Digests digests;
+
+    private ContentText(int maxLength, @Nullable Digests digests) {
+        this.maxLength = maxLength;
+        this.digests = digests;
+    }
+
+    /** Formats a value in at most {@link #MAX_LENGTH} characters. Digests remain numbers. */
+    public static String of(@Nullable Object content) {
+        return of(content, MAX_LENGTH);
+    }
+
+    /** Formats a value in at most this many characters. Digests remain numbers. */
+    public static String of(@Nullable Object content, int maxLength) {
+        return of("", content, maxLength, null);
+    }
+
+    /** Formats the value of a field, and replaces digests by their names. */
+    public static String of(String field, @Nullable Object content, int maxLength, @Nullable Digests digests) {
+        ContentText printer = new ContentText(maxLength, digests);
+        printer.append(field, content);
+        return truncated(printer.text.toString(), maxLength);
+    }
+
+    /** Shortens a string to at most this many characters, the last of which is then an ellipsis. */
+    public static String truncated(String text, int maxLength) {
+        if (text.length() <= maxLength) {
+            return text;
+        }
+        int end = Character.isLowSurrogate(text.charAt(maxLength - 1)) ? maxLength - 2 : maxLength - 1;
+        return text.substring(0, end) + "…";
+    }
+
+    private void append(String field, @Nullable Object boxed) {
+        Object value = ClassShape.unboxed(boxed);
+        if (value instanceof Long digest && digests != null && Digests.isDigest(field, value)) {
+            text.append(digests.name(digest));
+        } else if (value instanceof Value written) {
+            text.append(OperationText.value(written));
+        } else if (value instanceof KeyValueOperation operation) {
+            text.append(OperationText.of(operation));
+        } else if (value instanceof Duration duration && !duration.isNegative()) {
+            text.append(duration.toDays() > 100_000 ? duration.toString() : DurationText.formatNanos(duration.toNanos()));
+        } else if (value instanceof byte[] bytes) {
+            text.append(CommandText.decode(bytes).orElseGet(() -> bytes(ByteBuffer.wrap(bytes))));
+        } else if (value instanceof ByteBuffer buffer) {
+            text.append(bytes(buffer.duplicate()));
+        } else if (value == null || ClassShape.isScalar(value)) {
+            text.append(truncated(String.valueOf(value), maxLength + 1));
+        } else if (enclosing.size() == MAX_DEPTH || !enclosing.add(value)) {
+            text.append(ClassShape.of(value).name()).append('…');
+        } else {
+            try {
+                appendObject(field, value);
+            } catch (RuntimeException | AssertionError | LinkageError | StackOverflowError e) {
+                text.append(ClassShape.of(value).name()).append(' ').append(UNREADABLE);
+            }
+            enclosing.remove(value);
+        }
+    }
+
+    private void appendObject(String field, Object value) {
+        ClassShape shape = ClassShape.of(value);
+        Iterable<?> elements = ClassShape.elementsOf(value);
+        if (elements != null) {
+            appendAll('[', elements, ']', element -> append(field, element));
+        } else if (value instanceof Map<?, ?> map) {
+            appendAll('{', map.entrySet(), '}', entry -> {
+                append(field, entry.getKey());
+                text.append('=');
+                append(field, entry.getValue());
+            });
+        } else if (value instanceof EncodedMessage<?> encoded) {
+            append(field, encoded.copy());
+        } else if (shape.hasOwnText()) {
+            appendOwnText(value);
+        } else if (shape.fields().isEmpty() || shape.isInfrastructure()) {
+            text.append(shape.name());
+        } else {
+            text.append(shape.name());
+            appendAll('[', shape.fields(), ']', component -> {
+                text.append(component.getName()).append('=');
+                append(component.getName(), ClassShape.read(component, value));
+            });
+        }
+    }
+
+    private <T extends @Nullable Object> void appendAll(char open, Iterable<T> items, char close, Consumer<T> appender) {
+        text.append(open);
+        for (Iterator<T> rest = items.iterator(); rest.hasNext() && text.length() <= maxLength; ) {
+            appender.accept(rest.next());
+            text.append(rest.hasNext() ? ", " : "");
+        }
+        text.append(close);
+    }
+
+    /** Appends the result of {@code toString}, with the arrays, commands and digests in it made readable. */
+    private void appendOwnText(Object value) {
+        String own = truncated(String.valueOf(value), 4 * maxLength);
+        List<Map.Entry<String, Object>> parts = new ArrayList<>();
+        Parts.visit(value, (field, part) -> {
+            boolean isCommand = part instanceof KeyValueOperation || part instanceof Value;
+            if (isCommand || part.getClass().isArray() || Digests.isDigest(field, part)) {
+                parts.add(Map.entry(field, part));
+            }
+            return !isCommand && parts.size() < MAX_SUBSTITUTIONS;
+        });
+        for (Map.Entry<String, Object> part : parts) {
+            String raw = part.getValue().toString();
+            if (own.contains(raw)) {
+                int start = text.length();
+                append(part.getKey(), part.getValue());
+                own = own.replace(raw, text.substring(start));
+                text.setLength(start);
+            }
+        }
+        text.append(own.indexOf('@') < 0 ? own : IDENTITY_STRING.matcher(own).replaceAll("$1"));
+    }
+
+    /** Shows printable ASCII as a string, and other bytes in hexadecimal. */
+    private static String bytes(ByteBuffer buffer) {
+        int length = buffer.remaining();
+        byte[] start = new byte[Math.min(length, MAX_VALUE_LENGTH)];
+        buffer.get(start);
+        String ascii = new String(start, StandardCharsets.US_ASCII);
+        if (length > 0 && ascii.chars().allMatch(letter -> letter >= ' ' && letter <= '~')) {
+            return '"' + ascii + (length > start.length ? "…\" (" + length + " bytes)" : "\"");
+        }
+        String hex = HexFormat.of().formatHex(start, 0, Math.min(length, MAX_BYTES));
+        return length == 0 ? "(0 bytes)" : "0x" + hex + (length > MAX_BYTES ? "… (" + length + " bytes)" : "");
+    }
+}

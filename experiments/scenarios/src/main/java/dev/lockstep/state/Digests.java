@@ -1,0 +1,111 @@
+package dev.lockstep.state;
+
+import com.google.common.collect.Lists;
+import dev.lockstep.node.Message;
+import dev.lockstep.protocol.Operation;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Replaces the digests of one run by short names, followed by the commands that they stand for: {@code D3(put k1 "a")}.
+ * Equal digests have equal names. The commands are known from any message that has both a digest and its content.
+ */
+public final class Digests {
+
+    /** A smaller number in a field named like a digest is a count or a placeholder. */
+    private static final long MIN_MAGNITUDE = 1L << 32;
+
+    private static final int MAX_COMMANDS = 2;
+
+    private final Supplier<? extends Iterable<?>> newMessages;
+    private final Map<Long, Integer> numbers = new HashMap<>();
+    private final Map<Long, List<Operation>> contents = new HashMap<>();
+
+    /**
+     * Creates a dictionary that reads messages only when a digest is looked up.
+     *
+     * @param newMessages returns the messages of the run that it has not returned before
+     */
+    public Digests(Supplier<? extends Iterable<?>> newMessages) {
+        this.newMessages = newMessages;
+    }
+
+    /** Returns the dictionary of a finished run. */
+    public static Digests of(Supplier<? extends Iterable<?>> allMessages) {
+        AtomicBoolean isRead = new AtomicBoolean();
+        return new Digests(() -> isRead.getAndSet(true) ? List.of() : allMessages.get());
+    }
+
+    /** Returns whether a field holds a digest. */
+    public static boolean isDigest(String field, @Nullable Object value) {
+        if (!(value instanceof Long number) || (number > -MIN_MAGNITUDE && number < MIN_MAGNITUDE)) {
+            return false;
+        }
+        String name = field.toLowerCase(Locale.ROOT);
+        return name.contains("digest") || name.contains("hash");
+    }
+
+    /** Returns the commands that a digest stands for; none if they are unknown. */
+    public List<Operation> commands(long digest) {
+        newMessages.get().forEach(this::learn);
+        return contents.getOrDefault(digest, List.of());
+    }
+
+    String name(long digest) {
+        String name = "D" + numbers.computeIfAbsent(digest, first -> numbers.size() + 1);
+        List<Operation> commands = commands(digest);
+        String more = commands.size() > MAX_COMMANDS ? " and " + (commands.size() - MAX_COMMANDS) + " more)" : ")";
+        return commands.isEmpty()
+                ? name
+                : commands.stream()
+                        .limit(MAX_COMMANDS)
+                        .map(ContentText::of)
+                        .collect(Collectors.joining(", ", name + "(", more));
+    }
+
+    private void learn(Object message) {
+        List<Map.Entry<Long, Object>> holders = new ArrayList<>();
+        Parts.visit(message, (unused, part) -> {
+            if (!ClassShape.isScalar(part)) {
+                Parts.fields(part, (field, value) -> {
+                    if ((field.equals("digest") || field.equals("hash")) && isDigest(field, value)) {
+                        holders.add(Map.entry((Long) value, part));
+                    }
+                });
+            }
+            return !(part instanceof Operation);
+        });
+        for (Map.Entry<Long, Object> holder : Lists.reverse(holders)) {
+            // a Byzantine node can pair a digest with other content, so trust the digest that the content itself has
+            boolean isClaim = holder.getValue() instanceof Record && holder.getValue() instanceof Message && holders.size() > 1;
+            if (!isClaim && !contents.containsKey(holder.getKey())) {
+                List<Operation> commands = commandsIn(holder.getValue());
+                if (!commands.isEmpty()) {
+                    contents.put(holder.getKey(), commands);
+                }
+            }
+        }
+    }
+
+    private List<Operation> commandsIn(Object holder) {
+        Set<Operation> commands = new LinkedHashSet<>();
+        Parts.visit(holder, (field, part) -> {
+            if (part instanceof Operation operation) {
+                commands.add(operation);
+            } else if (isDigest(field, part)) {
+                commands.addAll(contents.getOrDefault((Long) part, List.of()));
+            }
+            return !(part instanceof Operation);
+        });
+        return List.copyOf(commands);
+    }
+}

@@ -1,0 +1,112 @@
+package dev.lockstep.story;
+
+import com.google.common.collect.Sets;
+import dev.lockstep.state.StateHistory;
+import dev.lockstep.trace.Dispatch;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.ToIntFunction;
+
+/**
+ * The causal slice and the state of the nodes, serialized for the page's script. Events are identified by their numbers.
+ *
+ * @param focus the event that the page opens on
+ * @param slice the events of the causal slice, most relevant first
+ * @param recorded the events after which the state is known
+ * @param notes the protocol events of each recorded event
+ * @param keyFields the paths of the fields that best summarize a node, best first
+ * @param strings the paths and values that the variables refer to
+ */
+record DiagramState(
+        long focus,
+        List<Long> slice,
+        List<Origin> origins,
+        List<Integer> nodes,
+        List<Long> recorded,
+        Map<Long, List<String>> notes,
+        List<Undelivered> undelivered,
+        List<String> keyFields,
+        List<String> strings,
+        List<Variable> variables) {
+
+    private static final int MAX_MESSAGE_LENGTH = 200;
+
+    /** The path of a traced value. */
+    record Origin(String value, List<Hop> hops) {}
+
+    record Hop(long event, String text) {}
+
+    /** A message that no event handled. It was in flight until {@code until}. */
+    record Undelivered(long cause, int from, int to, long until, String text, boolean isLost, String outcome) {}
+
+    /**
+     * One value of one node.
+     *
+     * @param writes three numbers for each write: the events since the previous one; the string, or -1 for a removal; and
+     *     the sum of 1 if the event is exact and 2 if the value is traced
+     */
+    record Variable(int node, String section, int path, List<Long> writes) {}
+
+    static DiagramState of(Recording recording, DataFlow flow) {
+        StateHistory state = flow.state();
+        DataFlowText text = new DataFlowText(recording, flow);
+        List<Long> slice = flow.slice().stream().map(Dispatch::event).toList();
+        Set<Long> described = Sets.union(state.events(), new TreeSet<>(slice));
+        Map<String, Integer> strings = new LinkedHashMap<>();
+        List<Variable> variables = state.variables().stream().map(variable -> variable(variable, strings)).toList();
+        return new DiagramState(
+                recording.violation() == null && !slice.isEmpty() ? slice.get(0) : recording.focusEvent(),
+                slice,
+                flow.origins().stream()
+                        .map(origin -> new Origin(origin.value(), origin.hops().stream().map(hop -> new Hop(hop.event(), text.hop(origin, hop))).toList()))
+                        .toList(),
+                state.nodes(),
+                List.copyOf(state.events()),
+                notes(recording, described, text, state),
+                undelivered(recording, described),
+                flow.keyFields().ranked(),
+                List.copyOf(strings.keySet()),
+                variables);
+    }
+
+    private static Map<Long, List<String>> notes(Recording recording, Set<Long> events, DataFlowText text, StateHistory state) {
+        Map<Long, List<String>> notes = new TreeMap<>();
+        for (long number : events) {
+            Dispatch event = recording.graph().event(number);
+            List<String> clauses = new ArrayList<>(event == null ? List.of() : text.emitted(event));
+            if (state.blockingSyncs().contains(number)) {
+                clauses.add(DataFlowText.BLOCKING_SYNC);
+            }
+            if (!clauses.isEmpty()) {
+                notes.put(number, clauses);
+            }
+        }
+        return notes;
+    }
+
+    private static List<Undelivered> undelivered(Recording recording, Set<Long> senders) {
+        return recording.graph().undelivered().stream()
+                .filter(sent -> senders.contains(sent.cause()))
+                .map(sent -> new Undelivered(sent.cause(), sent.from(), sent.to(), sent.endNanos(),
+                        recording.formatter().content(sent.message(), MAX_MESSAGE_LENGTH), sent.loss() != null, sent.outcome()))
+                .toList();
+    }
+
+    private static Variable variable(StateHistory.Variable variable, Map<String, Integer> strings) {
+        ToIntFunction<String> index = string -> strings.computeIfAbsent(string, first -> strings.size());
+        List<Long> writes = new ArrayList<>();
+        long previous = 0;
+        for (StateHistory.Write write : variable.writes()) {
+            writes.add(write.event() - previous);
+            writes.add(write.text() == null ? -1L : index.applyAsInt(write.text()));
+            writes.add((write.isExact() ? 1L : 0) + (write.tags() == 0 ? 0 : 2));
+            previous = write.event();
+        }
+        return new Variable(variable.node(), variable.section().name(), index.applyAsInt(variable.path()), writes);
+    }
+}

@@ -1,0 +1,87 @@
+package dev.lockstep.story;
+
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.state.StateHistory;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import dev.lockstep.state.StateHistory.Section;
+import dev.lockstep.state.StateHistory.Variable;
+
+/**
+ * Ranks the scalar fields of replicas by how well they summarize a node. The best change, but rarely, are near the root of
+ * the object graph, and have a name that protocols use for their control state.
+ */
+final class KeyFields {
+
+    private static final Pattern CONTROL_STATE =
+            Pattern.compile("(?i)(current|highest)?(term|view(Number)?|ballot|epoch|role|status|promised?\\w*|votedFor)");
+    private static final Pattern POSITION = Pattern.compile("(?i).*(commit|appl|execut|leader|primary|config|members|lastIndex|lastTerm|slot).*");
+    private static final Pattern TIME = Pattern.compile(".*(Nanos|Millis|Ms|Time|[dD]eadline)");
+    private static final int MAX_PER_NODE = 5;
+    private static final int MAX_VALUE_LENGTH = 40;
+
+    private final Map<String, Double> scores = new LinkedHashMap<>();
+    private final Map<Integer, List<Variable>> byNode = new HashMap<>();
+
+    KeyFields(StateHistory state, Cluster cluster) {
+        List<Variable> scalars = state.variables().stream()
+                .filter(variable -> variable.section() == Section.FIELD && cluster.isReplica(variable.node()))
+                .filter(variable -> variable.path().indexOf('[') < 0)
+                .toList();
+        for (Variable variable : scalars) {
+            Set<String> values = variable.writes().stream().map(StateHistory.Write::text).filter(Objects::nonNull).collect(Collectors.toSet());
+            boolean isShort = values.stream().allMatch(value -> value.length() <= MAX_VALUE_LENGTH);
+            if (isShort && (values.size() > 1 || isControlState(variable.path()))) {
+                scores.merge(variable.path(), score(variable.path(), values.size()), Math::min);
+            }
+        }
+        Set<String> names = new HashSet<>();
+        List<String> best = ranked().stream().filter(path -> names.add(name(path))).limit(MAX_PER_NODE).toList();
+        scalars.stream()
+                .filter(variable -> best.contains(variable.path()))
+                .sorted(Comparator.comparingInt(variable -> best.indexOf(variable.path())))
+                .forEach(variable -> byNode.computeIfAbsent(variable.node(), first -> new ArrayList<>()).add(variable));
+    }
+
+    /** Returns the paths of the candidates, best first. */
+    List<String> ranked() {
+        return scores.entrySet().stream()
+                .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
+    /** Returns the few best fields of a node. */
+    List<Variable> of(int node) {
+        return byNode.getOrDefault(node, List.of());
+    }
+
+    /** Returns whether a field is named like a term, a promise or a role. */
+    static boolean isControlState(String path) {
+        return CONTROL_STATE.matcher(name(path)).matches();
+    }
+
+    static boolean isTime(String path) {
+        return TIME.matcher(path).matches();
+    }
+
+    /** Returns the last component of a path. */
+    static String name(String path) {
+        return path.substring(path.lastIndexOf('.') + 1);
+    }
+
+    private static double score(String path, int values) {
+        String name = name(path);
+        double forName = isTime(name) ? -8 : isControlState(path) ? 10 : POSITION.matcher(name).matches() ? 5 : 0;
+        return forName - path.chars().filter(letter -> letter == '.').count() - (values == 1 ? 4 : StrictMath.log10(values));
+    }
+}

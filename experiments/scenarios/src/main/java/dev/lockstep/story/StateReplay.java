@@ -1,0 +1,134 @@
+package dev.lockstep.story;
+
+import com.google.common.collect.Iterables;
+import dev.lockstep.host.TriggerPoint;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Run;
+import dev.lockstep.state.StateHistory;
+import dev.lockstep.state.StateRecorder;
+import dev.lockstep.trace.Dispatch;
+import dev.lockstep.trace.DispatchListener;
+import java.util.List;
+import java.util.Locale;
+import java.util.NavigableSet;
+import java.util.TreeSet;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import com.google.common.collect.Streams;
+
+/**
+ * Repeats a recorded run and reads the nodes' state around chosen events. Reading calls methods of the protocol, so it
+ * has a run of its own, and each event of that run is compared with the recording.
+ */
+final class StateReplay implements DispatchListener {
+
+    private static final int MAX_REPLICAS = 9;
+    private static final int MAX_CLIENTS = 3;
+
+    private final EventGraph graph;
+    private final Run run;
+    private final StateRecorder recorder;
+    private final NavigableSet<Long> wanted;
+    private @Nullable Dispatch current;
+    private boolean hasStopped;
+
+    private StateReplay(Recording recording, Run run, StateRecorder recorder, NavigableSet<Long> wanted) {
+        this.graph = recording.graph();
+        this.run = run;
+        this.recorder = recorder;
+        this.wanted = wanted;
+    }
+
+    /**
+     * Records the state at as many events as its budget allows, up to {@code limit}.
+     *
+     * @param slice the events to prefer, most relevant first; the others are those around the violation
+     */
+    static StateHistory record(Recording recording, TracedValues values, List<Dispatch> slice, int limit) {
+        List<Integer> nodes = nodes(recording, slice);
+        List<Dispatch> all = recording.graph().dispatches();
+        Run run = all.isEmpty() || limit == 0 ? null : recording.repetition();
+        StateRecorder recorder = new StateRecorder(run == null ? recording.run() : run, nodes, recording.digests(), values);
+        if (run != null) {
+            NavigableSet<Long> wanted = new TreeSet<>();
+            slice.stream().limit(limit).forEach(event -> wanted.add(event.event()));
+            recording.latest(limit).forEach(event -> wanted.add(event.event()));
+            new StateReplay(recording, run, recorder, wanted).execute(recording.cancellation());
+            int done = recorder.history().events().size();
+            if (recorder.isExhausted() && !recorder.history().events().contains(wanted.last())) {
+                // later states tend to be larger
+                return record(recording, values, slice, Math.min(done, limit) / 3);
+            }
+        } else if (!all.isEmpty() && limit > 0 && !SpaceTimeDiagram.endsEarly(recording, all)) {
+            recorder.record(Iterables.getLast(all), null);
+        }
+        return withOmissions(recorder.history(), recording);
+    }
+
+    private static StateHistory withOmissions(StateHistory history, Recording recording) {
+        long events = recording.result().events();
+        int nodes = recording.cluster().size();
+        if (history.events().size() < events) {
+            history.omissions().add(String.format(Locale.ROOT, "the state at %,d of %,d events", events - history.events().size(), events));
+        }
+        if (history.nodes().size() < nodes) {
+            history.omissions().add(String.format(Locale.ROOT, "the state of %,d of %,d replicas and clients", nodes - history.nodes().size(), nodes));
+        }
+        return history;
+    }
+
+    private static List<Integer> nodes(Recording recording, List<Dispatch> slice) {
+        Cluster cluster = recording.cluster();
+        Supplier<IntStream> byRelevance = () -> Streams.concat(
+                        recording.scope().nodes().stream(),
+                        slice.stream().mapToInt(Dispatch::node),
+                        IntStream.range(0, cluster.size()).filter(recording::isInFailedGroup));
+        return IntStream.concat(
+                        byRelevance.get().filter(cluster::isReplica).distinct().limit(MAX_REPLICAS),
+                        byRelevance.get().filter(cluster::isClient).distinct().limit(MAX_CLIENTS))
+                .sorted()
+                .boxed()
+                .toList();
+    }
+
+    private void execute(ProgressListener cancellation) {
+        run.simulation().listen(this);
+        run.listen((point, type, subject, node, peer, timeNanos) -> {
+            if (point == TriggerPoint.SYNC && type.equals("force") && current != null && wanted.contains(current.event())) {
+                recorder.history().blockingSyncs().add(current.event());
+            }
+        });
+        run.check(cancellation);
+        finishEvent(null);
+    }
+
+    @Override
+    public void dispatched(Dispatch next) {
+        finishEvent(next);
+        Dispatch recorded = graph.event(next.event());
+        if (!hasStopped && recorded != null && !recorded.isSameAs(next)) {
+            recorder.history().omissions().add("the state from event " + next.event()
+                    + " on, where a repetition of the run differs: the protocol is not deterministic, or reading its state changes it");
+            stop();
+        } else if (next.event() > wanted.last()) {
+            stop();
+        }
+        current = next;
+    }
+
+    private void finishEvent(@Nullable Dispatch next) {
+        if (!hasStopped && current != null && (wanted.contains(current.event()) || wanted.contains(current.event() + 1))) {
+            recorder.record(current, next);
+            if (recorder.isExhausted()) {
+                stop();
+            }
+        }
+    }
+
+    private void stop() {
+        hasStopped = true;
+        run.simulation().stop();
+    }
+}

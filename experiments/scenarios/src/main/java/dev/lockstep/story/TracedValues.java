@@ -1,0 +1,184 @@
+package dev.lockstep.story;
+
+import com.google.common.collect.Lists;
+import dev.lockstep.node.Message;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.Operation;
+import dev.lockstep.protocol.OperationText;
+import dev.lockstep.protocol.Value;
+import dev.lockstep.replication.CommandText;
+import dev.lockstep.state.ContentText;
+import dev.lockstep.state.Digests;
+import dev.lockstep.state.Parts;
+import dev.lockstep.state.StateRecorder;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import com.google.common.collect.HashMultiset;
+import com.google.common.collect.Multiset;
+import com.google.common.primitives.Bytes;
+
+/**
+ * The log indexes and client commands that an explanation follows: those of the violation, or the first completed write
+ * of a run without one. Recognizes them in any message or state, as a set of bits.
+ */
+final class TracedValues implements StateRecorder.Tagger {
+
+    /** The bit for an index of the violation. */
+    static final int INDEX = 1;
+
+    private static final int MAX_COMMANDS = 4;
+
+    /** A shorter value could occur in unrelated bytes. */
+    private static final int MIN_SEARCHED_LENGTH = 4;
+
+    /**
+     * A client operation.
+     *
+     * @param written the value that it writes, if that identifies it; otherwise empty
+     */
+    record Command(int bit, long id, Operation operation, ObservedEvent invocation, String written) {
+
+        String text() {
+            return OperationText.withOrigin(ContentText.of(operation), id, invocation.node());
+        }
+    }
+
+    private final List<Long> indexes;
+    private final Digests digests;
+    private final List<Command> commands = new ArrayList<>();
+
+    TracedValues(Recording recording) {
+        this.indexes = recording.scope().indexes();
+        this.digests = recording.digests();
+        Map<Long, ObservedEvent> invocations = new HashMap<>();
+        IdentityHashMap<Object, Long> ids = new IdentityHashMap<>();
+        Multiset<String> values = HashMultiset.create();
+        for (ObservedEvent event : recording.graph().observed()) {
+            if (event.payload() instanceof ClientEvent.Invoked invoked && recording.isInFailedGroup(event.node())) {
+                invocations.put(invoked.operationId(), event);
+                ids.put(invoked.operation(), invoked.operationId());
+                values.add(written(invoked.operation()));
+            }
+        }
+        for (long id : recording.violation() == null ? firstWrite(recording, invocations) : involved(recording, ids)) {
+            ObservedEvent invocation = invocations.get(id);
+            if (invocation != null && commands.size() < MAX_COMMANDS) {
+                String written = written(operationOf(invocation));
+                commands.add(new Command(
+                        2 << commands.size(), id, operationOf(invocation), invocation, values.count(written) == 1 ? written : ""));
+            }
+        }
+    }
+
+    private static Set<Long> involved(Recording recording, IdentityHashMap<Object, Long> ids) {
+        Set<Long> involved = new LinkedHashSet<>();
+        recording.conflict().ifPresent(conflict -> Lists.reverse(conflict.shown()).forEach(shown -> involved.add(shown.id())));
+        involved.addAll(recording.scope().operations());
+        for (ObservedEvent event : recording.indexEvents().all()) {
+            List<Long> inEntry = new ArrayList<>();
+            Parts.visit(recording.indexEvents().entryOf(event), (field, part) -> {
+                Long id = part instanceof Operation ? ids.get(part) : operationId(field, part);
+                return id == null || !inEntry.add(id);
+            });
+            // one command identifies a batch
+            if (!inEntry.isEmpty() && Collections.disjoint(inEntry, involved)) {
+                involved.add(inEntry.get(0));
+            }
+        }
+        return involved;
+    }
+
+    private static Set<Long> firstWrite(Recording recording, Map<Long, ObservedEvent> invocations) {
+        for (ObservedEvent event : recording.graph().observed()) {
+            if (event.payload() instanceof ClientEvent.Succeeded done) {
+                ObservedEvent invocation = invocations.get(done.operationId());
+                if (invocation != null && !operationOf(invocation).isReadOnly()) {
+                    return Collections.singleton(done.operationId());
+                }
+            }
+        }
+        return Collections.emptySet();
+    }
+
+    private static Operation operationOf(ObservedEvent invocation) {
+        return ((ClientEvent.Invoked) invocation.payload()).operation();
+    }
+
+    private static String written(Operation operation) {
+        Value value = operation instanceof KeyValueOperation keyed ? ConflictSearch.written(keyed) : null;
+        return value == null ? "" : value.text();
+    }
+
+    private static @Nullable Long operationId(String field, Object part) {
+        if (part instanceof byte[] bytes) {
+            return CommandText.operationId(bytes).stream().boxed().findAny().orElse(null);
+        }
+        return field.equals("operationId") && part instanceof Long id ? id : null;
+    }
+
+    List<Command> commands() {
+        return commands;
+    }
+
+    @Override
+    public List<Long> indexes() {
+        return indexes;
+    }
+
+    @Override
+    public int tags(String path, Object value, boolean isAtIndex) {
+        int tags = tags(value);
+        // a map that is keyed by node also has small integer keys
+        boolean isEntry = isAtIndex && !(value instanceof Number) && !(value instanceof Boolean) && (tags != 0 || !(value instanceof Message));
+        return isEntry ? tags | INDEX : tags;
+    }
+
+    /** Returns the bits of the traced values that a message, an event or another value contains. */
+    int tags(@Nullable Object value) {
+        int[] tags = {0};
+        Parts.visit(value, (field, part) -> {
+            if (ViolationScope.namesEntry(field, part)) {
+                tags[0] |= indexes.contains(((Number) part).longValue()) ? INDEX : 0;
+            }
+            for (Command command : commands) {
+                tags[0] |= matches(command, field, part) ? command.bit() : 0;
+            }
+            // the sequence number of a client's command is no log index
+            if (part instanceof dev.lockstep.statemachine.Command.Execute execute) {
+                tags[0] |= tags(execute.operation());
+                return false;
+            }
+            return !(part instanceof Operation);
+        });
+        return tags[0];
+    }
+
+    @SuppressWarnings("ReferenceEquality") // two reads of one key are equal
+    private boolean matches(Command command, String field, Object part) {
+        String written = command.written();
+        Long id = operationId(field, part);
+        if (id != null) {
+            return id == command.id();
+        } else if (part instanceof Operation operation) {
+            return operation == command.operation() || (!written.isEmpty() && written.equals(written(operation)));
+        } else if (Digests.isDigest(field, part)) {
+            return digests.commands((Long) part).stream().anyMatch(operation -> matches(command, "", operation));
+        } else if (written.isEmpty()) {
+            return false;
+        } else if (part instanceof Value value) {
+            return value.text().endsWith(written);
+        } else if (part instanceof byte[] bytes) {
+            return written.length() >= MIN_SEARCHED_LENGTH && Bytes.indexOf(bytes, written.getBytes(StandardCharsets.UTF_8)) >= 0;
+        }
+        return part instanceof String text && text.endsWith(written);
+    }
+}

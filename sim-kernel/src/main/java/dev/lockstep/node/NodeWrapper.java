@@ -1,0 +1,17 @@
+package dev.lockstep.node;
+
+import org.jspecify.annotations.Nullable;
+
+/** A node that runs another node or a hosted library. Debugging tools show the state of that object instead. */
+@Internal
+public interface NodeWrapper extends Node {
+
+    /** Returns the wrapped node or guest, or null if it has not started or has ended. */
+    @Nullable
+    Object wrapped();
+
+    /** Returns the object inside all wrappers, or null if there is none. */
+    static @Nullable Object unwrap(@Nullable Object node) {
+        return node instanceof NodeWrapper wrapper ? unwrap(wrapper.wrapped()) : node;
+    }
+}
