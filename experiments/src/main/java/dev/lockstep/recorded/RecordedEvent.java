@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
  * @param line the line number, starting at 1
  * @param process the sequential client; a process whose operation has an unknown outcome is not reused
  * @param function the operation's name, such as {@code read}
+ * @param client the node id of the client that ran the process, or null if the history does not record it
  * @param key the key, if the line has one
  * @param value the value written or read
  * @param found the value that a compare-and-set observed, if recorded
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 record RecordedEvent(
         int line,
         Type type,
-        String process,
+        String process, @Nullable Long client,
         String function,
         @Nullable Object key,
         @Nullable Object value,
@@ -59,4 +60,7 @@ record RecordedEvent(
             return null;
         }
     }
+
+/** Returns the name of the caller: the client, as in the output of a run, or else the process. */
+String caller() { return client == null ? "process " + process : "client " + client; }
 }

@@ -168,7 +168,7 @@ final class RecordedHistory<O, R> {
                     + String.join(", ", model.functions()) + " with model " + model.name());
         }
         Call call = new Call(function, event.key(), event.value());
-        Invocation invocation = new Invocation(operations.size(), event.line(), event.process(), call);
+        Invocation invocation = new Invocation(operations.size(), event.line(), event.caller(), call);
         history.invoke(invocation.id, 0, time, model.translation().operation(call));
         operations.add(invocation);
         ends.add(0);
@@ -238,7 +238,7 @@ final class RecordedHistory<O, R> {
         int end = ends.get(invocation.id);
         String answer = answer(entry);
         String lines = end == 0 ? "line " + invocation.line : "lines " + invocation.line + " and " + end;
-        return "\"" + invocation.call + "\" of process " + invocation.process
+        return "\"" + invocation.call + "\" of " + invocation.caller
                 + (answer.equals("null") || answer.equals(String.valueOf(invocation.call.argument()))
                         ? ""
                         : ", which returned " + shortened(answer))
@@ -255,5 +255,5 @@ final class RecordedHistory<O, R> {
         return text.length() <= 100 ? text : "... " + text.substring(text.length() - 100);
     }
 
-    private record Invocation(int id, int line, String process, Call call) {}
+    private record Invocation(int id, int line, String caller, Call call) {}
 }

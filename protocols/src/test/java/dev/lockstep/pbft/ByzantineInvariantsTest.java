@@ -143,7 +143,7 @@ class ByzantineInvariantsTest {
 
         assertThatThrownBy(() -> observe(3, accepted(viewChange(0, List.of()))))
                 .isInstanceOf(InvariantViolation.class)
-                .hasMessageStartingWith("remembers-commits: replica 0 omits a batch from its view change for view 1");
+                .hasMessageStartingWith("remembers-commits: replica 0 omits batch 1 from its view change for view 1");
     }
 
     @Test

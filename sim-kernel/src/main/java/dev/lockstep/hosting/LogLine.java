@@ -1,5 +1,6 @@
 package dev.lockstep.hosting;
 
+import dev.lockstep.node.DiagnosticEvent;
 import dev.lockstep.node.ProtocolEvent;
 
 /**
@@ -9,7 +10,7 @@ import dev.lockstep.node.ProtocolEvent;
  * @param thread the name of the simulated thread
  * @param text the formatted message, followed by the exception if there is one
  */
-public record LogLine(Level level, String logger, String thread, String text) implements ProtocolEvent {
+public record LogLine(Level level, String logger, String thread, String text) implements ProtocolEvent, DiagnosticEvent {
     /** The severity of a line, lowest first. */
     public enum Level {
         INFO,

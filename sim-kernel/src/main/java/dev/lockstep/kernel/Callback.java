@@ -1,5 +1,6 @@
 package dev.lockstep.kernel;
 
+import dev.lockstep.node.DiagnosticEvent;
 import dev.lockstep.host.TriggerListener;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.hosting.LogLine;
@@ -254,7 +255,7 @@ final class Callback implements NodeContext, StorageHost {
     @Override
     public void emit(ProtocolEvent event) {
         observers.publish(startNanos, node, event);
-        if (points != null && !(event instanceof LogLine)) {
+        if (points != null && !(event instanceof DiagnosticEvent)) {
             points.reach(TriggerPoint.EMIT, event, node, startNanos);
         }
     }

@@ -36,7 +36,7 @@ public sealed interface ReplicaEvent extends ProtocolEvent {
      * The state machine applied a committed entry. Indexes may have gaps, since a library need not pass its internal
      * entries to the state machine, but all servers must report the same indexes.
      *
-     * @param hash the hash of the entry and, if the server knows it, of its result
+     * @param hash the hash of the entry and, if the server knows it, of its result; 0 for a no-op
      * @param operationId the id of the write that took effect, or {@link #NO_OPERATION} for any other entry, such as a
      *     deduplicated retry
      */

@@ -17,9 +17,9 @@ final class ReplicaNarrator implements Narrator {
         } else if (event instanceof ReplicaEvent.Status) {
             return Telling.DETAIL;
         } else if (event instanceof ReplicaEvent.Applied applied) {
-            boolean isWrite = applied.operationId() != ReplicaEvent.Applied.NO_OPERATION;
-            return Telling.step(
-                    "applies index " + applied.index() + (isWrite ? " (operation " + applied.operationId() + ")" : ""));
+            return Telling.step("applies index " + applied.index() + content(applied));
+} else if (event instanceof ReadOrRetry entry) {
+ return Telling.step((entry.isRead() ? "serves a read" : "ignores a retry") + " at index " + entry.index() + " (operation " + entry.operationId() + ")");
         } else if (event instanceof ReplicaEvent.SnapshotTaken taken) {
             return Telling.step("takes a snapshot up to index " + taken.index());
         } else if (event instanceof ReplicaEvent.SnapshotInstalled installed) {
@@ -31,4 +31,9 @@ final class ReplicaNarrator implements Narrator {
         }
         return null;
     }
+
+private static String content(ReplicaEvent.Applied applied) {
+ if (applied.operationId() != ReplicaEvent.Applied.NO_OPERATION) { return " (operation " + applied.operationId() + ")"; }
+ return applied.hash() == 0 ? " (no-op)" : "";
+}
 }

@@ -96,18 +96,21 @@ public final class ReplicaState {
     /** Applies a committed {@link #command} and returns its result. It may be a read, if reads go through the log. */
     public byte[] apply(long index, byte[] command) {
         ByteBuffer in = ByteBuffer.wrap(command);
-        if (in.getInt() != 0) {
-            return applied(index, command, query(command), Applied.NO_OPERATION);
-        }
-        byte[] write = Bytes.readArray(in);
+        boolean isRead = in.getInt() != 0;
+        byte[] payload = Bytes.readArray(in);
         int client = in.getInt();
         long operationId = in.getLong();
+        if (isRead) {
+            events.accept(new ReadOrRetry(index, operationId, true));
+            return applied(index, command, query(command), Applied.NO_OPERATION);
+        }
         Sessions.Session session = sessions.advance(client, in.getLong());
         byte[] known = session.isExpired(operationId) ? EXPIRED : session.result(operationId);
         if (known != null) {
+ events.accept(new ReadOrRetry(index, operationId, false));
             return applied(index, command, known, Applied.NO_OPERATION);
         }
-        byte[] result = new Bytes().putArray(machine.apply(write)).toArray();
+        byte[] result = new Bytes().putArray(machine.apply(payload)).toArray();
         session.save(operationId, result);
         return applied(index, command, result, operationId);
     }

@@ -1,5 +1,9 @@
 package dev.lockstep.replication;
 
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.protocol.RecentInvocations;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.EntryDescription;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
@@ -18,11 +22,13 @@ final class SameEntriesEverywhere implements Invariant {
     private static final long EMPTY = -1;
 
     /** The first report of an index, by a node that applied nothing between {@code previous} and that index. */
-    private record Entry(Applied applied, int node, long previous) {}
+    private record Entry(Applied applied, @Nullable ReadOrRetry readOrRetry, int node, long previous) {}
 
     private final TreeMap<Long, Entry> entries = new TreeMap<>();
     private final TreeMap<Integer, Long> positions = new TreeMap<>();
-    private long appliedEntries;
+    private final TreeMap<Integer, ReadOrRetry> announced = new TreeMap<>();
+private final RecentInvocations invocations = new RecentInvocations();
+private long appliedEntries;
 
     @Override
     public String name() {
@@ -38,13 +44,15 @@ final class SameEntriesEverywhere implements Invariant {
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof Applied applied) {
             onApplied(node, applied);
+} else if (event instanceof ReadOrRetry next) { announced.put(node, next);
+} else if (event instanceof ClientEvent.Invoked invoked) { invocations.add(node, invoked);
         } else if (event instanceof ReplicaEvent.SnapshotInstalled installed) {
             long previous = advance(node, installed.index());
             if (installed.index() < previous) {
                 throw outOfOrder(node, "installed a snapshot of", installed.index(), previous);
             }
         } else if (event instanceof NodeLifecycle.Started || event instanceof ReplicaEvent.Restarted) {
-            positions.remove(node);
+            positions.remove(node); announced.remove(node);
         }
     }
 
@@ -52,24 +60,20 @@ final class SameEntriesEverywhere implements Invariant {
         appliedEntries++;
         long index = applied.index();
         long previous = advance(node, index);
-        Entry first = entries.putIfAbsent(index, new Entry(applied, node, previous));
-        if (first != null && first.applied().hash() != applied.hash()) {
-            throw violation("node " + node + " applied " + describe(applied) + " at index " + index + ", where node "
-                            + first.node() + " had applied " + describe(first.applied()))
-                    .rule("different-entry")
-                    .nodes(node)
-                    .index(index);
+        Entry entry = new Entry(applied, announced.remove(node), node, previous);
+Entry first = entries.putIfAbsent(index, entry);
+if (first != null && first.applied().hash() != applied.hash()) { throw different(entry, first);
         }
         if (index <= previous) {
             throw outOfOrder(node, "applied", index, previous);
         }
         Map.Entry<Long, Entry> lower = entries.lowerEntry(index);
         if (lower != null && lower.getKey() > previous) {
-            throw skipped(node, lower.getKey(), lower.getValue().node());
+            throw skipped(node, lower.getValue());
         }
         Map.Entry<Long, Entry> higher = first == null ? entries.higherEntry(index) : null;
         if (higher != null && higher.getValue().previous() < index) {
-            throw skipped(higher.getValue().node(), index, node);
+            throw skipped(higher.getValue().node(), entry);
         }
     }
 
@@ -86,16 +90,30 @@ final class SameEntriesEverywhere implements Invariant {
                 .index(index, previous);
     }
 
-    private InvariantViolation skipped(int node, long index, int other) {
-        return violation("node " + node + " skipped index " + index + ", which node " + other + " applied")
-                .rule("skipped-entry")
-                .nodes(node, other)
-                .index(index);
-    }
+    private InvariantViolation different(Entry entry, Entry first) {
+long index = entry.applied().index();
+EntryDescription actual = describe(entry);
+EntryDescription expected = describe(first);
+String other = actual.equals(expected) ? "one with a different encoding or result" : expected.text();
+return violation("node " + entry.node() + " applied " + actual + " at index " + index + ", where node " + first.node() + " had applied " + other)
+ .rule("different-entry").nodes(entry.node(), first.node()).index(index).operation(actual.ids()).operation(expected.ids());
+}
 
-    private static String describe(Applied applied) {
-        String entry =
-                applied.operationId() == Applied.NO_OPERATION ? "an entry" : "operation " + applied.operationId();
-        return entry + " with hash " + Long.toHexString(applied.hash());
-    }
+private InvariantViolation skipped(int node, Entry entry) {
+long index = entry.applied().index();
+EntryDescription command = describe(entry);
+return violation("node " + node + " skipped index " + index + ", where node " + entry.node() + " applied " + command)
+ .rule("skipped-entry").nodes(node, entry.node()).index(index).operation(command.ids());
+}
+
+private EntryDescription describe(Entry entry) {
+ReadOrRetry readOrRetry = entry.readOrRetry();
+if (entry.applied().operationId() != Applied.NO_OPERATION) {
+ return invocations.describe(entry.applied().operationId());
+} else if (readOrRetry != null) {
+ EntryDescription command = invocations.describe(readOrRetry.operationId());
+ return readOrRetry.isRead() ? command : command.withText("a deduplicated retry of " + command);
+}
+return entry.applied().hash() == 0 ? EntryDescription.NO_OP : EntryDescription.of("an entry that executes no write");
+}
 }

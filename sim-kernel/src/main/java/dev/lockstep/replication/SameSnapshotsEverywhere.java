@@ -10,7 +10,9 @@ import java.util.TreeMap;
 /** Snapshots of the same entries are equal, on every server that writes or installs one. */
 final class SameSnapshotsEverywhere implements Invariant {
 
-    private final TreeMap<Long, Long> hashes = new TreeMap<>();
+    private record Snapshot(int node, long hash) {}
+
+private final TreeMap<Long, Snapshot> snapshots = new TreeMap<>();
     private long compared;
 
     @Override
@@ -23,7 +25,7 @@ final class SameSnapshotsEverywhere implements Invariant {
         return compared > 0
                 ? Examined.of(compared, "snapshots")
                 : Examined.nothing(
-                        hashes.isEmpty()
+                        snapshots.isEmpty()
                                 ? "no snapshot was taken or installed"
                                 : "no two snapshots had the same index");
     }
@@ -38,13 +40,13 @@ final class SameSnapshotsEverywhere implements Invariant {
     }
 
     private void check(int node, String what, long index, long hash) {
-        Long before = hashes.putIfAbsent(index, hash);
+        Snapshot before = snapshots.putIfAbsent(index, new Snapshot(node, hash));
         compared += before == null ? 0 : 1;
-        if (before != null && before != hash) {
+        if (before != null && before.hash() != hash) {
             throw violation("node " + node + " " + what + " a snapshot of index " + index
-                            + " that differs from another one")
+                            + " whose state or client sessions differ from an earlier snapshot of that index on node " + before.node())
                     .rule("different-snapshot")
-                    .nodes(node)
+                    .nodes(node, before.node())
                     .index(index);
         }
     }

@@ -1,5 +1,7 @@
 package dev.lockstep.groups;
 
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
@@ -122,11 +124,19 @@ class GroupObservers<T extends Observer> implements PartitionedObserver {
                     .orElse(null);
         }
 
-        /** Translates a group's violation to global ids, which are the ids that users see. */
+        /** Maps the client ids in a group's messages to those of the run, which are evenly spaced. */
+private String clientsOf(int group) {
+ if (ids.one().clients() == 0) { return ""; }
+ return IntStream.range(ids.one().replicas(), ids.one().size()).limit(2)
+  .mapToObj(client -> "its client " + client + " is client " + ids.inRun(group, client))
+  .collect(Collectors.joining(", ", " (", ids.one().clients() > 2 ? ", and so on)" : ")"));
+}
+
+/** Translates a group's violation to global ids, which are the ids that users see. */
         private InvariantViolation of(int group, InvariantViolation violation) {
             int first = ids.inRun(group, 0);
             String detail =
-                    "in group " + group + ", whose node 0 is node " + first + " of the run: " + violation.detail();
+                    "in group " + group + ", whose node 0 is node " + first + " of the run" + clientsOf(group) + ": " + violation.detail();
             return violation
                     .withDetail(detail)
                     .inGroup(group, node -> node < ids.one().size() ? ids.inRun(group, node) : NO_NODE);

@@ -1,5 +1,7 @@
 package dev.lockstep.measure;
 
+import dev.lockstep.protocol.Value;
+import dev.lockstep.protocol.OperationText;
 import dev.lockstep.check.Contradiction;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.History;
@@ -235,18 +237,26 @@ public final class LinearizableClients implements Invariant {
         Entry<Operation, Outcome> entry = contradiction.unexplained();
         String words = contradiction.words(LinearizableClients::name);
         return "no order of the operations on key " + contradiction.part() + " explains the result of " + name(entry)
-                + ": " + shortened(String.valueOf(entry.result())) + (words.isEmpty() ? "" : "; " + words);
+                + ": " + result(entry.result()) + (words.isEmpty() ? "" : "; " + words);
     }
 
     private static String name(Entry<Operation, Outcome> entry) {
-        return entry.operation().kind() + " " + entry.id() + " of node " + entry.client() + ", from "
+        return OperationText.withOrigin(OperationText.of(entry.operation()), entry.id(), entry.client()) + ", from "
                 + DurationText.formatNanos(entry.invokedNanos())
                 + (entry.completedNanos() == Long.MAX_VALUE
                         ? " and never completed"
                         : " to " + DurationText.formatNanos(entry.completedNanos()));
     }
 
-    /** Abbreviates a long value, favouring its end, which holds the most recent appends. */
+    /** Shows more of a value than other messages do, and its padded size, because either may be what is wrong. */
+private static String result(@Nullable Outcome outcome) {
+if (outcome == null) { return "no response"; }
+Value value = outcome.value();
+if (value == null) { return OperationText.outcome(outcome); }
+return "\"" + shortened(value.text()) + "\"" + (value.sizeBytes() == value.length() ? "" : " padded to " + value.sizeBytes() + " bytes") + (outcome.applied() ? "" : " (not applied)");
+}
+
+/** Abbreviates a long value, favouring its end, which holds the most recent appends. */
     private static String shortened(String text) {
         return text.length() <= 300 ? text : text.substring(0, 100) + " ... " + text.substring(text.length() - 200);
     }

@@ -145,7 +145,7 @@ final class OperationTracker {
         if (log != null && group != client % pending.length) {
             // the other group may be running on another thread, so the run must be repeated in order
             throw new IllegalStateException(
-                    "node " + (firstClient + client) + " reported operation " + operationId + " of another group");
+                    "client " + (firstClient + client) + " reported operation " + operationId + " of another group");
         }
         return group;
     }

@@ -158,7 +158,7 @@ public final class Recovery implements Invariant {
     }
 
     private InvariantViolation late(Due operation) {
-        return violation("operation " + operation.operationId + " of node " + operation.node + ", invoked at "
+        return violation("operation " + operation.operationId + " of client " + operation.node + ", invoked at "
                         + DurationText.formatNanos(operation.invokedNanos) + ", had not succeeded "
                         + DurationText.formatNanos(boundNanos) + " later, though all faults had healed at "
                         + DurationText.formatNanos(healedNanos))

@@ -159,7 +159,7 @@ final class ClosedLoopLoad implements ClientLoad {
 
         @Override
         public String describe() {
-            return "invocation at client " + client;
+            return "invocation at client " + invoker.nodeOf(client);
         }
     }
 }

@@ -58,7 +58,7 @@ final class Invoker {
             KeyValueOperation operation = source.operation(client, nextIndex[client]++, row);
             return invokeIfUp(host, clientFor(client, operation), operation);
         }
-        int node = cluster.replicas() + client;
+        int node = nodeOf(client);
         if (!host.isUp(node)) {
             return false;
         }
@@ -78,14 +78,14 @@ final class Invoker {
     }
 
     boolean isUp(Host host, int client) {
-        return host.isUp(cluster.replicas() + client);
+        return host.isUp(nodeOf(client));
     }
 
     /** Invokes the given operation unless the client is down, and returns whether it did. */
     boolean invokeIfUp(Host host, int client, Operation operation) {
         boolean isUp = isUp(host, client);
         if (isUp) {
-            invoke(host, cluster.replicas() + client, operation);
+            invoke(host, nodeOf(client), operation);
         }
         return isUp;
     }
@@ -115,4 +115,7 @@ final class Invoker {
     void skipRuns(int earlierRuns) {
         firstId = earlierRuns * IDS_PER_RUN * invoked.length;
     }
+
+/** Returns the node id of the client with this index. All output names a client by its node id. */
+int nodeOf(int client) { return cluster.replicas() + client; }
 }

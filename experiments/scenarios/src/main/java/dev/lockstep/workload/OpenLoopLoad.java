@@ -92,7 +92,7 @@ final class OpenLoopLoad implements ClientLoad {
 
         @Override
         public String describe() {
-            return "arrival at client " + client;
+            return "arrival at client " + invoker.nodeOf(client);
         }
     }
 }

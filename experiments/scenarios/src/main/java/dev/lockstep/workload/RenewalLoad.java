@@ -66,6 +66,8 @@ final class RenewalLoad implements ClientLoad {
             this.client = client;
         }
 
+int node() { return invoker.nodeOf(client); }
+
         /** Handles an event, and returns whether it completed an attempt. */
         boolean consume(Host host, long timeNanos, ProtocolEvent event) {
             if (event instanceof NodeLifecycle.Crashed) {
@@ -134,7 +136,7 @@ final class RenewalLoad implements ClientLoad {
 
         @Override
         public String describe() {
-            return "renewal at client " + holder.client;
+            return "renewal at client " + holder.node();
         }
     }
 }

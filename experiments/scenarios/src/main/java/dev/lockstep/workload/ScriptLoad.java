@@ -98,7 +98,7 @@ final class ScriptLoad implements ClientLoad {
 
         @Override
         public String describe() {
-            return "scripted invocation at client " + client;
+            return "scripted invocation at client " + invoker.nodeOf(client);
         }
     }
 }

@@ -111,7 +111,7 @@ class IncrementalCheckTest {
         assertThat(check.retained()).isLessThanOrEqualTo(8);
         assertThatThrownBy(() -> check.finish(nowNanos))
                 .isInstanceOf(InvariantViolation.class)
-                .hasMessageContaining("on key k explains the result of get 100 of node 1")
+                .hasMessageContaining("on key k explains the result of get k (operation 100 of client 1)")
                 .hasMessageContaining("never written or had been overwritten, as put 9");
     }
 
@@ -124,7 +124,7 @@ class IncrementalCheckTest {
             overwrite(100);
             complete(new Get("k"), new Outcome(true, late));
         }
-        assertThatThrownBy(() -> check.finish(nowNanos)).hasMessageContaining("the result of get 202 of node 1");
+        assertThatThrownBy(() -> check.finish(nowNanos)).hasMessageContaining("the result of get k (operation 202 of client 1)");
     }
 
     private void overwrite(int times) {

@@ -38,7 +38,7 @@ class LinearizableClientsTest {
         assertThatThrownBy(() -> check.finish(50))
                 .isInstanceOf(InvariantViolation.class)
                 .hasMessageContaining(
-                        "linearizability: no order of the operations on key k explains the result of get 1 of node 3");
+                        "linearizability: no order of the operations on key k explains the result of get k (operation 1 of client 3)");
     }
 
     @Test

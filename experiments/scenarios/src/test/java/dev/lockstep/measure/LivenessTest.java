@@ -41,7 +41,7 @@ class LivenessTest {
             recovery.observe(13 * SECOND_NANOS, 3, succeeded(0));
             assertThatThrownBy(() -> recovery.observe(15 * SECOND_NANOS, 0, new NodeLifecycle.Paused()))
                     .isInstanceOf(InvariantViolation.class)
-                    .hasMessageContaining("operation 1 of node 3, invoked at 12s, had not succeeded 2s later");
+                    .hasMessageContaining("operation 1 of client 3, invoked at 12s, had not succeeded 2s later");
         }
 
         @Test

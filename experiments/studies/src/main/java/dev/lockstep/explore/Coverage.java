@@ -1,5 +1,6 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.node.DiagnosticEvent;
 import dev.lockstep.host.ClassTable;
 import dev.lockstep.host.Observer;
 import dev.lockstep.hosting.LogLine;
@@ -50,7 +51,7 @@ public final class Coverage implements Observer {
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        if (!cluster.isReplica(node) || event instanceof LogLine) {
+        if (!cluster.isReplica(node) || event instanceof DiagnosticEvent) {
             return;
         }
         Kind kind = kinds.get(event.getClass());

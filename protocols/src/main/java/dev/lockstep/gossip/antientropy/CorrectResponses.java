@@ -1,5 +1,6 @@
 package dev.lockstep.gossip.antientropy;
 
+import dev.lockstep.protocol.OperationText;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.host.NodeLifecycle;
@@ -185,8 +186,8 @@ final class CorrectResponses implements Invariant {
         }
         responses++;
         if (!request.outcomes.contains(response.outcome())) {
-            throw violation("the " + operation.kind() + " of key " + operation.key() + " returned " + response.outcome()
-                            + ", but the writes that node " + request.replica + " holds give " + request.outcomes)
+            throw violation("the " + operation.kind() + " of key " + operation.key() + " returned " + OperationText.outcome(response.outcome())
+                            + ", but the writes that node " + request.replica + " holds give " + request.outcomes.stream().map(OperationText::outcome).toList())
                     .rule("wrong-response")
                     .nodes(request.replica)
                     .operation(response.operationId())

@@ -9,7 +9,9 @@ final class CheckpointAgreement extends PbftInvariant {
     /** Far more checkpoints than can separate two replicas that still exchange messages about the same one. */
     private static final int MAX_CHECKPOINTS = 4096;
 
-    private final TreeMap<Long, Long> digests = new TreeMap<>();
+    private record Checkpoint(int replica, long digest) {}
+
+private final TreeMap<Long, Checkpoint> checkpoints = new TreeMap<>();
 
     CheckpointAgreement() {
         super("checkpoint-agreement", PbftEvent.CheckpointTaken.class, PbftEvent.CheckpointStable.class);
@@ -26,16 +28,16 @@ final class CheckpointAgreement extends PbftInvariant {
 
     /** Checks that a replica's state digest at a sequence number matches that of the other replicas. */
     void check(int node, long sequence, long digest) {
-        Long known = digests.putIfAbsent(sequence, digest);
-        if (known != null && known != digest) {
+        Checkpoint known = checkpoints.putIfAbsent(sequence, new Checkpoint(node, digest));
+        if (known != null && known.digest != digest) {
             throw violation("the state of replica " + node + " after batch " + sequence
-                            + " differs from that of another replica")
+                            + " differs from an earlier checkpoint of replica " + known.replica + " at that batch")
                     .rule("different-state")
-                    .nodes(node)
+                    .nodes(node, known.replica)
                     .index(sequence);
         }
-        if (digests.size() > MAX_CHECKPOINTS) {
-            digests.pollFirstEntry();
+        if (checkpoints.size() > MAX_CHECKPOINTS) {
+            checkpoints.pollFirstEntry();
         }
     }
 }

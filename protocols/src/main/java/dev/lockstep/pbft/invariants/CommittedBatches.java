@@ -17,7 +17,10 @@ final class CommittedBatches {
     /** The earliest view in which each batch committed, plus one so that 0 means absent. */
     private final SequenceTable views = new SequenceTable();
 
-    private final long[] stable;
+    /** The replica that committed each batch in that view, plus one. */
+private final SequenceTable committers = new SequenceTable();
+
+private final long[] stable;
     private long horizon;
     private long highest;
 
@@ -26,16 +29,15 @@ final class CommittedBatches {
     }
 
     /** Records a commit. Returns the first digest committed at this sequence number, or 0 if it has been discarded. */
-    long commit(long sequence, long view, long digest) {
+    long commit(int replica, long sequence, long view, long digest) {
         long known = digests.get(sequence);
         if (known == 0 && sequence > horizon) {
             digests.set(sequence, digest);
-            views.set(sequence, view + 1);
+            views.set(sequence, view + 1); committers.set(sequence, replica + 1L);
             highest = Math.max(highest, sequence);
             return digest;
         }
-        if (known == digest) {
-            views.set(sequence, Math.min(views.get(sequence), view + 1));
+        if (known == digest && view < view(sequence)) { views.set(sequence, view + 1); committers.set(sequence, replica + 1L);
         }
         return known;
     }
@@ -50,7 +52,10 @@ final class CommittedBatches {
         return views.get(sequence) - 1;
     }
 
-    /** Returns the highest committed sequence number. */
+    /** Returns the first replica that committed the batch in its {@link #view}, or -1 if {@link #digest} is 0. */
+int committer(long sequence) { return (int) committers.get(sequence) - 1; }
+
+/** Returns the highest committed sequence number. */
     long highest() {
         return highest;
     }
@@ -78,6 +83,6 @@ final class CommittedBatches {
         long lowest = Arrays.stream(stable).min().orElseThrow();
         horizon = Math.max(horizon, Math.max(lowest, sequence - MAX_LAG));
         digests.discardUpTo(horizon);
-        views.discardUpTo(horizon);
+        views.discardUpTo(horizon); committers.discardUpTo(horizon);
     }
 }

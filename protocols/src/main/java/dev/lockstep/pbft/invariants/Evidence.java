@@ -115,19 +115,22 @@ final class Evidence {
         return sentences;
     }
 
-    /** Returns the replicas whose view-change messages for this new view omit a batch for which they sent a commit. */
-    BitSet concealing(NewViewAccepted accepted) {
-        BitSet culprits = new BitSet();
+    /** A commit that its sender omitted from a later view-change message. */
+record Concealed(int replica, long sequence, long view, long digest) {}
+
+/** Returns the commits that the view-change messages for this new view omit. */
+List<Concealed> concealed(NewViewAccepted accepted) {
+List<Concealed> concealed = new ArrayList<>();
         for (ViewChange viewChange : accepted.viewChanges()) {
             long first = Math.max(viewChange.stableSequence(), highest - SEQUENCES) + 1;
             for (long sequence = first; sequence <= highest; sequence++) {
                 SlotVotes slot = slots[(int) (sequence & (SEQUENCES - 1))];
-                if (slot != null && slot.sequence == sequence && slot.isConcealedBy(viewChange)) {
-                    culprits.set(viewChange.replica());
+                Vote commit = slot != null && slot.sequence == sequence ? slot.concealedBy(viewChange) : null;
+if (commit != null) { concealed.add(new Concealed(viewChange.replica(), sequence, commit.view, commit.digest));
                 }
             }
         }
-        return culprits;
+        return concealed;
     }
 
     /** Formats a set of replicas for a message, such as "replicas 0, 1". */
@@ -192,16 +195,13 @@ final class Evidence {
             votes.add(new Vote(vouched.kind(), vouched.view(), vouched.digest(), others));
         }
 
-        boolean isConcealedBy(ViewChange viewChange) {
+        @Nullable Vote concealedBy(ViewChange viewChange) {
             for (Vote vote : votes) {
                 if (vote.kind == MessageKind.COMMIT
                         && vote.view < viewChange.view()
                         && vote.replicas.get(viewChange.replica())
                         && conceals(viewChange, sequence, vote)) {
-                    return true;
-                }
-            }
-            return false;
+                    return vote; } } return null;
         }
 
         void addContradicting(BitSet culprits) {

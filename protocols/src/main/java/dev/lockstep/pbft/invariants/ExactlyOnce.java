@@ -1,5 +1,6 @@
 package dev.lockstep.pbft.invariants;
 
+import dev.lockstep.protocol.EntryDescription;
 import dev.lockstep.pbft.ClientMessage.Request;
 import dev.lockstep.pbft.IssuedRequests;
 import dev.lockstep.pbft.PbftEvent;
@@ -9,10 +10,12 @@ import dev.lockstep.pbft.PbftEvent;
  */
 final class ExactlyOnce extends PbftInvariant {
 
+    private final RecentBatches batches;
     private final IssuedRequests requests;
 
-    ExactlyOnce(IssuedRequests requests) {
+    ExactlyOnce(IssuedRequests requests, RecentBatches batches) {
         super("exactly-once", PbftEvent.Executed.class);
+ this.batches = batches;
         this.requests = requests;
     }
 
@@ -21,10 +24,10 @@ final class ExactlyOnce extends PbftInvariant {
         requests.observe(node, event);
         Request repeated = requests.repeated();
         if (repeated != null) {
-            throw violation("request " + repeated.timestamp() + " of lane " + repeated.lane() + " of client "
-                            + repeated.client() + " was executed twice, or after a later one: " + repeated.operation())
+            EntryDescription command = batches.describe(repeated);
+throw violation("replica " + node + " executed " + command + " twice, or after a later request of its lane")
                     .rule("executed-twice")
-                    .nodes(node, repeated.client())
+                    .nodes(node, repeated.client()).operation(command.ids())
                     .index(requests.executedUpTo());
         }
     }

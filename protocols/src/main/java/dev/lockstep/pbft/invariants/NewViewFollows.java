@@ -19,14 +19,16 @@ import org.jspecify.annotations.Nullable;
  */
 final class NewViewFollows extends PbftInvariant {
 
+    private final RecentBatches batches;
     private final int replicas;
     private final int f;
     private final FaultyReplicas faulty;
     /** The digests that correct replicas pre-prepared, by sequence number. */
     private final RecentSequences<Set<Long>> accepted = new RecentSequences<>();
 
-    NewViewFollows(int replicas, int f, FaultyReplicas faulty) {
+    NewViewFollows(int replicas, int f, FaultyReplicas faulty, RecentBatches batches) {
         super("new-view-follows", PbftEvent.NewViewAccepted.class, PbftEvent.Accepted.class);
+ this.batches = batches;
         this.replicas = replicas;
         this.f = f;
         this.faulty = faulty;
@@ -81,11 +83,11 @@ final class NewViewFollows extends PbftInvariant {
 
     private InvariantViolation wrongChoice(int node, PbftEvent.NewViewAccepted newView, Chosen chosen, String reason) {
         long view = newView.newView().view();
-        return violation("replica " + node + " entered view " + view + ", which assigns sequence number "
+        InvariantViolation violation = violation("replica " + node + " entered view " + view + ", which assigns sequence number "
                         + chosen.sequence() + " to a batch that " + reason)
-                .nodes(node)
+                .nodes(node, newView.newView().replica())
                 .index(chosen.sequence())
-                .term(view);
+                .term(view); return batches.withBatch(violation, chosen.sequence(), chosen.digest());
     }
 
     private boolean isQuorum(int count) {

@@ -1,5 +1,6 @@
 package dev.lockstep.pbft.invariants;
 
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.SequenceTable;
 import dev.lockstep.protocol.Cluster;
@@ -10,16 +11,18 @@ import dev.lockstep.protocol.Cluster;
  */
 final class OneBatchPerSlot extends PbftInvariant {
 
+    private final RecentBatches batches;
     private final SequenceTable[] digests;
     /** The view of each accepted batch, plus one so that 0 means absent. */
     private final SequenceTable[] views;
 
-    OneBatchPerSlot(Cluster cluster) {
+    OneBatchPerSlot(Cluster cluster, RecentBatches batches) {
         super(
                 "one-batch-in-one-place",
                 PbftEvent.Accepted.class,
                 PbftEvent.CheckpointStable.class,
                 PbftEvent.Recovered.class);
+ this.batches = batches;
         digests = new SequenceTable[cluster.replicas()];
         views = new SequenceTable[cluster.replicas()];
         for (int replica = 0; replica < digests.length; replica++) {
@@ -33,12 +36,13 @@ final class OneBatchPerSlot extends PbftInvariant {
             long sequence = accepted.sequence();
             long digest = accepted.batch().digest();
             if (views[node].get(sequence) == accepted.view() + 1 && digests[node].get(sequence) != digest) {
-                throw violation("replica " + node + " accepted two batches with sequence number " + sequence
+                InvariantViolation violation = violation("replica " + node + " accepted two batches with sequence number " + sequence
                                 + " in view " + accepted.view())
                         .rule("accepted-two-batches")
                         .nodes(node)
                         .index(sequence)
                         .term(accepted.view());
+throw batches.withConflict(violation, sequence, digest, digests[node].get(sequence));
             }
             views[node].set(sequence, accepted.view() + 1);
             digests[node].set(sequence, digest);

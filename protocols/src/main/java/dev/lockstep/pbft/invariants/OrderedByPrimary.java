@@ -1,5 +1,6 @@
 package dev.lockstep.pbft.invariants;
 
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.PbftEvent.Chosen;
 import java.util.Objects;
@@ -15,6 +16,7 @@ final class OrderedByPrimary extends PbftInvariant {
 
     private static final int MAX_VIEWS = 256;
 
+    private final RecentBatches batches;
     private final int replicas;
     private final FaultyReplicas faulty;
     /** The digest that the primary assigned, by view and sequence number. */
@@ -25,8 +27,9 @@ final class OrderedByPrimary extends PbftInvariant {
      */
     private final Set<Long> unobservedViews = new TreeSet<>();
 
-    OrderedByPrimary(int replicas, FaultyReplicas faulty) {
+    OrderedByPrimary(int replicas, FaultyReplicas faulty, RecentBatches batches) {
         super("ordered-by-primary", PbftEvent.ViewEntered.class, PbftEvent.Accepted.class, PbftEvent.Recovered.class);
+ this.batches = batches;
         this.replicas = replicas;
         this.faulty = faulty;
     }
@@ -59,13 +62,15 @@ final class OrderedByPrimary extends PbftInvariant {
                 && !unobservedViews.contains(accepted.view())
                 && known.covers(accepted.sequence())
                 && !Objects.equals(known.get(accepted.sequence()), digest)) {
-            throw violation("replica " + node + " accepted a batch with sequence number " + accepted.sequence()
+            Long assigned = known.get(accepted.sequence());
+InvariantViolation violation = violation("replica " + node + " accepted a batch with sequence number " + accepted.sequence()
                             + " in view " + accepted.view() + " that the primary, replica " + primary(accepted.view())
                             + ", did not order")
                     .rule("not-ordered")
                     .nodes(node, primary(accepted.view()))
                     .index(accepted.sequence())
                     .term(accepted.view());
+throw assigned == null ? batches.withBatch(violation, accepted.sequence(), digest) : batches.withConflict(violation, accepted.sequence(), digest, assigned);
         }
     }
 

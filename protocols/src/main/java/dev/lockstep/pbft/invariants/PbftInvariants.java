@@ -1,5 +1,6 @@
 package dev.lockstep.pbft.invariants;
 
+import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
@@ -30,9 +31,10 @@ public final class PbftInvariants implements Invariant {
     private final Evidence evidence;
     private final CommittedBatches committed;
     private final IssuedRequests issued;
+private final RecentBatches batches;
     private final ClassTable<PbftInvariant[]> byEvent;
     private final List<Class<? extends ProtocolEvent>> interests = new ArrayList<>(List.of(
-            NodeLifecycle.class,
+            NodeLifecycle.class, ClientEvent.Invoked.class,
             PbftEvent.Recovered.class,
             PbftEvent.RecoveryCompleted.class,
             PbftEvent.Asked.class,
@@ -49,25 +51,25 @@ public final class PbftInvariants implements Invariant {
         faulty = new FaultyReplicas(quorums);
         evidence = new Evidence(NewViewRule.of(options, quorums));
         committed = new CommittedBatches(cluster.replicas());
-        issued = new IssuedRequests(cluster);
+        issued = new IssuedRequests(cluster); batches = new RecentBatches(cluster);
         CheckpointAgreement checkpointAgreement = new CheckpointAgreement();
         List<PbftInvariant> invariants = List.of(
-                new PreparedAgreement(committed),
-                new Agreement(committed),
-                new TotalOrder(cluster, committed),
-                new SameResults(committed),
-                new Validity(issued),
-                new ExactlyOnce(issued),
-                new RepliesMatchExecution(issued),
+                new PreparedAgreement(committed, batches),
+                new Agreement(committed, batches),
+                new TotalOrder(cluster, committed, batches),
+                new SameResults(committed, batches),
+                new Validity(issued, batches),
+                new ExactlyOnce(issued, batches),
+                new RepliesMatchExecution(issued, batches),
                 checkpointAgreement,
                 new RecoveredIsStable(checkpointAgreement),
-                new ViewChangeSafety(committed),
-                new OneBatchPerSlot(cluster),
-                new VoteQuorums(replicas, quorums.faulty(), faulty),
+                new ViewChangeSafety(committed, batches),
+                new OneBatchPerSlot(cluster, batches),
+                new VoteQuorums(replicas, quorums.faulty(), faulty, batches),
                 new StableCheckpointQuorum(replicas, quorums.faulty(), faulty),
-                new OrderedByPrimary(replicas, faulty),
-                new NewViewFollows(replicas, quorums.faulty(), faulty),
-                new RemembersCommits(evidence, faulty),
+                new OrderedByPrimary(replicas, faulty, batches),
+                new NewViewFollows(replicas, quorums.faulty(), faulty, batches),
+                new RemembersCommits(evidence, faulty, batches),
                 new NewViewIsProved(replicas, quorums.faulty()),
                 new ReplyQuorums(options, replicas, quorums.faulty()));
         byEvent = new ClassTable<>(kind -> invariants.stream()
@@ -103,7 +105,10 @@ public final class PbftInvariants implements Invariant {
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        if (!(event instanceof PbftEvent pbftEvent)) {
+        if (event instanceof ClientEvent.Invoked invoked) { batches.invocations().add(node, invoked); return;
+} else if (event instanceof PbftEvent.Accepted accepted) { batches.add(node, accepted.sequence(), accepted.batch());
+} else if (event instanceof PbftEvent.Executed executed) { batches.add(node, executed.sequence(), executed.batch()); }
+if (!(event instanceof PbftEvent pbftEvent)) {
             trackFaults(node, event);
             return;
         } else if (event instanceof PbftEvent.Recovered || event instanceof PbftEvent.RecoveryCompleted) {

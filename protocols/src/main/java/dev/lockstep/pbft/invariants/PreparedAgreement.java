@@ -1,5 +1,6 @@
 package dev.lockstep.pbft.invariants;
 
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.SequenceTable;
 
@@ -9,13 +10,18 @@ import dev.lockstep.pbft.SequenceTable;
  */
 final class PreparedAgreement extends PbftInvariant {
 
+    private final RecentBatches batches;
     private final CommittedBatches committed;
     private final SequenceTable digests = new SequenceTable();
     /** The view of each prepared batch, plus one so that 0 means absent. */
     private final SequenceTable views = new SequenceTable();
 
-    PreparedAgreement(CommittedBatches committed) {
+/** The first replica that prepared each batch. */
+private final SequenceTable preparers = new SequenceTable();
+
+    PreparedAgreement(CommittedBatches committed, RecentBatches batches) {
         super("prepared-agreement", PbftEvent.Prepared.class, PbftEvent.CheckpointStable.class);
+ this.batches = batches;
         this.committed = committed;
     }
 
@@ -31,18 +37,20 @@ final class PreparedAgreement extends PbftInvariant {
             long view = views.get(sequence) - 1;
             if (prepared.view() > view) {
                 views.set(sequence, prepared.view() + 1);
-                digests.set(sequence, prepared.digest());
+                digests.set(sequence, prepared.digest()); preparers.set(sequence, node);
             } else if (prepared.view() == view && digests.get(sequence) != prepared.digest()) {
-                throw violation("replica " + node + " prepared a batch with sequence number " + sequence + " in view "
-                                + view + " that differs from the one another replica prepared")
+                int other = (int) preparers.get(sequence);
+InvariantViolation violation = violation("replica " + node + " prepared a batch with sequence number " + sequence + " in view "
+                                + view + " that differs from the one replica " + other + " prepared")
                         .rule("different-batch")
-                        .nodes(node)
+                        .nodes(node, other)
                         .index(sequence)
                         .term(view);
+throw batches.withConflict(violation, sequence, prepared.digest(), digests.get(sequence));
             }
         } else {
             digests.discardUpTo(committed.horizon());
-            views.discardUpTo(committed.horizon());
+            views.discardUpTo(committed.horizon()); preparers.discardUpTo(committed.horizon());
         }
     }
 }

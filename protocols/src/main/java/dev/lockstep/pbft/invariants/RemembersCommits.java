@@ -1,7 +1,8 @@
 package dev.lockstep.pbft.invariants;
 
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.pbft.PbftEvent;
-import java.util.BitSet;
+
 
 /**
  * Checks that a replica that sent a commit reports that batch, or one prepared in a later view, in every later
@@ -10,11 +11,13 @@ import java.util.BitSet;
  */
 final class RemembersCommits extends PbftInvariant {
 
+    private final RecentBatches batches;
     private final Evidence evidence;
     private final FaultyReplicas faulty;
 
-    RemembersCommits(Evidence evidence, FaultyReplicas faulty) {
+    RemembersCommits(Evidence evidence, FaultyReplicas faulty, RecentBatches batches) {
         super("remembers-commits", PbftEvent.NewViewAccepted.class);
+ this.batches = batches;
         this.evidence = evidence;
         this.faulty = faulty;
     }
@@ -27,14 +30,14 @@ final class RemembersCommits extends PbftInvariant {
     @Override
     void check(int node, PbftEvent event) {
         if (event instanceof PbftEvent.NewViewAccepted accepted) {
-            BitSet concealing = evidence.concealing(accepted);
-            for (int replica = concealing.nextSetBit(0); replica >= 0; replica = concealing.nextSetBit(replica + 1)) {
+            for (Evidence.Concealed commit : evidence.concealed(accepted)) { int replica = commit.replica();
                 if (!faulty.wasFaulty(replica)) {
-                    throw violation("replica " + replica + " omits a batch from its view change for view "
-                                    + accepted.newView().view() + " after sending a commit for it")
+                    InvariantViolation violation = violation("replica " + replica + " omits batch " + commit.sequence() + " from its view change for view "
+                                    + accepted.newView().view() + " after sending a commit for it in view " + commit.view())
                             .rule("commit-concealed")
                             .nodes(replica)
-                            .term(accepted.newView().view());
+                            .index(commit.sequence()).term(accepted.newView().view(), commit.view());
+throw batches.withBatch(violation, commit.sequence(), commit.digest());
                 }
             }
         }

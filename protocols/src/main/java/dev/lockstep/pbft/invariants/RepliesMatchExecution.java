@@ -1,5 +1,7 @@
 package dev.lockstep.pbft.invariants;
 
+import dev.lockstep.protocol.OperationText;
+import dev.lockstep.protocol.EntryDescription;
 import dev.lockstep.pbft.ClientMessage.Request;
 import dev.lockstep.pbft.IssuedRequests;
 import dev.lockstep.pbft.PbftEvent;
@@ -11,10 +13,12 @@ import dev.lockstep.statemachine.OutcomeDigest;
  */
 final class RepliesMatchExecution extends PbftInvariant {
 
+    private final RecentBatches batches;
     private final IssuedRequests requests;
 
-    RepliesMatchExecution(IssuedRequests requests) {
+    RepliesMatchExecution(IssuedRequests requests, RecentBatches batches) {
         super("answered-is-executed", PbftEvent.Answered.class, PbftEvent.Executed.class);
+ this.batches = batches;
         this.requests = requests;
     }
 
@@ -24,8 +28,7 @@ final class RepliesMatchExecution extends PbftInvariant {
         if (event instanceof PbftEvent.Answered answered && answered.ordered()) {
             long outcomeDigest = OutcomeDigest.of(answered.outcome());
             if (!requests.recordReply(node, answered.lane(), answered.timestamp(), outcomeDigest)) {
-                throw violation("client " + node + " completed operation " + answered.operationId() + " with "
-                                + answered.outcome() + ", which differs from the executed result")
+                throw violation(batches.invocations().describe(answered.operationId()) + " returned " + OperationText.outcome(answered.outcome()) + ", which differs from the executed result")
                         .rule("reply-contradicts-execution")
                         .nodes(node)
                         .operation(answered.operationId());
@@ -33,11 +36,10 @@ final class RepliesMatchExecution extends PbftInvariant {
         }
         Request contradicted = requests.contradicted();
         if (contradicted != null) {
-            throw violation("request " + contradicted.timestamp() + " of lane " + contradicted.lane() + " of client "
-                            + contradicted.client() + " got a reply that differs from the executed result: "
-                            + contradicted.operation())
+            EntryDescription command = batches.describe(contradicted);
+throw violation(command + " got a reply that differs from the executed result of replica " + node)
                     .rule("execution-contradicts-reply")
-                    .nodes(node, contradicted.client())
+                    .nodes(node, contradicted.client()).operation(command.ids())
                     .index(requests.executedUpTo());
         }
     }

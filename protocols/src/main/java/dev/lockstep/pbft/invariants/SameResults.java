@@ -1,5 +1,6 @@
 package dev.lockstep.pbft.invariants;
 
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.SequenceTable;
 import dev.lockstep.random.Mix;
@@ -7,11 +8,16 @@ import dev.lockstep.random.Mix;
 /** Checks that all correct replicas compute the same results for a batch, as a deterministic state machine must. */
 final class SameResults extends PbftInvariant {
 
+    private final RecentBatches batches;
     private final CommittedBatches committed;
     private final SequenceTable results = new SequenceTable();
 
-    SameResults(CommittedBatches committed) {
+/** The first replica that executed each batch. */
+private final SequenceTable executors = new SequenceTable();
+
+    SameResults(CommittedBatches committed, RecentBatches batches) {
         super("same-results", PbftEvent.Executed.class, PbftEvent.CheckpointStable.class);
+ this.batches = batches;
         this.committed = committed;
     }
 
@@ -25,16 +31,18 @@ final class SameResults extends PbftInvariant {
             resultsHash |= 1;
             long known = results.get(executed.sequence());
             if (known == 0) {
-                results.set(executed.sequence(), resultsHash);
+                results.set(executed.sequence(), resultsHash); executors.set(executed.sequence(), node);
             } else if (known != resultsHash) {
-                throw violation("the results of replica " + node + " for batch " + executed.sequence()
-                                + " differ from those of another replica")
+                int other = (int) executors.get(executed.sequence());
+InvariantViolation violation = violation("the results of replica " + node + " for batch " + executed.sequence()
+                                + " differ from the earlier results of replica " + other)
                         .rule("different-results")
-                        .nodes(node)
+                        .nodes(node, other)
                         .index(executed.sequence());
+throw batches.withBatch(violation, executed.sequence(), executed.batch().digest());
             }
         } else {
-            results.discardUpTo(committed.horizon());
+            results.discardUpTo(committed.horizon()); executors.discardUpTo(committed.horizon());
         }
     }
 }

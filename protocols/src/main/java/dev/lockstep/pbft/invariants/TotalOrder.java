@@ -1,5 +1,6 @@
 package dev.lockstep.pbft.invariants;
 
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.protocol.Cluster;
 
@@ -9,16 +10,18 @@ import dev.lockstep.protocol.Cluster;
  */
 final class TotalOrder extends PbftInvariant {
 
+    private final RecentBatches batches;
     private final CommittedBatches committed;
     private final long[] executed;
 
-    TotalOrder(Cluster cluster, CommittedBatches committed) {
+    TotalOrder(Cluster cluster, CommittedBatches committed, RecentBatches batches) {
         super(
                 "total-order",
                 PbftEvent.Executed.class,
                 PbftEvent.StateTransferred.class,
                 PbftEvent.Recovered.class,
                 PbftEvent.RecoveryCompleted.class);
+ this.batches = batches;
         this.committed = committed;
         executed = new long[cluster.replicas()];
     }
@@ -35,11 +38,7 @@ final class TotalOrder extends PbftInvariant {
             }
             executed[node] = sequence;
             if (committed.digest(sequence) != execution.batch().digest() && sequence > committed.horizon()) {
-                throw violation("replica " + node + " executed a batch with sequence number " + sequence
-                                + " that is not the committed one")
-                        .rule("uncommitted-batch")
-                        .nodes(node)
-                        .index(sequence);
+                throw uncommitted(node, sequence, execution.batch().digest());
             }
         } else if (event instanceof PbftEvent.StateTransferred transferred) {
             if (transferred.sequence() <= executed[node]) {
@@ -56,4 +55,11 @@ final class TotalOrder extends PbftInvariant {
             executed[node] = completed.executed();
         }
     }
+
+private InvariantViolation uncommitted(int node, long sequence, long digest) {
+int other = committed.committer(sequence);
+InvariantViolation violation = violation("replica " + node + " executed a batch with sequence number " + sequence
+ + (other < 0 ? " that is not committed" : " that differs from the one replica " + other + " committed")).rule("uncommitted-batch").nodes(node, other).index(sequence);
+return other < 0 ? batches.withBatch(violation, sequence, digest) : batches.withConflict(violation, sequence, digest, committed.digest(sequence));
+}
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.pbft.invariants;
 
+import dev.lockstep.protocol.EntryDescription;
 import dev.lockstep.pbft.ClientMessage.Request;
 import dev.lockstep.pbft.IssuedRequests;
 import dev.lockstep.pbft.PbftEvent;
@@ -7,10 +8,12 @@ import dev.lockstep.pbft.PbftEvent;
 /** Checks that every executed request was issued by its client. */
 final class Validity extends PbftInvariant {
 
+    private final RecentBatches batches;
     private final IssuedRequests requests;
 
-    Validity(IssuedRequests requests) {
+    Validity(IssuedRequests requests, RecentBatches batches) {
         super("validity", PbftEvent.Asked.class, PbftEvent.Executed.class);
+ this.batches = batches;
         this.requests = requests;
     }
 
@@ -19,11 +22,10 @@ final class Validity extends PbftInvariant {
         requests.observe(node, event);
         Request invented = requests.neverIssued();
         if (invented != null) {
-            throw violation("replica " + node + " executed request " + invented.timestamp() + " of lane "
-                            + invented.lane() + " of client " + invented.client() + ", which that client never sent: "
-                            + invented.operation())
+            EntryDescription command = batches.describe(invented);
+throw violation("replica " + node + " executed " + command + " in a request that its client never sent")
                     .rule("request-never-sent")
-                    .nodes(node, invented.client())
+                    .nodes(node, invented.client()).operation(command.ids())
                     .index(requests.executedUpTo());
         }
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.pbft.invariants;
 
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.PbftEvent.Chosen;
 import java.util.List;
@@ -11,15 +12,18 @@ import java.util.List;
  */
 final class ViewChangeSafety extends PbftInvariant {
 
+    private final RecentBatches batches;
     private final CommittedBatches committed;
     private long latestView = -1;
-    private long stable;
+    private int firstToEnter;
+private long stable;
     private List<Chosen> chosen = List.of();
     /** The highest sequence number committed before the latest view began. */
     private long committedBefore;
 
-    ViewChangeSafety(CommittedBatches committed) {
+    ViewChangeSafety(CommittedBatches committed, RecentBatches batches) {
         super("view-change-safety", PbftEvent.ViewEntered.class, PbftEvent.Committed.class);
+ this.batches = batches;
         this.committed = committed;
     }
 
@@ -32,7 +36,7 @@ final class ViewChangeSafety extends PbftInvariant {
     void check(int node, PbftEvent event) {
         if (event instanceof PbftEvent.ViewEntered entered) {
             if (entered.view() > latestView) {
-                latestView = entered.view();
+                latestView = entered.view(); firstToEnter = node;
                 stable = entered.stableSequence();
                 chosen = entered.chosen();
                 committedBefore = committed.highest();
@@ -51,21 +55,23 @@ final class ViewChangeSafety extends PbftInvariant {
             last = choice.sequence();
             long known = committed.digest(last);
             if (known != 0 && known != choice.digest() && committed.view(last) < entered.view()) {
-                throw violation("replica " + node + " entered view " + entered.view() + ", which replaces batch " + last
-                                + ", committed in view " + committed.view(last))
+                InvariantViolation violation = violation("replica " + node + " entered view " + entered.view() + ", which replaces batch " + last
+                                + ", committed by replica " + committed.committer(last) + " in view " + committed.view(last))
                         .rule("committed-batch-replaced")
-                        .nodes(node)
+                        .nodes(node, committed.committer(last))
                         .index(last)
                         .term(entered.view(), committed.view(last));
+throw batches.withConflict(violation, last, choice.digest(), known);
             }
         }
         if (last < committedBefore) {
-            throw violation("replica " + node + " entered view " + entered.view() + ", which ends with batch " + last
+            InvariantViolation violation = violation("replica " + node + " entered view " + entered.view() + ", which ends with batch " + last
                             + " though batch " + committedBefore + " is committed")
                     .rule("committed-batch-dropped")
-                    .nodes(node)
+                    .nodes(node, committed.committer(committedBefore))
                     .index(last, committedBefore)
                     .term(entered.view());
+throw batches.withBatch(violation, committedBefore, committed.digest(committedBefore));
         }
     }
 
@@ -76,12 +82,13 @@ final class ViewChangeSafety extends PbftInvariant {
         long position = commit.sequence() - stable - 1;
         boolean kept = position < chosen.size() && chosen.get((int) position).digest() == commit.digest();
         if (!kept) {
-            throw violation("replica " + node + " committed batch " + commit.sequence() + " in view " + commit.view()
+            InvariantViolation violation = violation("replica " + node + " committed batch " + commit.sequence() + " in view " + commit.view()
                             + " though view " + latestView + " has begun without it")
                     .rule("commit-in-old-view")
-                    .nodes(node)
+                    .nodes(node, firstToEnter)
                     .index(commit.sequence())
                     .term(commit.view(), latestView);
+throw position < chosen.size() ? batches.withConflict(violation, commit.sequence(), commit.digest(), chosen.get((int) position).digest()) : batches.withBatch(violation, commit.sequence(), commit.digest());
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.pbft.invariants;
 
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.pbft.PbftEvent;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -12,16 +13,18 @@ import java.util.List;
  */
 final class VoteQuorums extends PbftInvariant {
 
+    private final RecentBatches batches;
     private final int replicas;
     private final int f;
     private final FaultyReplicas faulty;
     /** The voters seen in certificates for each batch, by sequence number. */
     private final RecentSequences<List<Voters>> votersBySequence = new RecentSequences<>();
 
-    private record Voters(long view, long digest, BitSet replicas) {}
+    private record Voters(int collector, long view, long digest, BitSet replicas) {}
 
-    VoteQuorums(int replicas, int f, FaultyReplicas faulty) {
+    VoteQuorums(int replicas, int f, FaultyReplicas faulty, RecentBatches batches) {
         super("votes-of-quorums", PbftEvent.Vouched.class);
+ this.batches = batches;
         this.replicas = replicas;
         this.f = f;
         this.faulty = faulty;
@@ -33,13 +36,14 @@ final class VoteQuorums extends PbftInvariant {
             return;
         }
         if (2 * vouched.replicas().cardinality() <= replicas + f) {
-            throw violation("replica " + node + " counts " + vouched.replicas() + " as a quorum of " + replicas
+            InvariantViolation violation = violation("replica " + node + " counts " + vouched.replicas() + " as a quorum of " + replicas
                             + " replicas, for batch " + vouched.sequence() + " in view " + vouched.view())
                     .rule("too-few-votes")
                     .nodes(node)
                     .nodes(vouched.replicas())
                     .index(vouched.sequence())
                     .term(vouched.view());
+throw batches.withBatch(violation, vouched.sequence(), vouched.digest());
         }
         List<Voters> before = votersBySequence.get(vouched.sequence(), () -> new ArrayList<>(1));
         boolean isNew = true;
@@ -48,26 +52,27 @@ final class VoteQuorums extends PbftInvariant {
                 other.replicas.or(vouched.replicas());
                 isNew = false;
             } else if (other.view == vouched.view()) {
-                requireFaulty(other, vouched);
+                requireFaulty(node, other, vouched);
             }
         }
         if (isNew) {
-            before.add(new Voters(vouched.view(), vouched.digest(), (BitSet)
+            before.add(new Voters(node, vouched.view(), vouched.digest(), (BitSet)
                     vouched.replicas().clone()));
         }
     }
 
-    private void requireFaulty(Voters one, PbftEvent.Vouched other) {
+    private void requireFaulty(int node, Voters one, PbftEvent.Vouched other) {
         BitSet both = (BitSet) one.replicas().clone();
         both.and(other.replicas());
         for (int replica = both.nextSetBit(0); replica >= 0; replica = both.nextSetBit(replica + 1)) {
             if (!faulty.wasFaulty(replica)) {
-                throw violation("correct replica " + replica + " voted for two batches with sequence number "
+                InvariantViolation violation = violation("correct replica " + replica + " voted for two batches with sequence number "
                                 + other.sequence() + " in view " + other.view())
                         .rule("voted-twice")
-                        .nodes(replica)
+                        .nodes(replica, node, one.collector)
                         .index(other.sequence())
                         .term(other.view());
+throw batches.withConflict(violation, other.sequence(), other.digest(), one.digest);
             }
         }
     }

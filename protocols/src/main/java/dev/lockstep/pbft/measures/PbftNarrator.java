@@ -1,19 +1,23 @@
 package dev.lockstep.pbft.measures;
 
+import dev.lockstep.pbft.Batch;
+import dev.lockstep.check.FirstReports;
+import dev.lockstep.protocol.OperationText;
+import dev.lockstep.protocol.EntryDescription;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.protocol.Narrator;
 import dev.lockstep.protocol.Telling;
-import java.util.Locale;
+
 import org.jspecify.annotations.Nullable;
 
 /**
- * Describes batch, view and recovery events for causal traces. A batch is identified by its sequence number and a
- * prefix of its digest.
+ * Describes batch, view and recovery events for causal traces. Most events carry only the digest of a batch, so its commands
+ * are shown once the narrator has seen a replica accept or execute it.
  */
 public final class PbftNarrator implements Narrator {
 
-    private static final int DIGITS = 4;
+    private final FirstReports<Batch> batches = new FirstReports<>();
 
     @Override
     public Telling tell(int node, ProtocolEvent event) {
@@ -24,15 +28,17 @@ public final class PbftNarrator implements Narrator {
         } else if (event instanceof PbftEvent.NewViewRefused refused) {
             return Telling.turn("rejects the new-view message for view " + refused.view());
         }
-        Telling telling = ordering(event);
+        Telling telling = ordering(node, event);
         return telling == null ? recovery(event) : telling;
     }
 
-    private static @Nullable Telling ordering(ProtocolEvent event) {
+    private @Nullable Telling ordering(int node, ProtocolEvent event) {
         if (event instanceof PbftEvent.Proposed proposed) {
             return Telling.step(
-                    "proposes " + batch(proposed.sequence(), proposed.digest()) + " in view " + proposed.view());
-        } else if (event instanceof PbftEvent.Prepared prepared) {
+                    "proposes batch " + proposed.sequence() + " in view " + proposed.view());
+        } else if (event instanceof PbftEvent.Accepted accepted) {
+return Telling.step("accepts " + remember(node, accepted.sequence(), accepted.batch()) + " in view " + accepted.view());
+} else if (event instanceof PbftEvent.Prepared prepared) {
             return Telling.step("has a prepare quorum for " + batch(prepared.sequence(), prepared.digest())
                     + " in view " + prepared.view());
         } else if (event instanceof PbftEvent.Committed committed) {
@@ -40,13 +46,13 @@ public final class PbftNarrator implements Narrator {
                     "commits " + batch(committed.sequence(), committed.digest()) + " in view " + committed.view());
         } else if (event instanceof PbftEvent.Executed executed) {
             return Telling.step(
-                    "executes " + batch(executed.sequence(), executed.batch().digest()));
+                    "executes " + remember(node, executed.sequence(), executed.batch()));
         } else if (event instanceof PbftEvent.ExecutedTentatively executed) {
             return Telling.step("tentatively executes " + batch(executed.sequence(), executed.digest()));
         } else if (event instanceof PbftEvent.TakenBack back) {
             return Telling.step("rolls back batch " + back.sequence());
         } else if (event instanceof PbftEvent.CheckpointTaken taken) {
-            return Telling.step("takes a checkpoint at " + batch(taken.sequence(), taken.digest()));
+            return Telling.step("takes a checkpoint at batch " + taken.sequence());
         } else if (event instanceof PbftEvent.StateTransferred state) {
             return Telling.turn("completes a state transfer up to batch " + state.sequence());
         }
@@ -66,8 +72,17 @@ public final class PbftNarrator implements Narrator {
         return Telling.DETAIL;
     }
 
-    private static String batch(long sequence, long digest) {
-        String name = String.format(Locale.ROOT, "%016x", digest).substring(0, DIGITS);
-        return "batch " + sequence + " (" + name + ")";
-    }
+    private String remember(int node, long sequence, Batch batch) {
+batches.add(sequence, batch.digest(), node, batch);
+return batch(sequence, batch);
+}
+
+private String batch(long sequence, long digest) {
+return batches.find(sequence, digest).map(known -> batch(sequence, known.value())).orElse("batch " + sequence);
+}
+
+private static String batch(long sequence, Batch batch) {
+String commands = EntryDescription.summary(batch.size(), i -> batch.entries().get(i) instanceof Batch.Inline inline ? OperationText.of(inline.request().operation()) : "an unknown request");
+return "batch " + sequence + " " + (batch.size() == 0 ? "[no-op]" : commands);
+}
 }

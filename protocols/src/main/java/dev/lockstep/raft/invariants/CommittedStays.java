@@ -1,5 +1,6 @@
 package dev.lockstep.raft.invariants;
 
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.raft.LongList;
 import dev.lockstep.raft.RaftEvent;
@@ -16,7 +17,10 @@ final class CommittedStays extends RaftInvariant {
     /** The term in which each entry was first known to be committed. */
     private final LongList committedTerms;
 
-    private final long[] terms;
+    /** The server that first committed each entry, plus one so that 0 means absent. */
+private final LongList committers;
+
+private final long[] terms;
     private long committedIndex;
 
     CommittedStays(Cluster cluster, ReplicaLogs logs) {
@@ -30,7 +34,7 @@ final class CommittedStays extends RaftInvariant {
                 RaftEvent.Recovered.class);
         this.logs = logs;
         this.committedHashes = logs.newList();
-        this.committedTerms = logs.newList();
+        this.committedTerms = logs.newList(); this.committers = logs.newList();
         this.terms = new long[cluster.replicas()];
     }
 
@@ -51,7 +55,7 @@ final class CommittedStays extends RaftInvariant {
             truncated(node, truncated.fromIndex());
         } else if (event instanceof RaftEvent.LogCompacted) {
             committedHashes.discardBefore(logs.horizon());
-            committedTerms.discardBefore(logs.horizon());
+            committedTerms.discardBefore(logs.horizon()); committers.discardBefore(logs.horizon());
         }
     }
 
@@ -75,26 +79,28 @@ final class CommittedStays extends RaftInvariant {
         if (index <= committedIndex
                 && committedTerms.get(index) <= terms[node]
                 && logs.prefixHash(node, index) == committedHashes.get(index)) {
-            throw violation("server " + node + " removed entry " + index + ", which is committed")
+            InvariantViolation violation = violation("server " + node + " removed entry " + index + ", which is committed")
                     .rule("committed-entry-removed")
-                    .nodes(node)
-                    .index(index);
+                    .nodes(node, committer(index)).index(index);
+throw logs.recent().withEntry(violation, index, committedHashes.get(index));
         }
     }
 
     private void committed(int node, long term, long index) {
         long known = Math.min(index, committedIndex);
         if (known >= logs.horizon() && !logs.holds(node, known, committedHashes.get(known))) {
-            throw violation("server " + node + " committed entry " + index + ", but its log differs up to index "
+            InvariantViolation violation = violation("server " + node + " committed entry " + index + ", but its log differs up to index "
                             + known + " from what was committed before")
                     .rule("different-prefix")
-                    .nodes(node)
-                    .index(index, known);
+                    .nodes(node, committer(known)).index(index, known);
+throw logs.recent().withDifference(violation, node, known, committedHashes.get(known));
         }
         for (long i = committedIndex + 1; i <= index; i++) {
             committedHashes.set(i, logs.prefixHash(node, i));
-            committedTerms.set(i, term);
+            committedTerms.set(i, term); committers.set(i, node + 1L);
         }
         committedIndex = Math.max(committedIndex, index);
     }
+
+private int committer(long index) { return (int) committers.get(index) - 1; }
 }

@@ -1,5 +1,7 @@
 package dev.lockstep.raft.invariants;
 
+import dev.lockstep.protocol.EntryDescription;
+import dev.lockstep.protocol.RecentInvocations;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.raft.RaftEvent;
 import dev.lockstep.statemachine.Command;
@@ -8,10 +10,11 @@ import dev.lockstep.statemachine.Command;
 final class ExactlyOnce extends RaftInvariant {
 
     private final ExecutedOperations operations;
+private final RecentInvocations invocations;
 
-    ExactlyOnce(Cluster cluster, ExecutedOperations operations) {
+    ExactlyOnce(Cluster cluster, ExecutedOperations operations, RecentInvocations invocations) {
         super("exactly-once", cluster, RaftEvent.EntriesApplied.class);
-        this.operations = operations;
+        this.operations = operations; this.invocations = invocations;
     }
 
     @Override
@@ -19,11 +22,10 @@ final class ExactlyOnce extends RaftInvariant {
         operations.update(event);
         Command.Execute repeated = operations.repeated();
         if (repeated != null) {
-            throw violation("operation " + repeated.sequence() + " of session " + repeated.session()
-                            + " was executed twice, or after its client had stopped waiting for it: "
-                            + repeated.operation())
+            EntryDescription command = invocations.describe(repeated.client(), repeated.operation());
+throw violation("server " + node + " executed " + command + " twice, or after its client had stopped waiting for it")
                     .rule("executed-twice")
-                    .nodes(node, repeated.client())
+                    .nodes(node, repeated.client()).operation(command.ids())
                     .index(operations.lastIndex());
         }
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.raft.invariants;
 
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.raft.RaftEvent;
 import dev.lockstep.raft.RaftMessage;
@@ -18,6 +19,7 @@ final class LeaderCompleteness extends RaftInvariant {
     private long committingTerm;
     private long committedIndex;
     private long committedHash;
+private int committer = RaftMessage.NOBODY;
     private long newestTerm;
     private int newestLeader = RaftMessage.NOBODY;
 
@@ -59,15 +61,15 @@ final class LeaderCompleteness extends RaftInvariant {
     }
 
     private void committed(int node, RaftEvent.CommitAdvanced advanced) {
-        Commit commit = new Commit(advanced.commitIndex(), logs.prefixHash(node, advanced.commitIndex()));
+        Commit commit = new Commit(node, advanced.commitIndex(), logs.prefixHash(node, advanced.commitIndex()));
         if (advanced.term() == committingTerm) {
             committedIndex = commit.index;
-            committedHash = commit.prefixHash;
+            committedHash = commit.prefixHash; committer = node;
         } else if (advanced.term() > committingTerm) {
-            ended.put(committingTerm, new Commit(committedIndex, committedHash));
+            ended.put(committingTerm, new Commit(committer, committedIndex, committedHash));
             committingTerm = advanced.term();
             committedIndex = commit.index;
-            committedHash = commit.prefixHash;
+            committedHash = commit.prefixHash; committer = node;
         } else {
             ended.merge(advanced.term(), commit, (a, b) -> a.index > b.index ? a : b);
         }
@@ -83,7 +85,7 @@ final class LeaderCompleteness extends RaftInvariant {
             newestLeader = node;
         }
         if (committingTerm < term) {
-            require(node, term, new Commit(committedIndex, committedHash), committingTerm);
+            require(node, term, new Commit(committer, committedIndex, committedHash), committingTerm);
         }
         for (Map.Entry<Long, Commit> earlier : ended.headMap(term).entrySet()) {
             require(node, term, earlier.getValue(), earlier.getKey());
@@ -92,14 +94,15 @@ final class LeaderCompleteness extends RaftInvariant {
 
     private void require(int leader, long term, Commit commit, long committedIn) {
         if (!logs.holds(leader, commit.index, commit.prefixHash)) {
-            throw violation("leader " + leader + " of term " + term + " lacks entry " + commit.index
+            InvariantViolation violation = violation("leader " + leader + " of term " + term + " lacks entry " + commit.index
                             + " or one before it, committed in term " + committedIn)
                     .rule("committed-entry-missing")
-                    .nodes(leader)
+                    .nodes(leader, commit.server)
                     .index(commit.index)
                     .term(term, committedIn);
+throw logs.recent().withDifference(violation, leader, commit.index, commit.prefixHash);
         }
     }
 
-    private record Commit(long index, long prefixHash) {}
+    private record Commit(int server, long index, long prefixHash) {}
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.raft.invariants;
 
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.raft.LogSlice;
 import dev.lockstep.raft.LongList;
@@ -79,13 +80,15 @@ final class LogMatching extends RaftInvariant {
             }
             long term = entries.get(i).term();
             long prefixHash = logs.prefixHash(node, index);
-            if (known(index, term, prefixHash) != prefixHash) {
-                throw violation("the log of server " + node + " differs from another one up to index " + index
+            long expected = known(index, term, prefixHash);
+if (expected != prefixHash) {
+                InvariantViolation violation = violation("the log of server " + node + " differs from another one up to index " + index
                                 + ", where both have an entry of term " + term)
                         .rule("different-prefix")
                         .nodes(node)
                         .index(index)
                         .term(term);
+throw logs.recent().withDifference(violation, node, index, expected);
             }
         }
     }

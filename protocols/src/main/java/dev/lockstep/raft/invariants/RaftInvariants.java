@@ -1,5 +1,6 @@
 package dev.lockstep.raft.invariants;
 
+import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
@@ -84,8 +85,8 @@ public final class RaftInvariants implements Invariant {
                 new OneChangeAtATime(cluster, logs, options.membership()),
                 new StateMachineSafety(cluster, logs),
                 new SnapshotSafety(cluster, logs, options),
-                new ExactlyOnce(cluster, operations),
-                new AcknowledgedIsCommitted(cluster, operations)));
+                new ExactlyOnce(cluster, operations, logs.recent().invocations()),
+                new AcknowledgedIsCommitted(cluster, operations, logs.recent().invocations())));
         if (!options.witnesses().isEmpty()) {
             invariants.add(new WitnessHoldsNoData(cluster, options));
         }
@@ -93,7 +94,7 @@ public final class RaftInvariants implements Invariant {
             invariants.add(new LeaderHasFollowers(cluster, logs, options));
         }
         if (options.reads().mode() != ReadMode.LOCAL_STALE) {
-            invariants.add(new ReadsAreCurrent(cluster));
+            invariants.add(new ReadsAreCurrent(cluster, logs));
         }
         return new RaftInvariants(cluster, logs, invariants);
     }
@@ -119,7 +120,7 @@ public final class RaftInvariants implements Invariant {
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
         return List.of(
-                RaftEvent.class,
+                RaftEvent.class, ClientEvent.Invoked.class,
                 NodeLifecycle.Crashed.class,
                 NodeLifecycle.BackedUp.class,
                 NodeLifecycle.SyncedDataLost.class);
@@ -141,7 +142,8 @@ public final class RaftInvariants implements Invariant {
                         ? violation
                         : violation.withDetail(violation.detail() + "; " + diskLoss + lostEntries(node, raftEvent));
             }
-        } else if (event instanceof NodeLifecycle) {
+        } else if (event instanceof ClientEvent.Invoked invoked) { logs.recent().invocations().add(node, invoked);
+} else if (event instanceof NodeLifecycle) {
             if (NodeLifecycle.losesSyncedData(event) && cluster.isReplica(node)) {
                 loseDisk(node, event instanceof NodeLifecycle.Crashed ? "its disk" : "synced data");
             } else if (event instanceof NodeLifecycle.BackedUp) {

@@ -10,15 +10,16 @@ import dev.lockstep.raft.RaftEvent;
 final class ReadsAreCurrent extends RaftInvariant {
 
     private final ReadsInFlight committedBefore = new ReadsInFlight();
-    private long committedIndex;
+    private final ReplicaLogs logs;
+private long committedIndex;
 
-    ReadsAreCurrent(Cluster cluster) {
+    ReadsAreCurrent(Cluster cluster, ReplicaLogs logs) {
         super(
                 "reads-are-current",
                 cluster,
                 RaftEvent.CommitAdvanced.class,
                 RaftEvent.ReadBegun.class,
-                RaftEvent.ReadAnswered.class);
+                RaftEvent.ReadAnswered.class); this.logs = logs;
     }
 
     @Override
@@ -34,11 +35,11 @@ final class ReadsAreCurrent extends RaftInvariant {
 
     private void checkCurrent(int node, RaftEvent.ReadAnswered answered, long committed) {
         if (answered.index() < committed) {
-            throw violation("stale read: read " + answered.operationId() + " of client " + node
+            throw violation("stale read: " + logs.recent().invocations().describe(answered.operationId())
                             + " was served from the state at entry " + answered.index() + ", but entry "
                             + committed + " was committed before it was invoked")
                     .rule("stale-read")
-                    .nodes(node)
+                    .nodes(node, logs.recent().firstToApply(committed))
                     .operation(answered.operationId())
                     .index(answered.index(), committed);
         }

@@ -25,7 +25,8 @@ public final class ReplicaLogs {
     private static final long MAX_HORIZON_LAG = 1 << 20;
 
     private final LongList.PagePool pages = new LongList.PagePool();
-    private final LongList[] prefixHashes;
+    private final RecentEntries recent = new RecentEntries(this);
+private final LongList[] prefixHashes;
     private final ObservedConfigurations[] configurations;
     private final long[] lastIndexes;
 
@@ -90,7 +91,11 @@ public final class ReplicaLogs {
                 : prefixHashes[server].get(index);
     }
 
-    long commitIndex(int server) {
+    RecentEntries recent() { return recent; }
+
+long lastIndex(int server) { return lastIndexes[server]; }
+
+long commitIndex(int server) {
         return commitIndexes[server];
     }
 
@@ -172,7 +177,7 @@ public final class ReplicaLogs {
         long hash = prefixHash(server, firstIndex - 1);
         for (int i = 0; i < entries.size(); i++) {
             hash = Mix.mix(hash, entries.get(i).hash());
-            hashes.set(firstIndex + i, hash);
+            hashes.set(firstIndex + i, hash); recent.add(server, firstIndex + i, hash, entries.get(i));
             configurations[server].appended(firstIndex + i, entries.get(i));
         }
         lastIndexes[server] = firstIndex + entries.size() - 1;

@@ -1,5 +1,6 @@
 package dev.lockstep.raft.invariants;
 
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.raft.LongList;
 import dev.lockstep.raft.RaftEvent;
@@ -95,11 +96,10 @@ final class SnapshotSafety extends RaftInvariant {
                 states.set(index, applied.stateHash(i));
                 terms.set(index, applied.entries().get(i).term());
             } else if (isKnown(index) && states.get(index) != applied.stateHash(i)) {
-                throw violation("after entry " + index + " the state of server " + node
-                                + " differs from that of another server")
-                        .rule("different-state")
-                        .nodes(node)
+                int other = logs.recent().firstToApply(index);
+InvariantViolation violation = violation("after entry " + index + " the state of server " + node + " differs from that of " + (other < 0 ? "another server" : "server " + other) + ", in its data or client sessions").rule("different-state").nodes(node, other)
                         .index(index);
+throw logs.recent().withEntry(violation, index, logs.prefixHash(node, index));
             }
         }
         lastApplied[node] = applied.firstIndex() + count - 1;
@@ -126,8 +126,7 @@ final class SnapshotSafety extends RaftInvariant {
                             + (terms.get(index) == term
                                     ? ", which differs from the state after that entry"
                                     : ", but that entry is of term " + terms.get(index)))
-                    .rule(terms.get(index) == term ? "wrong-snapshot-state" : "wrong-snapshot-term")
-                    .nodes(node)
+                    .rule(terms.get(index) == term ? "wrong-snapshot-state" : "wrong-snapshot-term").nodes(node, logs.recent().firstToApply(index))
                     .index(index)
                     .term(term, terms.get(index));
         }

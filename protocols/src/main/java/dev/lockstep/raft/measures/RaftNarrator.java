@@ -1,5 +1,8 @@
 package dev.lockstep.raft.measures;
 
+import dev.lockstep.raft.LogSlice;
+import dev.lockstep.raft.EntryText;
+import dev.lockstep.protocol.EntryDescription;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Narrator;
 import dev.lockstep.protocol.Telling;
@@ -84,7 +87,7 @@ public final class RaftNarrator implements Narrator {
     private static @Nullable Telling log(ProtocolEvent event) {
         if (event instanceof RaftEvent.EntriesAppended appended) {
             return Telling.step("appends "
-                    + entries(appended.firstIndex(), appended.entries().size()));
+                    + entries(appended.firstIndex(), appended.entries()));
         } else if (event instanceof RaftEvent.LogTruncated truncated) {
             return Telling.turn(
                     "truncates its log from entry " + truncated.fromIndex() + ", which conflicts with the leader's");
@@ -96,7 +99,7 @@ public final class RaftNarrator implements Narrator {
                     + (advanced.leader() ? ", and commits it" : " is committed"));
         } else if (event instanceof RaftEvent.EntriesApplied applied) {
             return Telling.step(
-                    "applies " + entries(applied.firstIndex(), applied.entries().size()));
+                    "applies " + entries(applied.firstIndex(), applied.entries()));
         } else if (event instanceof RaftEvent.SnapshotTaken taken) {
             return Telling.step("takes a snapshot up to entry " + taken.lastIndex());
         } else if (event instanceof RaftEvent.SnapshotInstalled installed) {
@@ -117,7 +120,8 @@ public final class RaftNarrator implements Narrator {
         return Telling.DETAIL;
     }
 
-    private static String entries(long first, int count) {
-        return count == 1 ? "entry " + first : "entries " + first + " to " + (first + count - 1);
+    private static String entries(long first, LogSlice entries) {
+String range = entries.size() == 1 ? "entry " + first : "entries " + first + " to " + (first + entries.size() - 1);
+return range + " " + EntryDescription.summary(entries.size(), i -> EntryText.of(entries.get(i)));
     }
 }

@@ -69,7 +69,7 @@ final class ConnectionNotifier implements PartitionedObserver {
 
         @Override
         public String describe() {
-            return "connection of node " + client + (notice.isOpen() ? " opens" : " closes");
+            return "connection of client " + client + (notice.isOpen() ? " opens" : " closes");
         }
     }
 }
