@@ -1,6 +1,8 @@
 package dev.lockstep.protocol;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.Message;
+import dev.lockstep.node.NodeContext;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -89,5 +91,21 @@ public record Cluster(
     /** Returns the size of a majority quorum, {@code replicas / 2 + 1}. */
     public int majority() {
         return replicas / 2 + 1;
+    }
+
+    /** Sends a message to every replica. If the sender is one, it receives its copy after the current callback. */
+    public void broadcast(NodeContext context, Message message) {
+        for (int replica = 0; replica < replicas; replica++) {
+            context.send(replica, message);
+        }
+    }
+
+    /** Sends a message to every replica except the sender. */
+    public void broadcastToOthers(NodeContext context, Message message) {
+        for (int replica = 0; replica < replicas; replica++) {
+            if (replica != context.id()) {
+                context.send(replica, message);
+            }
+        }
     }
 }

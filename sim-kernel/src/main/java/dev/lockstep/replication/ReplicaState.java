@@ -156,6 +156,12 @@ public final class ReplicaState {
         events.accept(new ReplicaEvent.SnapshotInstalled(lastIndex, stateHash()));
     }
 
+    /** Applies an entry without a command, so that the invariants compare its index too. */
+    void applyNoOp(long index) {
+        lastIndex = index;
+        events.accept(new Applied(index, 0, Applied.NO_OPERATION));
+    }
+
     private long stateHash() {
         return Mix.mix(Bytes.hash(sessions.snapshot()), machine.stateHash());
     }

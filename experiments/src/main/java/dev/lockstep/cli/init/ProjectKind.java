@@ -16,6 +16,19 @@ enum ProjectKind {
                     "src/test/java/@PACKAGE_PATH@/QuorumRegisterTest.java",
                     "src/test/java/@PACKAGE_PATH@/LinearizabilityTest.java",
                     "src/test/resources/junit-platform.properties")),
+    REPLICATED_LOG(
+            "replicated-log",
+            ImmutableList.of(
+                    "README.md",
+                    "scenario.yaml",
+                    ".gitignore",
+                    "src/main/java/@PACKAGE_PATH@/Replica.java",
+                    "src/main/java/@PACKAGE_PATH@/MultiPaxos.java",
+                    "src/main/java/@PACKAGE_PATH@/LatencyExperiment.java",
+                    "src/main/resources/META-INF/services/dev.lockstep.protocol.Protocol",
+                    "src/test/java/@PACKAGE_PATH@/MultiPaxosTest.java",
+                    "src/test/java/@PACKAGE_PATH@/LinearizabilityTest.java",
+                    "src/test/resources/junit-platform.properties")),
     SERVER(
             "server",
             ImmutableList.of(

@@ -101,7 +101,11 @@ record ProjectTemplate(String name, ProjectKind kind) {
                 tool.outputDirectory);
         Map<String, Boolean> conditions = Map.of(
                 "protocol",
+                kind != ProjectKind.SERVER,
+                "register",
                 kind == ProjectKind.PROTOCOL,
+                "replicated-log",
+                kind == ProjectKind.REPLICATED_LOG,
                 "maven",
                 tool == BuildTool.MAVEN,
                 "gradle",
