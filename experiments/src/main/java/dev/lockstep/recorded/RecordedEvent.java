@@ -37,7 +37,7 @@ record RecordedEvent(
 
     /** Returns a copy with the given key and value. */
     RecordedEvent with(@Nullable Object newKey, @Nullable Object newValue) {
-        return new RecordedEvent(line, type, process, function, newKey, newValue, found, hasError, time);
+        return new RecordedEvent(line, type, process, client, function, newKey, newValue, found, hasError, time);
     }
 
     enum Type {
