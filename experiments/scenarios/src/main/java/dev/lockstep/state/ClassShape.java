@@ -30,17 +30,23 @@ import org.jspecify.annotations.Nullable;
  * @param fields its readable instance fields, including inherited ones
  * @param hasOwnText whether its author wrote a {@code toString} method
  * @param isValue whether it also has an {@code equals} method, so that its string represents all of its state
+ * @param isFinal whether all of its fields are final
  * @param isJdk whether it belongs to the JDK, whose fields cannot be read
+ * @param isGuest whether it belongs to a library with threads. Its code must run only on those threads, so none of its
+ *     methods is called.
  * @param isInfrastructure whether it belongs to the host, or holds code rather than state
  */
 record ClassShape(
-        String name, List<Field> fields, boolean hasOwnText, boolean isValue, boolean isJdk, boolean isInfrastructure) {
+        String name, List<Field> fields, boolean hasOwnText, boolean isValue, boolean isFinal, boolean isJdk, boolean isGuest, boolean isInfrastructure) {
+
+    private static final String THREAD_RUNTIME = "dev.lockstep.threads.";
 
     private static final List<Class<?>> INFRASTRUCTURE =
             List.of(NodeContext.class, Storage.class, Thread.class, ClassLoader.class, Executor.class);
 
-    private static final List<String> INFRASTRUCTURE_PACKAGES = List.of(
-            "dev.lockstep.threads.", "dev.lockstep.hosting.", "org.slf4j.", "java.util.concurrent.locks.", "java.lang.reflect.");
+    /** Prefixes of class names. The built-in replicas share one execution of their state machine, which no node owns. */
+    private static final List<String> INFRASTRUCTURE_NAMES = List.of("dev.lockstep.statemachine.SharedExecution", 
+            THREAD_RUNTIME, "dev.lockstep.hosting.", "org.slf4j.", "java.util.concurrent.locks.", "java.lang.reflect.");
 
     private static final ClassValue<ClassShape> SHAPES = new ClassValue<>() {
         @Override
@@ -48,7 +54,7 @@ record ClassShape(
             try {
                 return inspect(type);
             } catch (LinkageError | NoSuchMethodException missingDependency) {
-                return new ClassShape(type.getName() + " " + ContentText.UNREADABLE, List.of(), false, false, false, false);
+                return new ClassShape(type.getName() + " " + ContentText.UNREADABLE, List.of(), false, false, false, false, false, false);
             }
         }
     };
@@ -76,7 +82,19 @@ record ClassShape(
                     .mapToObj(index -> Array.get(object, index))
                     .iterator();
         }
-        return object instanceof Collection<?> items ? items : object instanceof LogSlice slice ? slice.toList() : null;
+        if (object instanceof LogSlice slice) {
+            return slice.toList();
+        }
+        return object instanceof Collection<?> items && !of(object).isGuest ? items : null;
+    }
+
+    /** Returns an object as a map whose methods may be called, or null. */
+    static @Nullable Map<?, ?> asMap(Object object) {
+        return object instanceof Map<?, ?> map && !of(object).isGuest ? map : null;
+    }
+
+    static boolean isContainer(Object object) {
+        return asMap(object) != null || elementsOf(object) != null;
     }
 
     /** Returns the content of a JDK class that holds one value, and any other object unchanged. */
@@ -110,7 +128,7 @@ record ClassShape(
         boolean hasOwnText = toString.getDeclaringClass() != Object.class && !isGenerated;
         boolean hasEquals = type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
         return new ClassShape(
-                nameOf(type), List.copyOf(fields), hasOwnText, hasOwnText && hasEquals, isJdk(type), isInfrastructure(type));
+                nameOf(type), List.copyOf(fields), hasOwnText, hasOwnText && hasEquals, fields.stream().allMatch(field -> Modifier.isFinal(field.getModifiers())), isJdk(type), isGuest(type), isInfrastructure(type));
     }
 
     private static String nameOf(Class<?> type) {
@@ -124,9 +142,13 @@ record ClassShape(
         return type.getClassLoader() == null || type.getClassLoader().equals(ClassLoader.getPlatformClassLoader());
     }
 
+    private static boolean isGuest(Class<?> type) {
+        return !isJdk(type) && !type.isArray() && type.getClassLoader().getClass().getName().equals(THREAD_RUNTIME + "loader.GuestLoader") && !type.getName().startsWith(THREAD_RUNTIME);
+    }
+
     private static boolean isInfrastructure(Class<?> type) {
-        return INFRASTRUCTURE.stream().anyMatch(supertype -> supertype.isAssignableFrom(type))
-                || (INFRASTRUCTURE_PACKAGES.stream().anyMatch(type.getName()::startsWith)
+        return (type.isHidden() && isGuest(type)) || INFRASTRUCTURE.stream().anyMatch(supertype -> supertype.isAssignableFrom(type))
+                || (INFRASTRUCTURE_NAMES.stream().anyMatch(type.getName()::startsWith)
                         && Stream.of(Message.class, Record.class, Enum.class, Map.class, Collection.class)
                                 .noneMatch(data -> data.isAssignableFrom(type)));
     }

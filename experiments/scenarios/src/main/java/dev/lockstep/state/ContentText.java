@@ -1,5 +1,8 @@
 package dev.lockstep.state;
 
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import com.google.common.collect.Sets;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.hosting.EncodedMessage;
@@ -32,19 +35,26 @@ public final class ContentText {
     /** The default maximum length. */
     public static final int MAX_LENGTH = 400;
 
-    private static final Pattern IDENTITY_STRING = Pattern.compile("(?<![\\w.$])(?:\\w++\\.)*+([A-Z][\\w$]*+)@[0-9a-f]{1,16}\\b");
+    /** The maximum length in files for other tools. */
+ public static final int MAX_EXPORTED_LENGTH = 100_000;
+
+private static final Pattern IDENTITY_STRING = Pattern.compile("(?<![\\w.$])(?:\\w++\\.)*+([A-Z][\\w$]*+)@[0-9a-f]{1,16}\\b");
     private static final int MAX_DEPTH = 8;
     private static final int MAX_BYTES = 16;
     private static final int MAX_VALUE_LENGTH = 40;
-    private static final int MAX_SUBSTITUTIONS = 50;
+    private static final int MAX_UNABRIDGED = 3;
+private static final int MAX_SEARCHED = 1_000;
+private static final int MAX_SUBSTITUTIONS = 50;
 
     private final StringBuilder text = new StringBuilder();
     private final Set<Object> enclosing = Sets.newIdentityHashSet();
-    private final int maxLength;
+    private final Predicate<Object> isRelevant;
+private final int maxLength;
     private final @Nullable Digests digests;
 
-    private ContentText(int maxLength, @Nullable Digests digests) {
-        this.maxLength = maxLength;
+    private ContentText(int maxLength, @Nullable Digests digests, Predicate<Object> isRelevant) {
+ this.isRelevant = isRelevant;
+ this.maxLength = maxLength;
         this.digests = digests;
     }
 
@@ -60,7 +70,12 @@ public final class ContentText {
 
     /** Formats the value of a field, and replaces digests by their names. */
     public static String of(String field, @Nullable Object content, int maxLength, @Nullable Digests digests) {
-        ContentText printer = new ContentText(maxLength, digests);
+        return of(field, content, maxLength, digests, element -> false);
+    }
+
+    /** Formats the value of a field. A long list with relevant elements is reduced to those. */
+    public static String of(String field, @Nullable Object content, int maxLength, @Nullable Digests digests, Predicate<Object> isRelevant) {
+        ContentText printer = new ContentText(maxLength, digests, isRelevant);
         printer.append(field, content);
         return truncated(printer.text.toString(), maxLength);
     }
@@ -88,7 +103,9 @@ public final class ContentText {
             text.append(CommandText.decode(bytes).orElseGet(() -> bytes(ByteBuffer.wrap(bytes))));
         } else if (value instanceof ByteBuffer buffer) {
             text.append(bytes(buffer.duplicate()));
-        } else if (value == null || ClassShape.isScalar(value)) {
+        } else if (value instanceof Enum<?> constant) {
+ text.append(constant.name());
+} else if (value == null || ClassShape.isScalar(value)) {
             text.append(truncated(String.valueOf(value), maxLength + 1));
         } else if (enclosing.size() == MAX_DEPTH || !enclosing.add(value)) {
             text.append(ClassShape.of(value).name()).append('…');
@@ -105,9 +122,11 @@ public final class ContentText {
     private void appendObject(String field, Object value) {
         ClassShape shape = ClassShape.of(value);
         Iterable<?> elements = ClassShape.elementsOf(value);
-        if (elements != null) {
-            appendAll('[', elements, ']', element -> append(field, element));
-        } else if (value instanceof Map<?, ?> map) {
+        Map<?, ?> map = ClassShape.asMap(value);
+if (elements != null) {
+            Iterable<?> shown = elements instanceof List<?> list ? abridged(list) : elements;
+appendAll('[', shown, ']', element -> append(field, element));
+        } else if (map != null) {
             appendAll('{', map.entrySet(), '}', entry -> {
                 append(field, entry.getKey());
                 text.append('=');
@@ -115,17 +134,29 @@ public final class ContentText {
             });
         } else if (value instanceof EncodedMessage<?> encoded) {
             append(field, encoded.copy());
-        } else if (shape.hasOwnText()) {
+        } else if (shape.hasOwnText() && !shape.isGuest()) {
             appendOwnText(value);
         } else if (shape.fields().isEmpty() || shape.isInfrastructure()) {
             text.append(shape.name());
         } else {
             text.append(shape.name());
             appendAll('[', shape.fields(), ']', component -> {
-                text.append(component.getName()).append('=');
+                text.append(component.getName().replace("val$", "")).append('=');
                 append(component.getName(), ClassShape.read(component, value));
             });
         }
+    }
+
+    private List<?> abridged(List<?> list) {
+        if (list.size() <= MAX_UNABRIDGED) {
+            return list;
+        }
+        List<Object> relevant = list.stream().limit(MAX_SEARCHED).filter(Objects::nonNull).filter(isRelevant).collect(Collectors.toCollection(ArrayList::new));
+        if (relevant.isEmpty() || relevant.size() == list.size()) {
+            return list;
+        }
+        relevant.add("and " + (list.size() - relevant.size()) + " more");
+        return relevant;
     }
 
     private <T extends @Nullable Object> void appendAll(char open, Iterable<T> items, char close, Consumer<T> appender) {

@@ -88,7 +88,8 @@ public final class FieldTree {
         private boolean isContainer;
         private boolean isTruncated;
         private boolean hasShrunk;
-        private int size;
+        private int duplicateKeys;
+private int size;
         private long update;
 
         private Slot(@Nullable Slot parent, Object key, String path, String field) {
@@ -116,6 +117,11 @@ public final class FieldTree {
         /** Returns whether the text is the size of a collection. */
         public boolean isContainer() {
             return isContainer;
+        }
+
+        /** Returns whether the text only names an object, whose parts have their own paths. */
+        boolean isReference() {
+            return value != null && !isImmutable && !isInline(value);
         }
 
         /** Returns whether the value is, or is part of, the element with this index or key. */
@@ -212,7 +218,8 @@ public final class FieldTree {
             }
             return;
         }
-        List<Map.Entry<Object, Object>> elements = new ArrayList<>();
+        slot.duplicateKeys = 0;
+List<Map.Entry<Object, Object>> elements = new ArrayList<>();
         try {
             int size = select(value, elements);
             slot.hasShrunk = slot.isTruncated && size < slot.size;
@@ -303,7 +310,7 @@ public final class FieldTree {
             set(slot, "same as " + (first.path.isEmpty() ? "the node" : first.path), null);
             return;
         }
-        slot.isContainer = value instanceof Map || value instanceof Collection || value.getClass().isArray();
+        slot.isContainer = ClassShape.isContainer(value);
         if (!slot.isContainer) {
             set(slot, ClassShape.of(value).name(), null);
         }
@@ -315,7 +322,7 @@ public final class FieldTree {
         Slot slot = parent.children.get(key);
         if (slot != null) {
             // distinct keys can have the same text
-            return slot.update == update ? child(parent, key + " #" + slots.size()) : slot;
+            return slot.update == update ? child(parent, key + " #" + ++parent.duplicateKeys) : slot;
         }
         String name = ContentText.of(parent.field, key, MAX_KEY_LENGTH, digests);
         slot = parent.isContainer
@@ -352,13 +359,12 @@ public final class FieldTree {
             return component == byte.class || (component.isPrimitive() && Array.getLength(value) <= MAX_INLINE_ELEMENTS);
         }
         ClassShape shape = ClassShape.of(value);
-        return value instanceof Set || (!(value instanceof Map || value instanceof Collection) && (shape.isJdk() || shape.isValue()));
-    }
+        return ClassShape.isContainer(value) ? value instanceof Set : shape.isJdk() || shape.isValue();
+}
 
-    /** Messages and operations are immutable by contract, and byte arrays inside immutable objects are assumed to be. */
+    /** Messages and operations are immutable by contract. Nested byte arrays and the value objects of guests are assumed to be. */
     private static boolean isImmutable(@Nullable Object value) {
-        if (ClassShape.isScalar(value)) {
-            return true;
+        if (value == null || ClassShape.isScalar(value) || (ClassShape.of(value).isGuest() && isInline(value) && !(value instanceof Collection || value instanceof Map))) { return true;
         }
         int[] budget = {value instanceof byte[] ? -1 : MAX_IMMUTABLE_PARTS};
         Parts.visit(value, (field, part) -> {
@@ -366,12 +372,8 @@ public final class FieldTree {
                 return false;
             }
             ClassShape shape = ClassShape.of(part);
-            boolean isMutable = shape.isJdk()
-                    || part.getClass().isArray()
-                    || part instanceof Map
-                    || part instanceof Collection
-                    || shape.fields().stream().anyMatch(one -> !Modifier.isFinal(one.getModifiers()));
-            budget[0] = isMutable ? -1 : budget[0] - 1;
+            boolean isMutable = shape.isJdk() || !shape.isFinal() || ClassShape.isContainer(part);
+budget[0] = isMutable ? -1 : budget[0] - 1;
             return budget[0] >= 0;
         });
         return budget[0] >= 0;

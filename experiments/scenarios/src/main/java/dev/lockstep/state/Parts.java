@@ -79,7 +79,8 @@ public final class Parts {
     }
 
     private void descend(String name, Object part, int depth) {
-        Iterable<?> elements = part instanceof Map<?, ?> map ? map.values() : ClassShape.elementsOf(part);
+        Map<?, ?> map = ClassShape.asMap(part);
+Iterable<?> elements = map != null ? map.values() : ClassShape.elementsOf(part);
         if (elements != null) {
             for (Iterator<?> items = elements.iterator(); remaining > 0 && items.hasNext(); ) {
                 visit(name, items.next(), depth);

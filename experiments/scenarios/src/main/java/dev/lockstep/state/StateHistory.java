@@ -42,6 +42,7 @@ public final class StateHistory {
         private final Section section;
         private final String path;
         private final List<Write> writes = new ArrayList<>(2);
+        private boolean isReference;
 
         private Variable(int node, Section section, String path) {
             this.node = node;
@@ -59,6 +60,11 @@ public final class StateHistory {
 
         public String path() {
             return path;
+        }
+
+        /** Returns whether it has referred to an object whose parts are variables of their own. */
+        public boolean isReference() {
+            return isReference;
         }
 
         public List<Write> writes() {
@@ -169,6 +175,10 @@ public final class StateHistory {
         if (isExact) {
             events.lastEntry().getValue().add(write);
         }
+    }
+
+    void markAsReference(int node, String path) {
+        Objects.requireNonNull(variables.get(new Key(node, Section.FIELD, path))).isReference = true;
     }
 
     private String interned(String text) {

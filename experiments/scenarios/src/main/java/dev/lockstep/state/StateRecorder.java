@@ -136,6 +136,9 @@ public final class StateRecorder {
             boolean isSize = slot.isContainer();
             history.add(node, Section.FIELD, slot.path(), isSize ? null : slot.text(), isExact && isCertain, tags);
             history.add(node, Section.SIZE, slot.path(), isSize ? slot.text() : null, isExact && isCertain, 0);
+            if (!isSize && slot.text() != null && slot.isReference()) {
+                history.markAsReference(node, slot.path());
+            }
         }
 
         private void readTimers(@Nullable Dispatch next) {

@@ -38,9 +38,9 @@ final class CausalSlice {
     private static final int MAX_DISTANCE = 60;
 
     // The distances of the starting points, other than the violation and the paths of its values.
-    private static final int LOST_VALUE = 5;
+    private static final int DECISIVE = 5;
     private static final int HANDLED_VALUE = 12;
-    private static final int FAULT = 15;
+    private static final int FAULT = 4;
     private static final int IN_TRACE = 30;
     private static final int UNINVOLVED_NODE = 8;
 
@@ -75,14 +75,14 @@ final class CausalSlice {
         this.end = recording.focusEvent();
     }
 
-    static List<Dispatch> of(Recording recording, List<ValueOrigins.Origin> origins, StateHistory state, KeyFields keyFields) {
+    static List<Dispatch> of(Recording recording, TracedValues values, List<ValueOrigins.Origin> origins, StateHistory state, KeyFields keyFields) {
         CausalSlice slice = new CausalSlice(recording, state, keyFields);
         if (recording.violation() != null) {
             slice.start(slice.end, -1);
         }
         origins.forEach(origin -> origin.hops().forEach(hop -> slice.start(hop.event(), slice.isOnClient(hop) ? IN_TRACE : 0)));
         slice.startFromProtocolEvents();
-        slice.startFromWrites();
+        slice.startFromWrites(values);
         recording.trace().sentences().forEach(sentence -> slice.start(sentence.event(), IN_TRACE));
         return slice.search();
     }
@@ -113,22 +113,25 @@ final class CausalSlice {
                 related.computeIfAbsent(event.node() + " " + payload.getClass().getName(), first -> new ArrayList<>()).add(event);
             }
         }
-        related.values().forEach(events -> ends(events).forEach(event -> start(event.event(), handledBy(event.node()))));
+        related.values().forEach(events -> ends(events).forEach(event -> start(event.event(), HANDLED_VALUE + penalty(event.node()))));
         faults.removeIf(fault -> !recording.isMajor(fault));
         for (int age = 0; age < faults.size(); age++) {
-            start(faults.get(faults.size() - 1 - age).event(), FAULT + 2 * age);
+            start(faults.get(faults.size() - 1 - age).event(), FAULT * (1 + age));
         }
     }
 
-    /** Starts from the events that stored a traced value, and from those that replaced it or lost it from storage. */
-    private void startFromWrites() {
+    /** Starts from the events that stored a traced value, and from those that committed it, replaced it or lost it from storage. */
+    private void startFromWrites(TracedValues values) {
         Map<String, List<Long>> stores = new LinkedHashMap<>();
         for (Variable variable : state.variables()) {
             int before = 0;
             for (Write write : variable.writes()) {
                 if (write.isExact() && write.event() <= end && recording.cluster().isReplica(variable.node())) {
-                    if (variable.section() == Section.STORAGE && (before & ~write.tags()) != 0) {
-                        start(write.event(), LOST_VALUE);
+                    boolean isRemoved = variable.section() == Section.STORAGE && (before & ~write.tags()) != 0;
+                    if (isReplaced(before, write) || (isRemoved && significant.contains(write.event())) || values.commits(write)) {
+                        start(write.event(), DECISIVE + penalty(variable.node()));
+                    } else if (isRemoved) {
+                        start(write.event(), IN_TRACE);
                     } else if (write.tags() > TracedValues.INDEX || (write.tags() != 0 && variable.section() == Section.STORAGE)) {
                         String collection = variable.node() + " " + variable.path().replaceAll("\\[.*", "");
                         stores.computeIfAbsent(collection, first -> new ArrayList<>()).add(write.event());
@@ -139,8 +142,13 @@ final class CausalSlice {
         }
         for (List<Long> events : stores.values()) {
             ends(events.stream().distinct().sorted().map(graph::event).filter(Objects::nonNull).toList())
-                    .forEach(event -> start(event.event(), handledBy(event.node())));
+                    .forEach(event -> start(event.event(), HANDLED_VALUE + penalty(event.node())));
         }
+    }
+
+    /** Returns whether a command at the violation's index was overwritten with another entry for that index. */
+    private static boolean isReplaced(int before, Write write) {
+        return before > TracedValues.INDEX && (before & write.tags() & TracedValues.INDEX) != 0;
     }
 
     /** Returns the first two and the last item, so that repetitions do not fill the slice. */
@@ -148,9 +156,9 @@ final class CausalSlice {
         return items.size() <= 3 ? items : List.of(items.get(0), items.get(1), Iterables.getLast(items));
     }
 
-    private int handledBy(int node) {
-        return HANDLED_VALUE + (recording.scope().names(node) ? 0 : UNINVOLVED_NODE);
-    }
+    private int penalty(int node) {
+ return recording.scope().names(node) ? 0 : UNINVOLVED_NODE;
+}
 
     private void start(long event, int distance) {
         significant.add(event);
@@ -184,7 +192,7 @@ final class CausalSlice {
         Dispatch request = request(event, sending);
         // a sync completion only releases a response that an earlier event decided on
         offer(request.event(), distance + TRIGGER + (isRoutine(request) ? ROUTINE : 0) + (isOnClient(request) ? IN_TRACE : 0));
-        offer(sending.event(), distance + TRIGGER + ROUTINE + (isOnClient(sending) ? IN_TRACE : 0));
+        offer(sending.event(), distance + TRIGGER + 2 * ROUTINE + (isOnClient(sending) ? IN_TRACE : 0));
         if (significant.contains(event.event())) {
             quorum(event).forEach(other -> offer(other.event(), distance + QUORUM));
         }
@@ -199,11 +207,11 @@ final class CausalSlice {
                 .limit(MAX_SEARCHED)
                 .filter(event -> event.kind() == Dispatch.Kind.MESSAGE && event.from() == delivery.node() && !graph.isSyncCompletion(event))
                 .filter(event -> event.event() <= sending.cause() && isSameInstance(event, delivery))
-                .findFirst()
-                .orElse(sending);
+.findFirst()
+.orElse(sending);
     }
 
-    /** Returns the latest message of the same type and instance from each other replica. */
+    /** Returns the latest message of the same type and instance from each other replica, ignoring redundant copies. */
     private Collection<Dispatch> quorum(Dispatch last) {
         Map<Integer, Dispatch> bySender = new TreeMap<>();
         String kind = ((Message) last.content()).kindName();
@@ -217,7 +225,7 @@ final class CausalSlice {
                     && isSameInstance(event, last)
                     && (event.from() != last.from() || event.contentHash() == last.contentHash())
                     && !graph.isSyncCompletion(event)) {
-                bySender.putIfAbsent(event.from(), event);
+                bySender.merge(event.from(), event, (later, earlier) -> changesFields(later) || !changesFields(earlier) ? later : earlier);
             }
         }
         return bySender.values();
@@ -248,6 +256,10 @@ final class CausalSlice {
                 offer(write.event(), distance + CONTROL_STATE);
             }
         }
+    }
+
+    private boolean changesFields(Dispatch event) {
+        return state.writesOf(event.event()).stream().anyMatch(write -> write.variable().section() == Section.FIELD);
     }
 
     private boolean isRoutine(Dispatch event) {

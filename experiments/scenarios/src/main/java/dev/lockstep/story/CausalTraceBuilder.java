@@ -135,7 +135,7 @@ final class CausalTraceBuilder {
             text.append(reason(observed));
         }
         if (!others.isEmpty()) {
-            text.append(", and so ").append(others.size() == 1 ? "does " : "do ").append(names(others));
+            text.append(", and so ").append(others.stream().distinct().count() == 1 ? "does " : "do ").append(names(others));
         }
         long event = observed.event();
         for (int i = 0; i < next.size(); i++) {

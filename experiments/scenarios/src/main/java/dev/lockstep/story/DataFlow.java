@@ -25,6 +25,6 @@ record DataFlow(
     private static DataFlow of(Recording recording, TracedValues values, StateHistory state) {
         KeyFields keyFields = new KeyFields(state, recording.cluster());
         List<ValueOrigins.Origin> origins = ValueOrigins.of(recording, values, state);
-        return new DataFlow(values, origins, CausalSlice.of(recording, origins, state, keyFields), state, keyFields);
+        return new DataFlow(values, origins, CausalSlice.of(recording, values, origins, state, keyFields), state, keyFields);
     }
 }

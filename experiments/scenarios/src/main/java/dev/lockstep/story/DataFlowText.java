@@ -1,5 +1,7 @@
 package dev.lockstep.story;
 
+import com.google.common.base.Strings;
+import java.util.concurrent.TimeUnit;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.Telling;
@@ -26,11 +28,12 @@ final class DataFlowText {
 
     static final String BLOCKING_SYNC = "waits for a sync before it sends";
 
-    private static final int MAX_CHANGES = 4;
+    private static final int MAX_CHANGES = 3;
     private static final int MAX_EMITTED = 4;
     private static final int MAX_MESSAGES = 3;
     private static final int MAX_RECEIVERS = 7;
     private static final int MAX_VALUE_LENGTH = 160;
+    private static final int MIN_REPORTED_DELAY_MILLIS = 100;
     private static final String INDENT = "      ";
 
     private final Recording recording;
@@ -97,7 +100,7 @@ final class DataFlowText {
 
     private List<String> step(Dispatch event, List<Dispatch> shown) {
         List<String> details = new ArrayList<>(emitted(event));
-        String title = event.node() < 0 && !details.isEmpty() ? details.remove(0) : formatter.dispatch(event);
+        String title = event.node() < 0 && !details.isEmpty() ? details.remove(0) : formatter.dispatch(event, flow.values().text(event.content(), ContentText.MAX_LENGTH));
         if (EventGraph.isRemote(event) && event.cause() > 0) {
             title += ", sent at #" + event.cause();
         }
@@ -162,21 +165,24 @@ final class DataFlowText {
         List<Write> writes = flow.state().writesOf(event.event()).stream()
                 .filter(write -> switch (write.variable().section()) {
                     case STORAGE -> true;
-                    case FIELD -> !keyFields.contains(write.variable())
+                    case FIELD -> !keyFields.contains(write.variable()) && !write.variable().isReference() && !(event.from() < 0 && isCallback && recording.cluster().isClient(event.node()))
                             && (write.tags() > TracedValues.INDEX || (isCallback && (write.text() != null || previousTags(write) > TracedValues.INDEX)));
                     default -> false;
                 })
-                .sorted(Comparator.comparingInt(DataFlowText::rank))
+                .sorted(Comparator.comparingInt(this::rank))
                 .toList();
         return withRest(writes.stream().limit(MAX_CHANGES).map(write -> change(write, event)).toList(), writes.size(), "change");
     }
 
-    private static int rank(Write write) {
+    private int rank(Write write) {
+ if (flow.values().commits(write)) {
+ return -1;
+}
         boolean isTraced = (write.tags() | previousTags(write)) != 0;
         if (write.variable().section() == Section.STORAGE) {
             return isTraced ? 0 : write.variable().path().startsWith("cell") ? 1 : 4;
         }
-        return isTraced ? 2 : KeyFields.isTime(write.variable().path()) ? 6 : write.variable().textAt(write.event() - 1) != null ? 3 : 5;
+        return isTraced ? 2 : KeyFields.isBookkeeping(write.variable().path()) ? 6 : write.variable().textAt(write.event() - 1) != null ? 3 : 5;
     }
 
     private static int previousTags(Write write) {
@@ -188,6 +194,11 @@ final class DataFlowText {
         Variable variable = write.variable();
         String before = variable.textAt(write.event() - 1);
         String after = write.text();
+        int skipped = before == null || after == null ? 0 : Strings.commonPrefix(before, after).length() - MAX_VALUE_LENGTH / 4;
+        if (before != null && after != null && skipped > 0 && Math.max(before.length(), after.length()) > MAX_VALUE_LENGTH) {
+            before = "…" + before.substring(skipped);
+            after = "…" + after.substring(skipped);
+        }
         return (variable.node() == event.node() ? "" : formatter.name(variable.node()) + ": ") + name(variable)
                 + (before == null ? " = " : ": " + ContentText.truncated(before, MAX_VALUE_LENGTH) + " → ")
                 + (after == null ? "nothing" : ContentText.truncated(after, MAX_VALUE_LENGTH))
@@ -207,23 +218,33 @@ final class DataFlowText {
                 .sorted(Comparator.comparing((List<Transmission> copies) -> copies.stream().noneMatch(copy -> steps.contains(copy.delivery())))
                         .thenComparing(copies -> flow.values().tags(copies.get(0).message()) == 0))
                 .limit(MAX_MESSAGES)
-                .map(this::sent)
+                .map(copies -> copies(event, copies))
                 .toList();
         return withRest(lines, byContent.size(), "message");
     }
 
-    private String sent(List<Transmission> copies) {
+    private String copies(Dispatch sending, List<Transmission> copies) {
         Dispatch delivery = graph.event(copies.get(0).delivery());
         if (delivery != null && graph.isSyncCompletion(delivery)) {
             return "starts a sync, which completes at #" + delivery.event();
         }
-        List<String> receivers = copies.stream()
+        Map<String, Long> counts = copies.stream()
                 .sorted(Comparator.comparingInt(Transmission::to))
+                .collect(Collectors.groupingBy(copy -> receiver(copy.from(), copy.to()) + remark(sending, copy), LinkedHashMap::new, Collectors.counting()));
+        List<String> receivers = counts.entrySet().stream()
                 .limit(MAX_RECEIVERS)
-                .map(copy -> receiver(copy.from(), copy.to()) + (copy.outcome().isEmpty() ? "" : " (" + copy.outcome() + ")"))
+                .map(count -> count.getKey() + (count.getValue() == 1 ? "" : " (" + count.getValue() + " times)"))
                 .toList();
-        return "sends " + formatter.content(copies.get(0).message(), MAX_VALUE_LENGTH) + " to "
-                + String.join(", ", withRest(receivers, copies.size(), "node"));
+        return "sends " + flow.values().text(copies.get(0).message(), MAX_VALUE_LENGTH) + " to "
+                + String.join(", ", withRest(receivers, counts.size(), "node"));
+    }
+
+    private static String remark(Dispatch sending, Transmission copy) {
+        if (!copy.outcome().isEmpty()) {
+            return " (" + copy.outcome() + ")";
+        }
+        long millis = TimeUnit.NANOSECONDS.toMillis(copy.endNanos() - sending.timeNanos());
+        return millis < MIN_REPORTED_DELAY_MILLIS ? "" : " (handled " + millis + "ms later)";
     }
 
     private String receiver(int from, int to) {

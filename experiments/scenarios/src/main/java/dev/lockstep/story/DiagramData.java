@@ -1,5 +1,7 @@
 package dev.lockstep.story;
 
+import dev.lockstep.state.ContentText;
+import java.util.TreeMap;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
@@ -37,11 +39,12 @@ record DiagramData(String json, List<Dispatch> window, List<String> omissions) {
     }
 
     private static DiagramData of(Recording recording, List<Dispatch> window, DataFlow flow, String state, long maxBytes) {
-        TreeSet<Long> required = new TreeSet<>();
+        TreeMap<Long, String> required = new TreeMap<>();
         Stream.concat(flow.slice().stream(), flow.origins().stream().flatMap(origin -> origin.hops().stream()))
-                .forEach(event -> Collections.addAll(required, event.event(), event.cause()));
+                .flatMap(event -> Stream.concat(Stream.of(event), recording.event(event.cause()).stream()))
+                .forEach(event -> required.put(event.event(), flow.values().text(event.content(), ContentText.MAX_LENGTH)));
         List<Dispatch> all = new ArrayList<>();
-        required.headSet(window.isEmpty() ? 0 : window.get(0).event()).forEach(number -> recording.event(number).ifPresent(all::add));
+        required.navigableKeySet().headSet(window.isEmpty() ? 0 : window.get(0).event()).forEach(number -> recording.event(number).ifPresent(all::add));
         all.addAll(window);
         DiagramEvents events = new DiagramEvents(all, recording.formatter());
         List<String> columns = events.columns();

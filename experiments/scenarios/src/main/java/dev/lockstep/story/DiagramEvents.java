@@ -62,33 +62,34 @@ final class DiagramEvents {
         return Stream.of(gaps, nodes, senders, kindsOfEvents, causes, numbers).map(PackedColumns::packed).toList();
     }
 
-    /** Returns the contents of the {@code required} events, and of as many of the latest as fit in about this size. */
-    Contents contents(long maxBytes, Set<Long> required) {
+    /** Returns the {@code required} contents, and those of as many of the latest events as fit in about this size. */
+    Contents contents(long maxBytes, Map<Long, String> required) {
         List<String> blocks = new ArrayList<>();
         long remaining = maxBytes;
         int omitted = 0;
         for (List<Dispatch> events : Lists.reverse(Lists.partition(dispatches, BLOCK))) {
-            String block = remaining < 0 ? "" : block(events, event -> true);
+            String block = remaining < 0 ? "" : block(events, required, true);
             remaining -= block.length();
             if (remaining < 0) {
-                block = block(events, required::contains);
-                omitted += (int) events.stream().filter(event -> !required.contains(event.event())).count();
+                block = block(events, required, false);
+                omitted += (int) events.stream().filter(event -> !required.containsKey(event.event())).count();
             }
             blocks.add(block);
         }
         return new Contents(Lists.reverse(blocks), omitted);
     }
 
-    private String block(List<Dispatch> events, LongPredicate isIncluded) {
+    private String block(List<Dispatch> events, Map<Long, String> required, boolean includesOthers) {
         // the receivers of a broadcast share one message object
         IdentityHashMap<Object, String> texts = new IdentityHashMap<>();
         return PackedColumns.packed(events.stream()
-                .map(event -> isIncluded.test(event.event()) ? texts.computeIfAbsent(event.content(), this::text) : "")
+                .map(event -> required.getOrDefault(event.event(), includesOthers ? texts.computeIfAbsent(event.content(), this::text) : ""))
+.map(text -> text.replace('\0', ' '))
                 .collect(Collectors.joining("\0")));
     }
 
     private String text(Object content) {
-        return formatter.content(content, ContentText.MAX_LENGTH).replace('\0', ' ');
+        return formatter.content(content, ContentText.MAX_LENGTH);
     }
 
     private void add(Dispatch dispatch) {

@@ -42,7 +42,7 @@ record DiagramState(
     record Hop(long event, String text) {}
 
     /** A message that no event handled. It was in flight until {@code until}. */
-    record Undelivered(long cause, int from, int to, long until, String text, boolean isLost, String outcome) {}
+    record Undelivered(long cause, int from, int to, long until, String name, String text, boolean isLost, String outcome) {}
 
     /**
      * One value of one node.
@@ -92,7 +92,7 @@ record DiagramState(
     private static List<Undelivered> undelivered(Recording recording, Set<Long> senders) {
         return recording.graph().undelivered().stream()
                 .filter(sent -> senders.contains(sent.cause()))
-                .map(sent -> new Undelivered(sent.cause(), sent.from(), sent.to(), sent.endNanos(),
+                .map(sent -> new Undelivered(sent.cause(), sent.from(), sent.to(), sent.endNanos(), sent.message().kindName(),
                         recording.formatter().content(sent.message(), MAX_MESSAGE_LENGTH), sent.loss() != null, sent.outcome()))
                 .toList();
     }

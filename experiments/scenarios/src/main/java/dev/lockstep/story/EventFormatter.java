@@ -94,8 +94,7 @@ final class EventFormatter {
     }
 
     /** Describes a dispatched event with its content. */
-    String dispatch(Dispatch event) {
-        String content = content(event.content(), ContentText.MAX_LENGTH);
+    String dispatch(Dispatch event, String content) {
         return switch (event.kind()) {
             case START -> name(event.node()) + " starts";
             case MESSAGE -> name(event.node()) + " receives " + content + " from " + sender(event);

@@ -1,5 +1,9 @@
 package dev.lockstep.story;
 
+import com.google.common.collect.Iterables;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.HashSet;
 import com.google.common.collect.Lists;
 import dev.lockstep.host.DropReason;
@@ -44,9 +48,15 @@ final class EventGraph {
      */
     record Transmission(long cause, int from, int to, Message message, long endNanos, long delivery, @Nullable DropReason loss) {
 
+        /** The end of a message that awaits retransmission until the run ends. */
+        static final long HELD = Long.MAX_VALUE;
+
         /** Describes why the message was not handled; empty if it was. */
         String outcome() {
-            return loss != null ? "lost: " + DiagramHeader.words(loss) : delivery == 0 ? "not delivered" : "";
+            if (loss != null) {
+                return "lost: " + DiagramHeader.words(loss);
+            }
+            return delivery > 0 ? "" : endNanos == HELD ? "awaits retransmission" : "not handled in this run";
         }
     }
 
@@ -68,6 +78,21 @@ final class EventGraph {
             undelivered.put(loss.cause(), new Transmission(loss.cause(), loss.from(), loss.to(), loss.message(), loss.sentNanos(), 0, loss.reason()));
         }
         Multimaps.index(recorder.departures(), Transmission::cause).asMap().forEach(this::addPending);
+        addHeld(recorder.held());
+    }
+
+    /** Adds the held messages that their links never released. A node sends before it handles its next event. */
+    private void addHeld(List<EventRecorder.Held> held) {
+        Map<Long, Set<String>> known = new HashMap<>();
+        for (EventRecorder.Held one : held) {
+            Dispatch sending = Iterables.getFirst(backFrom(one.from(), Math.min(one.event(), lastEventAt(one.sentNanos()))), null);
+            if (sending != null) {
+                Transmission sent = new Transmission(sending.event(), one.from(), one.to(), one.message(), Transmission.HELD, 0, null);
+                if (known.computeIfAbsent(sent.cause(), cause -> sentBy(cause).stream().map(EventGraph::identity).collect(Collectors.toCollection(HashSet::new))).add(identity(sent))) {
+                    undelivered.put(sent.cause(), sent);
+                }
+            }
+        }
     }
 
     private void addPending(long cause, Collection<Transmission> departures) {

@@ -40,6 +40,7 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
     private final RingBuffer<ObservedEvent> observedEvents;
     private final RingBuffer<Loss> losses = new RingBuffer<>(MAX_LOSSES);
     private final RingBuffer<EventGraph.Transmission> departures = new RingBuffer<>(MAX_DEPARTURES);
+    private final RingBuffer<Held> held = new RingBuffer<>(MAX_DEPARTURES);
     private final RingBuffer<Long> syncs;
     private final TreeSet<Long> crashesAndRestarts = new TreeSet<>();
     private final LibraryLog log;
@@ -63,6 +64,9 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
             return message.kindName();
         }
     }
+
+    /** A message that an in-order link began to hold for retransmission, after the given event. */
+    record Held(long event, long sentNanos, int from, int to, Message message) {}
 
     /**
      * A change in the holder of a role.
@@ -125,7 +129,9 @@ this.log = new LibraryLog(capacity);
             log.add(timeNanos, node, line, !isStopped);
             return;
         }
-        ObservedEvent observed = new ObservedEvent(++observedCount, event, timeNanos, node, payload);
+        // the kernel announces a start just before it counts that event
+long number = payload instanceof NodeLifecycle.Started ? event + 1 : event;
+ObservedEvent observed = new ObservedEvent(++observedCount, number, timeNanos, node, payload);
         waits.add(observed);
         if (operations != null) {
             operations.add(observed);
@@ -159,6 +165,9 @@ this.log = new LibraryLog(capacity);
     @Override
     public void held(long sentNanos, int from, int to, Message message) {
         waits.held(sentNanos, from, to, message.kindName());
+        if (!isStopped) {
+            held.add(new Held(event, sentNanos, from, to, message));
+        }
     }
 
     @Override
@@ -188,6 +197,10 @@ this.log = new LibraryLog(capacity);
     /** Returns the recent events in which a node started a sync without waiting for it, in order. */
     List<Long> syncs() {
         return syncs.inOrder();
+    }
+
+    List<Held> held() {
+        return held.inOrder();
     }
 
     /** Returns the most recent messages that the network accepted for delivery, oldest first. */

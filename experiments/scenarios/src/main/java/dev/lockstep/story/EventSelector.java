@@ -90,14 +90,17 @@ final class EventSelector {
         List<ObservedEvent> notables = recording.relevantEvents().stream()
                 .filter(observed -> observed.timeNanos() <= endNanos )
                 .toList();
-        double laterMajorEvents = 0;
+        // in order, because a narrator may learn from earlier events
+List<EventFormatter.Description> descriptions = notables.stream().map(formatter::describe).toList();
+double laterMajorEvents = 0;
         for (int i = notables.size() - 1; i >= 0; i--) {
             ObservedEvent observed = notables.get(i);
-            EventFormatter.Description description = formatter.describe(observed);
+            EventFormatter.Description description = descriptions.get(i);
             if (description.weight() == Weight.DETAIL ) {
                 continue;
             }
-            double score = score(observed, description) - Math.min(MAX_AGE_PENALTY, AGE_PENALTY * laterMajorEvents);
+            double age = recording.indexEvents().contains(observed) ? 0 : laterMajorEvents;
+double score = score(observed, description) - Math.min(MAX_AGE_PENALTY, AGE_PENALTY * age);
             if (score >= MIN_SCORE) {
                 // two related events of one node may be the contradiction itself, so repetition costs less
                 double repetitionPenalty =
@@ -141,7 +144,7 @@ candidates.add(new Candidate(observed, description, score, repetitionPenalty, pe
     /** An event that covers the violation's log index counts twice: it is a step of the conflicting value itself. */
     private int sharedValues(ObservedEvent observed) {
         int shared = scope.sharedWith(observed.payload());
-        return recording.indexEvents().contains(observed) ? Math.max(1, shared) + 1 : shared;
+        return recording.indexEvents().contains(observed) ? 2 : shared;
     }
 
     private boolean isViolating(ObservedEvent observed) {

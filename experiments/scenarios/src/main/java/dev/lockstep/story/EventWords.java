@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.state.ContentText;
 import dev.lockstep.node.Internal;
 import dev.lockstep.state.Digests;
 import dev.lockstep.trace.Dispatch;
@@ -31,7 +32,7 @@ public final class EventWords {
     /** Describes a dispatched event with its content. */
     @Internal
     public String describe(Dispatch event) {
-        return formatter.dispatch(event);
+        return formatter.dispatch(event, formatter.content(event.content(), ContentText.MAX_LENGTH));
     }
 
     /** Returns the display name of a node, such as {@code node 0} or {@code client 3}. */

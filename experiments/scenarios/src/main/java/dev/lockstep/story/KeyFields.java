@@ -25,7 +25,7 @@ final class KeyFields {
     private static final Pattern CONTROL_STATE =
             Pattern.compile("(?i)(current|highest)?(term|view(Number)?|ballot|epoch|role|status|promised?\\w*|votedFor)");
     private static final Pattern POSITION = Pattern.compile("(?i).*(commit|appl|execut|leader|primary|config|members|lastIndex|lastTerm|slot).*");
-    private static final Pattern TIME = Pattern.compile(".*(Nanos|Millis|Ms|Time|[dD]eadline)");
+    private static final Pattern BOOKKEEPING = Pattern.compile(".*(Nanos|Millis|Ms|Time|[dD]eadline|[mM]etrics.*)");
     private static final int MAX_PER_NODE = 5;
     private static final int MAX_VALUE_LENGTH = 40;
 
@@ -40,7 +40,7 @@ final class KeyFields {
         for (Variable variable : scalars) {
             Set<String> values = variable.writes().stream().map(StateHistory.Write::text).filter(Objects::nonNull).collect(Collectors.toSet());
             boolean isShort = values.stream().allMatch(value -> value.length() <= MAX_VALUE_LENGTH);
-            if (isShort && (values.size() > 1 || isControlState(variable.path()))) {
+            if (isShort && ((values.size() > 1 && !variable.isReference()) || isControlState(variable.path()))) {
                 scores.merge(variable.path(), score(variable.path(), values.size()), Math::min);
             }
         }
@@ -70,8 +70,8 @@ final class KeyFields {
         return CONTROL_STATE.matcher(name(path)).matches();
     }
 
-    static boolean isTime(String path) {
-        return TIME.matcher(path).matches();
+    static boolean isBookkeeping(String path) {
+        return BOOKKEEPING.matcher(path).matches();
     }
 
     /** Returns the last component of a path. */
@@ -81,7 +81,7 @@ final class KeyFields {
 
     private static double score(String path, int values) {
         String name = name(path);
-        double forName = isTime(name) ? -8 : isControlState(path) ? 10 : POSITION.matcher(name).matches() ? 5 : 0;
+        double forName = isBookkeeping(path) ? -8 : isControlState(path) ? 10 : POSITION.matcher(name).matches() ? 5 : 0;
         return forName - path.chars().filter(letter -> letter == '.').count() - (values == 1 ? 4 : StrictMath.log10(values));
     }
 }

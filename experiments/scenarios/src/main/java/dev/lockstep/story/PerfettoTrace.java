@@ -102,13 +102,13 @@ final class PerfettoTrace {
         }
         String name = dispatch.kind() == Dispatch.Kind.MESSAGE
                 ? ((Message) dispatch.content()).kindName()
-                : ContentText.of(dispatch.content());
+                : ContentText.of(dispatch.content(), ContentText.MAX_EXPORTED_LENGTH);
         add("X", name, dispatch.node(), startNanos[index])
                 .put("dur", durationNanos[index] / NANOS_PER_MICRO)
                 .putObject("args")
                 .put("event", dispatch.event())
                 .put("timeNanos", dispatch.timeNanos())
-                .put("content", ContentText.of(dispatch.content()));
+                .put("content", ContentText.of(dispatch.content(), ContentText.MAX_EXPORTED_LENGTH));
         int sender = sender(dispatch);
         if (sender >= 0) {
             add("s", name, dispatches.get(sender).node(), startNanos[sender])

@@ -1,5 +1,8 @@
 package dev.lockstep.story;
 
+import com.google.common.primitives.Longs;
+import dev.lockstep.state.StateHistory;
+import java.util.regex.Pattern;
 import com.google.common.collect.Lists;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.ClientEvent;
@@ -35,7 +38,8 @@ final class TracedValues implements StateRecorder.Tagger {
     /** The bit for an index of the violation. */
     static final int INDEX = 1;
 
-    private static final int MAX_COMMANDS = 4;
+    private static final Pattern COMMIT_INDEX = Pattern.compile("(?i)^[\\w.]*commit(ted)?(Index|Number|Slot)?(\\.(index|value))?$");
+private static final int MAX_COMMANDS = 4;
 
     /** A shorter value could occur in unrelated bytes. */
     private static final int MIN_SEARCHED_LENGTH = 4;
@@ -144,22 +148,51 @@ final class TracedValues implements StateRecorder.Tagger {
 
     /** Returns the bits of the traced values that a message, an event or another value contains. */
     int tags(@Nullable Object value) {
+        return tags(value, List.of());
+    }
+
+    /** Like {@link #tags(Object)}, except that a vote, which only has a digest of its own, does not carry a command. */
+    int carriedBy(Object message) {
+        List<Object> ownDigests = new ArrayList<>();
+        Parts.fields(message, (field, part) -> {
+            if (Digests.isDigest(field, part)) {
+                ownDigests.add(part);
+            }
+        });
+        int tags = tags(message, ownDigests);
+        return tags == INDEX && !ownDigests.isEmpty() ? 0 : tags;
+    }
+
+    private int tags(@Nullable Object value, List<Object> ignoredDigests) {
         int[] tags = {0};
         Parts.visit(value, (field, part) -> {
-            if (ViolationScope.namesEntry(field, part)) {
-                tags[0] |= indexes.contains(((Number) part).longValue()) ? INDEX : 0;
+            Long entry = indexes.isEmpty() ? null : ViolationScope.entryOf(part);
+            if ((entry != null && !indexes.contains(entry)) || (part instanceof Long && ignoredDigests.contains(part))) {
+                // a retried command may also be at another index
+                return false;
             }
+            tags[0] |= entry == null ? 0 : INDEX;
             for (Command command : commands) {
                 tags[0] |= matches(command, field, part) ? command.bit() : 0;
-            }
-            // the sequence number of a client's command is no log index
-            if (part instanceof dev.lockstep.statemachine.Command.Execute execute) {
-                tags[0] |= tags(execute.operation());
-                return false;
             }
             return !(part instanceof Operation);
         });
         return tags[0];
+    }
+
+    /** Formats a message so that the traced values in it are not truncated. */
+    String text(Object message, int maxLength) {
+        return ContentText.of("", message, maxLength, digests, element -> tags(element) != 0);
+    }
+
+    /** Returns whether a write advances a node's commit index to or past a traced index. */
+    boolean commits(StateHistory.Write write) {
+        if (indexes.isEmpty() || !COMMIT_INDEX.matcher(write.variable().path()).find()) {
+            return false;
+        }
+        Long before = Longs.tryParse(String.valueOf(write.variable().textAt(write.event() - 1)));
+        Long after = Longs.tryParse(String.valueOf(write.text()));
+        return before != null && after != null && indexes.stream().anyMatch(index -> before < index && index <= after);
     }
 
     @SuppressWarnings("ReferenceEquality") // two reads of one key are equal

@@ -1,5 +1,9 @@
 package dev.lockstep.story;
 
+import com.google.common.collect.Lists;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
 import com.google.common.collect.Iterables;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.ReplicaProgress;
@@ -55,7 +59,13 @@ final class ValueOrigins {
     private List<Origin> trace() {
         List<Origin> origins = new ArrayList<>();
         for (TracedValues.Command command : values.commands()) {
-            origins.add(new Origin(command.text(), command.bit(), path(lastUse(command), tags -> (tags & command.bit()) != 0)));
+            for (long use : uses(command)) {
+                List<Dispatch> path = path(use, tags -> (tags & command.bit()) != 0);
+                // the same command has two origins only if it was proposed twice
+                if (origins.stream().noneMatch(other -> other.bit() == command.bit() && meetOnReplica(other.hops(), path))) {
+                    origins.add(new Origin(command.text(), command.bit(), path));
+                }
+            }
         }
         // an entry that no client proposed, such as a no-op, is known only by its index
         Map<Integer, ObservedEvent> lastEntries = new TreeMap<>();
@@ -65,7 +75,7 @@ final class ValueOrigins {
             }
         }
         lastEntries.forEach((node, event) -> {
-            if (recording.scope().names(node) && entryTags(event) == TracedValues.INDEX) {
+            if (values.indexes().size() == 1 && recording.scope().names(node) && entryTags(event) == TracedValues.INDEX) {
                 origins.add(new Origin(
                         "the entry that " + recording.formatter().name(node) + " applied",
                         TracedValues.INDEX,
@@ -75,6 +85,10 @@ final class ValueOrigins {
         origins.removeIf(origin -> origin.hops().isEmpty());
         origins.sort(Comparator.comparingLong(origin -> origin.hops().get(0).event()));
         return origins;
+    }
+
+    private boolean meetOnReplica(List<Dispatch> one, List<Dispatch> other) {
+        return one.stream().anyMatch(hop -> recording.cluster().isReplica(hop.node()) && other.contains(hop));
     }
 
     /** Returns the traced values of an event that covers the index. The event itself may omit the command of a read. */
@@ -88,21 +102,35 @@ final class ValueOrigins {
         return tags;
     }
 
-    /** Returns where the path of a command ends: at the index on a node of the violation if possible, or else at a client. */
-    private long lastUse(TracedValues.Command command) {
+    /** Returns where the paths of a command end: at the index on the nodes of the violation if possible, or else at a client. */
+    private List<Long> uses(TracedValues.Command command) {
         ViolationScope scope = recording.scope();
-        return recording.indexEvents().all().stream()
+        Set<Integer> nodes = new HashSet<>();
+        List<Long> uses = new ArrayList<>();
+        recording.indexEvents().all().stream()
                 .filter(event -> event.event() <= end && (entryTags(event) & command.bit()) != 0)
-                .min(Comparator.comparing((ObservedEvent event) -> event.event() != end)
+                .sorted(Comparator.comparing((ObservedEvent event) -> event.event() != end)
                         .thenComparing(event -> !(event.payload() instanceof ReplicaProgress))
                         .thenComparing(event -> !scope.names(event.node())))
-                .or(() -> graph.observed().stream()
-                        .filter(event -> event.event() <= end && event.payload() instanceof ClientEvent.Succeeded done
-                                && (done.operationId() == command.id() || isTraced(done))
-                                && (values.tags(done) & command.bit()) != 0)
-                        .reduce((earlier, later) -> later))
-                .map(ObservedEvent::event)
-                .orElse(command.invocation().event());
+                .forEachOrdered(event -> {
+                    if ((uses.isEmpty() || scope.names(event.node())) && nodes.add(event.node())) {
+                        uses.add(event.event());
+                    }
+                });
+        return uses.isEmpty() ? List.of(lastResponse(command)) : uses;
+    }
+
+    /** Returns the last traced response that is to a command or contains its value, or else its invocation. */
+    private long lastResponse(TracedValues.Command command) {
+        if (graph.emittedBy(end).stream().anyMatch(event -> (values.tags(event.payload()) & command.bit()) != 0)) {
+            return end;
+        }
+        return Lists.reverse(graph.observed()).stream()
+                .filter(event -> event.event() <= end && event.payload() instanceof ClientEvent.Succeeded done
+                        && isTraced(done) && (values.tags(done) & command.bit()) != 0)
+                .findFirst()
+                .orElse(command.invocation())
+                .event();
     }
 
     private boolean isTraced(ClientEvent event) {
@@ -121,36 +149,54 @@ final class ValueOrigins {
                 break;
             }
             hops.put(source.event(), source);
+            logging(source, at, isValue).ifPresent(event -> hops.put(event.event(), event));
             boolean isReceived = isResponse || (source.from() >= 0 && carries(source, isValue));
             at = isReceived ? graph.event(source.cause()) : null;
         }
         return List.copyOf(hops.values());
     }
 
+    /** Returns the event that gave a value its index, which may be after the value arrived. */
+    private Optional<Dispatch> logging(Dispatch arrival, Dispatch use, IntPredicate isValue) {
+        return recording.indexEvents().all().stream()
+                .filter(event -> event.node() == use.node() && event.event() >= arrival.event() && event.event() < use.event())
+                .filter(event -> isValue.test(entryTags(event)))
+                .findFirst()
+                .map(event -> graph.event(event.event()));
+    }
+
+    /** What an event did with a value, from the weakest to the strongest evidence that the node got it then. */
+    private enum Use {
+        NONE,
+        STORED,
+        STORED_AT_INDEX,
+        REPORTED_AT_INDEX
+    }
+
     /**
-     * Returns the event that brought a value to a node: the last delivery that carried and stored it, or else the first
+     * Returns the event that brought a value to a node: the last delivery with the strongest use of it, or else the first
      * one that carried it. If there is none, the node created the value, in the first event that stored it.
      */
     private @Nullable Dispatch source(int node, long before, IntPredicate isValue) {
         boolean isClient = recording.cluster().isClient(node);
-        Dispatch firstDelivery = null;
-        Dispatch firstStore = null;
+        Use strongest = Use.NONE;
+        Dispatch delivery = null;
+        Dispatch creation = null;
         for (Dispatch event : Iterables.limit(graph.backFrom(node, before), MAX_SEARCHED)) {
-            boolean isStored = stores(event, isValue);
-            if (carries(event, isValue)) {
-                if (isStored && !isClient) {
-                    return event;
-                }
-                firstDelivery = event;
-            } else if (isStored && event.kind() != Dispatch.Kind.START) {
-                firstStore = event;
+            Use use = isClient ? Use.NONE : use(event, isValue);
+            if (!carries(event, isValue)) {
+                creation = use == Use.NONE || event.kind() == Dispatch.Kind.START ? creation : event;
+            } else if (strongest == Use.NONE || use.compareTo(strongest) > 0) {
+                strongest = use;
+                delivery = event;
             }
         }
-        return firstDelivery == null || (firstStore != null && firstStore.event() < firstDelivery.event()) ? firstStore : firstDelivery;
+        boolean isCreated = delivery == null || (strongest == Use.NONE && creation != null && creation.event() < delivery.event());
+        return isCreated ? creation : delivery;
     }
 
     private boolean carries(Dispatch event, IntPredicate isValue) {
-        return event.kind() == Dispatch.Kind.MESSAGE && isValue.test(values.tags(event.content()) | appended(event));
+        return event.kind() == Dispatch.Kind.MESSAGE && isValue.test(values.carriedBy(event.content()) | appended(event));
     }
 
     /** Returns the traced values of the entry that an event logged, if its message contains that very entry. */
@@ -168,14 +214,17 @@ final class ValueOrigins {
         return tags[0];
     }
 
-    /** Returns whether an event kept the value or a copy of it, and did not merely count a vote for it. */
-    private boolean stores(Dispatch event, IntPredicate isValue) {
-        for (ObservedEvent emitted : graph.emittedBy(event.event())) {
+    private Use use(Dispatch event, IntPredicate isValue) {
+for (ObservedEvent emitted : graph.emittedBy(event.event())) {
             Object entry = recording.indexEvents().entryOf(emitted);
             if (entry != null && !(emitted.payload() instanceof ReplicaProgress) && isValue.test(values.tags(entry) | TracedValues.INDEX)) {
-                return true;
+                return Use.REPORTED_AT_INDEX;
             }
         }
-        return state.writesOf(event.event()).stream().anyMatch(write -> isValue.test(write.tags()));
+        return state.writesOf(event.event()).stream()
+                .filter(write -> isValue.test(write.tags()))
+                .map(write -> (write.tags() & TracedValues.INDEX) == 0 ? Use.STORED : Use.STORED_AT_INDEX)
+                .max(Comparator.naturalOrder())
+                .orElse(Use.NONE);
     }
 }

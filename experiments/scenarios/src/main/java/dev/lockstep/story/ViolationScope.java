@@ -1,5 +1,9 @@
 package dev.lockstep.story;
 
+import com.google.common.collect.Iterables;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.TreeMap;
 import dev.lockstep.state.Parts;
 import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.node.ProtocolEvent;
@@ -91,6 +95,22 @@ final class ViolationScope {
     /** Returns whether a field holds a position in a log. */
     static boolean isIndex(String field, Object value) {
         return (value instanceof Long || value instanceof Integer) && kindOf(field).equals(INDEX);
+    }
+
+    /** Returns the log entry that an object is about, or null. A sequence number without a term may be a client's. */
+    static @Nullable Long entryOf(Object value) {
+        Map<String, Long> entries = new TreeMap<>();
+        Set<String> kinds = new HashSet<>();
+        Parts.fields(value, (field, part) -> {
+            if (part instanceof Long || part instanceof Integer) {
+                kinds.add(kindOf(field));
+                if (namesEntry(field, part)) {
+                    entries.put(field, ((Number) part).longValue());
+                }
+            }
+        });
+        entries.keySet().removeIf(field -> field.startsWith("seq") && !kinds.contains(TERM));
+        return Iterables.getFirst(entries.values(), null);
     }
 
     /** Returns whether a field names one log entry, like {@code slot}, rather than a boundary, like {@code commitIndex}. */

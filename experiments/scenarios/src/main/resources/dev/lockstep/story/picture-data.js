@@ -54,9 +54,34 @@ async function readRun() {
   run.marks.forEach((mark) => (mark.event += mark.event < 0 ? 0 : run.earlier));
   run.start = run.startTime;
   run.end = Math.max(run.endTime, run.time.at(-1) ?? 0);
+  addEffects(run);
   addTexts(run, packed.texts);
   addState(run, decodeState(JSON.parse(await inflatedText(packed.state))));
   return run;
+}
+
+/** Links the events that each event caused. */
+function addEffects(run) {
+  const first = new Int32Array(run.count).fill(-1);
+  const next = new Int32Array(run.count).fill(-1);
+  for (let event = run.count - 1; event >= 0; event--) {
+    if (run.cause[event] >= 0) {
+      next[event] = first[run.cause[event]];
+      first[run.cause[event]] = event;
+    }
+  }
+  run.deliveriesOf = (cause) => {
+    const events = [];
+    for (let event = first[cause]; event >= 0; event = next[event]) {
+      events.push(event);
+    }
+    return events;
+  };
+}
+
+/** Returns whether a message awaits retransmission until the run ends. */
+function isHeld(message) {
+  return message.until > Number.MAX_SAFE_INTEGER;
 }
 
 function addTexts(run, packedBlocks) {

@@ -70,7 +70,7 @@ async function describe(view) {
   const inFlight = messages.filter((message) => !message.isLost || message.until > run.time[selected]);
   const content = await run.text(selected);
   const sentLines = await messageLines(view, messages.filter((message) => message.cause === run.number[selected]), () => "sends");
-  const flightLines = await messageLines(view, inFlight, (message) => "+" + duration((message.until ?? run.time[message.delivery]) - run.time[selected]));
+  const flightLines = await messageLines(view, inFlight, (message) => isHeld(message) ? "held" : "+" + duration((message.until ?? run.time[message.delivery]) - run.time[selected]));
   if (view.selected !== selected) {
     return;
   }

@@ -101,7 +101,7 @@ function eventRow(view, { event, text }) {
   } else {
     title.append(element("b", isAction ? (notes.shift() ?? name) : type === "TIMER" ? "timer " + name : "start"));
   }
-  const effects = [...notes, ...changeSummary(run, event)].join("; ");
+  const effects = [...notes, ...changeSummary(run, event), ...sendSummary(run, event)].join("; ");
   const subject = isAction ? "" : run.nodes[run.node[event]] + (effects === "" ? "" : ": ");
   const isViolation = run.violation && event === run.focus;
   const outcome = element("span", (isViolation ? "✗ " + run.violation.name + " · " : "") + subject + effects, isViolation ? "bad" : "");
@@ -112,6 +112,12 @@ function eventRow(view, { event, text }) {
     row.setAttribute("aria-current", "true");
   }
   return row;
+}
+
+function sendSummary(run, event) {
+  const names = new Set(run.deliveriesOf(event).filter((delivery) => isRemote(run, delivery)).map((delivery) => run.kinds[run.kind[delivery]].name));
+  run.undeliveredBy(event).forEach((message) => names.add(message.name));
+  return names.size === 0 ? [] : ["sends " + [...names].join(", ")];
 }
 
 function foldRow(view, { from, to }) {
@@ -151,7 +157,7 @@ function graph(run, rows, lanes, height) {
     if (isRemote(run, event)) {
       svg.append(arrowShape(lanes.x(run.from[event]), y.get(run.cause[event]), x, top, kindColour(run, event)));
     }
-    for (const lost of run.undeliveredBy(event).filter((message) => message.isLost && lanes.x(message.to) !== undefined)) {
+    for (const lost of run.undeliveredBy(event).filter((message) => (message.isLost || isHeld(message)) && lanes.x(message.to) !== undefined)) {
       svg.append(shape("path", { d: `M${x} ${top}l${(lanes.x(lost.to) - x) * 0.75} 18m-3 -3l6 6m0 -6l-6 6`, class: "lost" }));
     }
     const isViolation = run.violation && event === run.focus;

@@ -44,7 +44,7 @@ function changeSummary(run, event) {
   const data = writes.filter((write) => write.variable.section === "STORAGE" || write.isTraced);
   return [
     ...fields.map((write) => write.variable.path.split(".").at(-1) + " " + (write.before === undefined ? "" : write.before + " → ") + write.text),
-    ...data.slice(0, 3).map((write) => (run.node[event] < 0 ? "loses " : write.text === undefined ? "removes " : "writes ") + (write.variable.section === "STORAGE" ? "storage " : "") + write.variable.path),
+    ...data.sort((a, b) => a.variable.path.length - b.variable.path.length).slice(0, 2).map((write) => (run.node[event] < 0 ? "loses " : write.text === undefined ? "removes " : "writes ") + (write.variable.section === "STORAGE" ? "storage " : "") + write.variable.path),
   ];
 }
 
@@ -83,7 +83,7 @@ function groupsAt(state, number, nodes, filter) {
       }
     }
   }
-  const order = (group) => (group.name === "fields" ? 0 : group.isTraced ? 1 : group.isOpen ? 2 : 3);
+  const order = (group) => (group.name === "fields" ? 0 : group.isTraced && /^\w+$/.test(group.name) ? 1 : group.isOpen ? 2 : group.isTraced ? 3 : 4);
   return { roles, groups: [...groups.values()].filter((group) => group.rows.size > 0).sort((a, b) => order(a) - order(b)) };
 }
 
@@ -91,8 +91,8 @@ function groupsAt(state, number, nodes, filter) {
 function shownRows(state, group, isExpanded) {
   const rank = (row) => state.rank.get(row.path) ?? state.rank.size;
   const rows = [...group.rows.values()].sort((a, b) => rank(a) - rank(b) || naturalOrder(a.path, b.path));
-  const usual = group.name === "fields" ? rows.slice(0, SHOWN_FIELDS) : group.isOpen && !group.isTraced ? rows.slice(-SHOWN_ELEMENTS) : [];
-  const marked = [...rows.filter((row) => row.isTraced).slice(-SHOWN_FIELDS), ...rows.filter((row) => row.isMarked).slice(-2 * SHOWN_FIELDS)];
+  const usual = group.name === "fields" ? rows.slice(0, Math.min(SHOWN_FIELDS, state.rank.size || Infinity)) : (group.isOpen || /^\w+$/.test(group.name)) && !group.isTraced ? rows.slice(-SHOWN_ELEMENTS) : [];
+  const marked = [...rows.filter((row) => row.isTraced).slice(-SHOWN_FIELDS), ...rows.filter((row) => row.isMarked).slice(0, SHOWN_FIELDS)];
   return isExpanded ? rows.slice(0, MAX_GROUP_ROWS) : rows.filter((row) => usual.includes(row) || marked.includes(row));
 }
 
@@ -154,7 +154,7 @@ function groupBody(view, group, nodes, isExpanded) {
   for (const row of rows) {
     const line = body.insertRow();
     const isElement = row.path.includes("[");
-    const values = [...new Set([...row.cells.values()].map((cell) => cell.write.text))].filter((text) => text !== undefined);
+    const values = [...new Set(nodes.map((node) => row.cells.get(node)?.write.text))].filter((text) => text !== undefined);
     const name = element("th");
     (isElement ? row.path.slice(row.path.indexOf("[")) : row.path).split(/(?=\.)/).forEach((part) => name.append(part, element("wbr")));
     line.dataset.path = row.path;
