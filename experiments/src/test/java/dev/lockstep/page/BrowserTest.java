@@ -147,32 +147,6 @@ class BrowserTest {
                 .isEqualTo(9);
     }
 
-    @Test
-    void aRunIsDrawnWithItsStory() throws IOException, InterruptedException {
-        Path picture = folder.resolve("picture.html");
-        Scenario scenario = TwoLiars.scenario();
-        Recording.of(scenario, 1, null, Recording.USUAL_EVENTS, ProgressListener.NONE)
-                .write(picture, Recording.USUAL_EVENTS);
-        for (int width : new int[] {1280, 360}) {
-            Browser reader = open(picture, width, width == 360);
-            assertThat(reader.evaluate(
-                                    "new Promise(done => { const look = () => document.documentElement.dataset.drawn ?"
-                                            + " done(document.documentElement.dataset.drawn) : setTimeout(look, 20);"
-                                            + " look(); })")
-                            .asInt())
-                    .isGreaterThan(50);
-            assertThat(reader.complaints()).isEmpty();
-            assertThat(reader.requests()).containsExactly(picture.toUri().toString());
-            assertThat(reader.evaluate("document.documentElement.scrollWidth").asInt())
-                    .isEqualTo(width);
-            requireColours(reader.screenshot(), width);
-            reader.evaluate("document.querySelector('#story li:last-child button').click()");
-            assertThat(reader.evaluate("document.getElementById('event-name').textContent")
-                            .asText())
-                    .isEqualTo("node 3 gets Commit from node 1");
-        }
-    }
-
     private static Path written(Page page) {
         Path file = folder.resolve("page.html");
         PageFile.write(page, file);

@@ -41,12 +41,15 @@ record ClassShape(
 
     private static final String THREAD_RUNTIME = "dev.lockstep.threads.";
 
-    private static final List<Class<?>> INFRASTRUCTURE =
+    /** The prefix of the JDK classes that are rewritten for guests. */
+private static final String JDK_COPIES = "simulated.";
+
+private static final List<Class<?>> INFRASTRUCTURE =
             List.of(NodeContext.class, Storage.class, Thread.class, ClassLoader.class, Executor.class);
 
     /** Prefixes of class names. The built-in replicas share one execution of their state machine, which no node owns. */
     private static final List<String> INFRASTRUCTURE_NAMES = List.of("dev.lockstep.statemachine.SharedExecution", 
-            THREAD_RUNTIME, "dev.lockstep.hosting.", "org.slf4j.", "java.util.concurrent.locks.", "java.lang.reflect.");
+            THREAD_RUNTIME, "dev.lockstep.hosting.", "org.slf4j.", "java.util.concurrent.locks.", JDK_COPIES + "java.util.concurrent.locks.", "java.lang.reflect.");
 
     private static final ClassValue<ClassShape> SHAPES = new ClassValue<>() {
         @Override
@@ -117,8 +120,8 @@ record ClassShape(
         List<Field> fields = new ArrayList<>();
         for (Class<?> owner = type; owner != null && !isJdk(owner); owner = owner.getSuperclass()) {
             for (Field field : owner.getDeclaredFields()) {
-                boolean isOuterInstance = field.getName().startsWith("this$");
-                if (!Modifier.isStatic(field.getModifiers()) && !isOuterInstance && field.trySetAccessible()) {
+                boolean isAdded = field.getName().startsWith("this$") || field.getName().startsWith("$");
+                if (!Modifier.isStatic(field.getModifiers()) && !isAdded && field.trySetAccessible()) {
                     fields.add(field);
                 }
             }
@@ -143,7 +146,7 @@ record ClassShape(
     }
 
     private static boolean isGuest(Class<?> type) {
-        return !isJdk(type) && !type.isArray() && type.getClassLoader().getClass().getName().equals(THREAD_RUNTIME + "loader.GuestLoader") && !type.getName().startsWith(THREAD_RUNTIME);
+        return !isJdk(type) && !type.isArray() && type.getClassLoader().getClass().getName().equals(THREAD_RUNTIME + "loader.GuestLoader") && !(type.getName().startsWith(JDK_COPIES) && (Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type)));
     }
 
     private static boolean isInfrastructure(Class<?> type) {

@@ -183,7 +183,7 @@ final class ValueOrigins {
         Dispatch delivery = null;
         Dispatch creation = null;
         for (Dispatch event : Iterables.limit(graph.backFrom(node, before), MAX_SEARCHED)) {
-            Use use = isClient ? Use.NONE : use(event, isValue);
+            Use use = isClient ? Use.NONE : use(event, before, isValue);
             if (!carries(event, isValue)) {
                 creation = use == Use.NONE || event.kind() == Dispatch.Kind.START ? creation : event;
             } else if (strongest == Use.NONE || use.compareTo(strongest) > 0) {
@@ -214,7 +214,8 @@ final class ValueOrigins {
         return tags[0];
     }
 
-    private Use use(Dispatch event, IntPredicate isValue) {
+    /** Ignores copies of the value that the node discarded before the event {@code until}. */
+private Use use(Dispatch event, long until, IntPredicate isValue) {
 for (ObservedEvent emitted : graph.emittedBy(event.event())) {
             Object entry = recording.indexEvents().entryOf(emitted);
             if (entry != null && !(emitted.payload() instanceof ReplicaProgress) && isValue.test(values.tags(entry) | TracedValues.INDEX)) {
@@ -222,7 +223,7 @@ for (ObservedEvent emitted : graph.emittedBy(event.event())) {
             }
         }
         return state.writesOf(event.event()).stream()
-                .filter(write -> isValue.test(write.tags()))
+                .filter(write -> isValue.test(write.tags()) && (write.event() == until || write.equals(write.variable().at(until - 1))))
                 .map(write -> (write.tags() & TracedValues.INDEX) == 0 ? Use.STORED : Use.STORED_AT_INDEX)
                 .max(Comparator.naturalOrder())
                 .orElse(Use.NONE);

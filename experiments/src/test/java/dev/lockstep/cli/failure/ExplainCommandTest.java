@@ -45,7 +45,7 @@ class ExplainCommandTest {
         Path picture = folder.resolve("run.html");
         assertThat(execute("explain", capsule.toString(), "--picture", picture.toString()))
                 .isZero();
-        assertThat(printed()).contains("turns Byzantine", "agreement is violated", "picture      " + picture);
+        assertThat(printed()).contains("turns Byzantine", "agreement is violated", "causal slice", "picture      " + picture);
         assertThat(picture).exists();
     }
 
@@ -78,7 +78,8 @@ class ExplainCommandTest {
                 folder.resolve("run.html").toString(),
                 "--picture-events",
                 "2000000000");
-        requireRefused("--sentences 0 must be", "explain", capsule.toString(), "--sentences", "0");
+        requireRefused("--steps -1 must be", "explain", capsule.toString(), "--steps", "-1");
+requireRefused("--sentences 0 must be", "explain", capsule.toString(), "--sentences", "0");
     }
 
     @Test
@@ -145,6 +146,41 @@ class ExplainCommandTest {
         console.execute("changes");
         assertThat(printed()).contains("fields:");
         assertThat(debugger.event()).isEqualTo(failing);
+    }
+
+    @Test
+    void theDebuggerFiltersEventsAndFindsTheLastWrite() {
+        Debugger debugger = Debugger.of(Scenario.fromYaml("""
+            protocol: raft
+            nodes: 3
+            clients: 1
+            workload: {script: [{at: 3s, client: 0, kind: PUT, value: payload}]}
+            duration: 4s
+            """), 1);
+        DebugConsole console = new DebugConsole(debugger, Capsule.read(capsule).violation(), new CommandSession(new Terminal(stream, stream)));
+
+        assertThat(typed(console, "filter client 3 PAYLOAD", "step")).contains("client 3 receives Invoke");
+        long invocation = debugger.event();
+        assertThat(typed(console, "step")).contains("no later event matches");
+        assertThat(debugger.event()).isEqualTo(invocation);
+        assertThat(typed(console, "time 4s", "filter AppendEntries payload appends", "list").lines())
+                .filteredOn(line -> line.startsWith("#"))
+                .hasSize(2);
+        assertThat(typed(console, "last-write 1 commitIndex")).contains("node 1 receives", "server.commitIndex: 2 → 3");
+        assertThat(typed(console, "last-write 1 storage log[2]")).contains("log[2]: (none) → ", "payload");
+        assertThat(typed(console, "show 1 commitIndex")).contains("server.commitIndex = 2");
+        assertThat(typed(console, "last-write 1 options")).contains("is ambiguous: server.options, ");
+        assertThat(typed(console, "last-write 1 comit")).contains("field=comit must be a field of the node");
+        assertThat(typed(console, "last-write 1")).contains("needs a node and a field");
+    }
+
+    /** Returns the output of the last line. */
+    private String typed(DebugConsole console, String... lines) {
+        for (String line : lines) {
+            printed.reset();
+            console.execute(line);
+        }
+        return printed();
     }
 
     @Test
