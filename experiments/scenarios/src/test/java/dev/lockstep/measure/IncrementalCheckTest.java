@@ -112,7 +112,7 @@ class IncrementalCheckTest {
         assertThatThrownBy(() -> check.finish(nowNanos))
                 .isInstanceOf(InvariantViolation.class)
                 .hasMessageContaining("on key k explains the result of get k (operation 100 of client 1)")
-                .hasMessageContaining("never written or had been overwritten, as put 9");
+                .hasMessageContaining("never written or had been overwritten, as put k \"9");
     }
 
     @Test
