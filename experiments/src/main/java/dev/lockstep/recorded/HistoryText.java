@@ -205,7 +205,8 @@ final class HistoryText {
         events.add(new RecordedEvent(
                 line,
                 type,
-                name, fields.get("client") instanceof Number client ? Long.valueOf(client.longValue()) : null,
+                name,
+                fields.get("client") instanceof Number client ? Long.valueOf(client.longValue()) : null,
                 String.valueOf(fields.get("f")).toLowerCase(Locale.ROOT),
                 normalized(fields.get("key")),
                 normalized(fields.get("value")),

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 record RecordedEvent(
         int line,
         Type type,
-        String process, @Nullable Long client,
+        String process,
+        @Nullable Long client,
         String function,
         @Nullable Object key,
         @Nullable Object value,
@@ -61,6 +62,8 @@ record RecordedEvent(
         }
     }
 
-/** Returns the name of the caller: the client, as in the output of a run, or else the process. */
-String caller() { return client == null ? "process " + process : "client " + client; }
+    /** Returns the name of the caller: the client, as in the output of a run, or else the process. */
+    String caller() {
+        return client == null ? "process " + process : "client " + client;
+    }
 }

@@ -42,11 +42,13 @@ class HistoryCheckTest {
     }
 
     @Test
-void aHistoryThatRecordsClientsNamesThemAsTheRunDid() {
-assertThat(check(STALE.replace(":process 1,", ":process 1, :client 4,")).contradiction()).contains("\"read\" of client 4,").contains("\"write 1\" of process 0");
-}
+    void aHistoryThatRecordsClientsNamesThemAsTheRunDid() {
+        assertThat(check(STALE.replace(":process 1,", ":process 1, :client 4,")).contradiction())
+                .contains("\"read\" of client 4,")
+                .contains("\"write 1\" of process 0");
+    }
 
-@Test
+    @Test
     void bracketsAroundAllBlankLinesCommentsAndOtherFieldsMakeNoDifference() {
         for (String text : List.of(STALE, CURRENT)) {
             String all = "; saved by hand\r\n[" + text.replace("\n", "\r\n\r\n").replace(",", "") + "]";

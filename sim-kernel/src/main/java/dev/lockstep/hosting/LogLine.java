@@ -10,7 +10,8 @@ import dev.lockstep.node.ProtocolEvent;
  * @param thread the name of the simulated thread
  * @param text the formatted message, followed by the exception if there is one
  */
-public record LogLine(Level level, String logger, String thread, String text) implements ProtocolEvent, DiagnosticEvent {
+public record LogLine(Level level, String logger, String thread, String text)
+        implements ProtocolEvent, DiagnosticEvent {
     /** The severity of a line, lowest first. */
     public enum Level {
         INFO,

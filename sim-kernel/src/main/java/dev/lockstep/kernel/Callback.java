@@ -1,15 +1,14 @@
 package dev.lockstep.kernel;
 
-import dev.lockstep.node.DiagnosticEvent;
 import dev.lockstep.host.TriggerListener;
 import dev.lockstep.host.TriggerPoint;
-import dev.lockstep.hosting.LogLine;
 import dev.lockstep.machine.DrawKeys;
 import dev.lockstep.machine.ExitActions;
 import dev.lockstep.machine.LocalClock;
 import dev.lockstep.machine.SimulatedStorage;
 import dev.lockstep.machine.StorageHost;
 import dev.lockstep.node.CpuWork;
+import dev.lockstep.node.DiagnosticEvent;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.ProtocolEvent;

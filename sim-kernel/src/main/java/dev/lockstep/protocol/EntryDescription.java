@@ -1,10 +1,10 @@
 package dev.lockstep.protocol;
 
-import java.util.stream.IntStream;
-import java.util.function.IntFunction;
 import dev.lockstep.node.Internal;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The content of a log entry or batch, for the message and the facts of a violation.
@@ -31,16 +31,22 @@ public record EntryDescription(String text, List<Long> operations) {
             return commands.isEmpty() ? NO_OP : commands.get(0);
         }
         String text = summary(commands.size(), i -> commands.get(i).text);
-        return new EntryDescription(text, commands.stream().flatMap(command -> command.operations.stream()).toList());
+        return new EntryDescription(
+                text,
+                commands.stream()
+                        .flatMap(command -> command.operations.stream())
+                        .toList());
     }
 
     /** Lists the first few of {@code count} commands in brackets, and counts the rest. */
-public static String summary(int count, IntFunction<String> command) {
-String end = count > MAX_LISTED ? ", and " + (count - MAX_LISTED) + " more]" : "]";
-return IntStream.range(0, Math.min(count, MAX_LISTED)).mapToObj(command).collect(Collectors.joining(", ", "[", end));
-}
+    public static String summary(int count, IntFunction<String> command) {
+        String end = count > MAX_LISTED ? ", and " + (count - MAX_LISTED) + " more]" : "]";
+        return IntStream.range(0, Math.min(count, MAX_LISTED))
+                .mapToObj(command)
+                .collect(Collectors.joining(", ", "[", end));
+    }
 
-/** Returns a description of the same operations with another text. */
+    /** Returns a description of the same operations with another text. */
     public EntryDescription withText(String replacement) {
         return new EntryDescription(replacement, operations);
     }

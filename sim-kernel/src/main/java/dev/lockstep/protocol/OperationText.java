@@ -37,7 +37,8 @@ public final class OperationText {
      * @param client the client's node id
      */
     public static String withOrigin(String command, long operationId, int client) {
-        return command + " (" + (operationId < 0 ? "from" : "operation " + operationId + " of") + " client " + client + ")";
+        return command + " (" + (operationId < 0 ? "from" : "operation " + operationId + " of") + " client " + client
+                + ")";
     }
 
     /** Quotes a value. A long value is truncated at the front, because its end shows the latest appends. */
@@ -52,6 +53,7 @@ public final class OperationText {
 
     /** Returns a noun phrase for an outcome, such as {@code "a"} or {@code no value}. */
     public static String outcome(Outcome outcome) {
-        return (outcome.value() == null ? "no value" : value(outcome.value())) + (outcome.applied() ? "" : " (not applied)");
+        return (outcome.value() == null ? "no value" : value(outcome.value()))
+                + (outcome.applied() ? "" : " (not applied)");
     }
 }

@@ -37,7 +37,9 @@ public final class RecentInvocations {
     /** Describes an operation, by its id alone if its invocation has been evicted. */
     public EntryDescription describe(long operationId) {
         int[] slots = slots(slot -> invocations[slot].operationId() == operationId);
-        return slots.length == 1 ? describeSlot(slots[0]) : new EntryDescription("operation " + operationId, List.of(operationId));
+        return slots.length == 1
+                ? describeSlot(slots[0])
+                : new EntryDescription("operation " + operationId, List.of(operationId));
     }
 
     /** Describes a command that does not carry its operation id. The id is omitted unless exactly one invocation matches. */
@@ -46,7 +48,8 @@ public final class RecentInvocations {
         int[] slots = slots(slot -> clients[slot] == client && invocations[slot].operation() == operation);
         if (slots.length == 0 && count <= CAPACITY) {
             // the command may be a deserialized copy
-            slots = slots(slot -> clients[slot] == client && invocations[slot].operation().equals(operation));
+            slots = slots(slot ->
+                    clients[slot] == client && invocations[slot].operation().equals(operation));
         }
         return slots.length == 1
                 ? describeSlot(slots[0])
@@ -54,7 +57,9 @@ public final class RecentInvocations {
     }
 
     private int[] slots(IntPredicate matches) {
-        return IntStream.range(0, (int) Math.min(count, CAPACITY)).filter(matches).toArray();
+        return IntStream.range(0, (int) Math.min(count, CAPACITY))
+                .filter(matches)
+                .toArray();
     }
 
     private EntryDescription describeSlot(int slot) {

@@ -1,17 +1,17 @@
 package dev.lockstep.replication;
 
-import dev.lockstep.protocol.KeyValueOperation.Get;
-import java.nio.BufferUnderflowException;
-import java.util.Optional;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.KeyValueOperation.Append;
 import dev.lockstep.protocol.KeyValueOperation.CompareAndSet;
 import dev.lockstep.protocol.KeyValueOperation.Delete;
+import dev.lockstep.protocol.KeyValueOperation.Get;
 import dev.lockstep.protocol.KeyValueOperation.Put;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 

@@ -18,8 +18,9 @@ final class ReplicaNarrator implements Narrator {
             return Telling.DETAIL;
         } else if (event instanceof ReplicaEvent.Applied applied) {
             return Telling.step("applies index " + applied.index() + content(applied));
-} else if (event instanceof ReadOrRetry entry) {
- return Telling.step((entry.isRead() ? "serves a read" : "ignores a retry") + " at index " + entry.index() + " (operation " + entry.operationId() + ")");
+        } else if (event instanceof ReadOrRetry entry) {
+            return Telling.step((entry.isRead() ? "serves a read" : "ignores a retry") + " at index " + entry.index()
+                    + " (operation " + entry.operationId() + ")");
         } else if (event instanceof ReplicaEvent.SnapshotTaken taken) {
             return Telling.step("takes a snapshot up to index " + taken.index());
         } else if (event instanceof ReplicaEvent.SnapshotInstalled installed) {
@@ -32,8 +33,10 @@ final class ReplicaNarrator implements Narrator {
         return null;
     }
 
-private static String content(ReplicaEvent.Applied applied) {
- if (applied.operationId() != ReplicaEvent.Applied.NO_OPERATION) { return " (operation " + applied.operationId() + ")"; }
- return applied.hash() == 0 ? " (no-op)" : "";
-}
+    private static String content(ReplicaEvent.Applied applied) {
+        if (applied.operationId() != ReplicaEvent.Applied.NO_OPERATION) {
+            return " (operation " + applied.operationId() + ")";
+        }
+        return applied.hash() == 0 ? " (no-op)" : "";
+    }
 }

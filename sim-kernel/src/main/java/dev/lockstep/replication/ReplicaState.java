@@ -107,7 +107,7 @@ public final class ReplicaState {
         Sessions.Session session = sessions.advance(client, in.getLong());
         byte[] known = session.isExpired(operationId) ? EXPIRED : session.result(operationId);
         if (known != null) {
- events.accept(new ReadOrRetry(index, operationId, false));
+            events.accept(new ReadOrRetry(index, operationId, false));
             return applied(index, command, known, Applied.NO_OPERATION);
         }
         byte[] result = new Bytes().putArray(machine.apply(payload)).toArray();

@@ -1,17 +1,17 @@
 package dev.lockstep.replication;
 
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.protocol.RecentInvocations;
-import dev.lockstep.protocol.ClientEvent;
-import dev.lockstep.protocol.EntryDescription;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.EntryDescription;
+import dev.lockstep.protocol.RecentInvocations;
 import dev.lockstep.replication.ReplicaEvent.Applied;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * All state machines apply the same entries at the same indexes, in order and once per incarnation (Raft, §5.4.3: state machine
@@ -27,8 +27,8 @@ final class SameEntriesEverywhere implements Invariant {
     private final TreeMap<Long, Entry> entries = new TreeMap<>();
     private final TreeMap<Integer, Long> positions = new TreeMap<>();
     private final TreeMap<Integer, ReadOrRetry> announced = new TreeMap<>();
-private final RecentInvocations invocations = new RecentInvocations();
-private long appliedEntries;
+    private final RecentInvocations invocations = new RecentInvocations();
+    private long appliedEntries;
 
     @Override
     public String name() {
@@ -44,15 +44,18 @@ private long appliedEntries;
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof Applied applied) {
             onApplied(node, applied);
-} else if (event instanceof ReadOrRetry next) { announced.put(node, next);
-} else if (event instanceof ClientEvent.Invoked invoked) { invocations.add(node, invoked);
+        } else if (event instanceof ReadOrRetry next) {
+            announced.put(node, next);
+        } else if (event instanceof ClientEvent.Invoked invoked) {
+            invocations.add(node, invoked);
         } else if (event instanceof ReplicaEvent.SnapshotInstalled installed) {
             long previous = advance(node, installed.index());
             if (installed.index() < previous) {
                 throw outOfOrder(node, "installed a snapshot of", installed.index(), previous);
             }
         } else if (event instanceof NodeLifecycle.Started || event instanceof ReplicaEvent.Restarted) {
-            positions.remove(node); announced.remove(node);
+            positions.remove(node);
+            announced.remove(node);
         }
     }
 
@@ -61,8 +64,9 @@ private long appliedEntries;
         long index = applied.index();
         long previous = advance(node, index);
         Entry entry = new Entry(applied, announced.remove(node), node, previous);
-Entry first = entries.putIfAbsent(index, entry);
-if (first != null && first.applied().hash() != applied.hash()) { throw different(entry, first);
+        Entry first = entries.putIfAbsent(index, entry);
+        if (first != null && first.applied().hash() != applied.hash()) {
+            throw different(entry, first);
         }
         if (index <= previous) {
             throw outOfOrder(node, "applied", index, previous);
@@ -91,29 +95,40 @@ if (first != null && first.applied().hash() != applied.hash()) { throw different
     }
 
     private InvariantViolation different(Entry entry, Entry first) {
-long index = entry.applied().index();
-EntryDescription actual = describe(entry);
-EntryDescription expected = describe(first);
-String other = actual.equals(expected) ? "one with a different encoding or result" : expected.text();
-return violation("node " + entry.node() + " applied " + actual + " at index " + index + ", where node " + first.node() + " had applied " + other)
- .rule("different-entry").nodes(entry.node(), first.node()).index(index).operation(actual.ids()).operation(expected.ids());
-}
+        long index = entry.applied().index();
+        EntryDescription actual = describe(entry);
+        EntryDescription expected = describe(first);
+        String other = actual.equals(expected) ? "one with a different encoding or result" : expected.text();
+        return violation("node " + entry.node() + " applied " + actual + " at index " + index + ", where node "
+                        + first.node() + " had applied " + other)
+                .rule("different-entry")
+                .nodes(entry.node(), first.node())
+                .index(index)
+                .operation(actual.ids())
+                .operation(expected.ids());
+    }
 
-private InvariantViolation skipped(int node, Entry entry) {
-long index = entry.applied().index();
-EntryDescription command = describe(entry);
-return violation("node " + node + " skipped index " + index + ", where node " + entry.node() + " applied " + command)
- .rule("skipped-entry").nodes(node, entry.node()).index(index).operation(command.ids());
-}
+    private InvariantViolation skipped(int node, Entry entry) {
+        long index = entry.applied().index();
+        EntryDescription command = describe(entry);
+        return violation("node " + node + " skipped index " + index + ", where node " + entry.node() + " applied "
+                        + command)
+                .rule("skipped-entry")
+                .nodes(node, entry.node())
+                .index(index)
+                .operation(command.ids());
+    }
 
-private EntryDescription describe(Entry entry) {
-ReadOrRetry readOrRetry = entry.readOrRetry();
-if (entry.applied().operationId() != Applied.NO_OPERATION) {
- return invocations.describe(entry.applied().operationId());
-} else if (readOrRetry != null) {
- EntryDescription command = invocations.describe(readOrRetry.operationId());
- return readOrRetry.isRead() ? command : command.withText("a deduplicated retry of " + command);
-}
-return entry.applied().hash() == 0 ? EntryDescription.NO_OP : EntryDescription.of("an entry that executes no write");
-}
+    private EntryDescription describe(Entry entry) {
+        ReadOrRetry readOrRetry = entry.readOrRetry();
+        if (entry.applied().operationId() != Applied.NO_OPERATION) {
+            return invocations.describe(entry.applied().operationId());
+        } else if (readOrRetry != null) {
+            EntryDescription command = invocations.describe(readOrRetry.operationId());
+            return readOrRetry.isRead() ? command : command.withText("a deduplicated retry of " + command);
+        }
+        return entry.applied().hash() == 0
+                ? EntryDescription.NO_OP
+                : EntryDescription.of("an entry that executes no write");
+    }
 }

@@ -12,7 +12,7 @@ final class SameSnapshotsEverywhere implements Invariant {
 
     private record Snapshot(int node, long hash) {}
 
-private final TreeMap<Long, Snapshot> snapshots = new TreeMap<>();
+    private final TreeMap<Long, Snapshot> snapshots = new TreeMap<>();
     private long compared;
 
     @Override
@@ -44,7 +44,8 @@ private final TreeMap<Long, Snapshot> snapshots = new TreeMap<>();
         compared += before == null ? 0 : 1;
         if (before != null && before.hash() != hash) {
             throw violation("node " + node + " " + what + " a snapshot of index " + index
-                            + " whose state or client sessions differ from an earlier snapshot of that index on node " + before.node())
+                            + " whose state or client sessions differ from an earlier snapshot of that index on node "
+                            + before.node())
                     .rule("different-snapshot")
                     .nodes(node, before.node())
                     .index(index);

@@ -29,6 +29,8 @@ class FirstReportsTest {
         reports.add(1, 10, 2, "a");
 
         assertThat(reports.at(1)).isEmpty();
-        assertThat(reports.at(1 + FirstReports.CAPACITY)).extracting(Report::value).containsExactly("b");
+        assertThat(reports.at(1 + FirstReports.CAPACITY))
+                .extracting(Report::value)
+                .containsExactly("b");
     }
 }

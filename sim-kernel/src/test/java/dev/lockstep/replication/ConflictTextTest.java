@@ -49,7 +49,11 @@ class ConflictTextTest {
     @Test
     void aWriteConflictsWithANoOp() {
         first.apply(1, put);
-        violates(() -> second.applyNoOp(1), "node 1 applied no-op at index 1, where node 0 had applied put k \"a\" (operation 7 of client 3)", 1, 7L);
+        violates(
+                () -> second.applyNoOp(1),
+                "node 1 applied no-op at index 1, where node 0 had applied put k \"a\" (operation 7 of client 3)",
+                1,
+                7L);
     }
 
     @Test
@@ -57,14 +61,23 @@ class ConflictTextTest {
         first.apply(1, put);
         first.apply(2, put);
         second.apply(1, put);
-        violates(() -> second.apply(2, get), "node 1 applied get k (operation 8 of client 3) at index 2, where node 0 had applied"
-                + " a deduplicated retry of put k \"a\" (operation 7 of client 3)", 2, 8L, 7L);
+        violates(
+                () -> second.apply(2, get),
+                "node 1 applied get k (operation 8 of client 3) at index 2, where node 0 had applied"
+                        + " a deduplicated retry of put k \"a\" (operation 7 of client 3)",
+                2,
+                8L,
+                7L);
     }
 
     @Test
     void aSkippedEntryIsNamed() {
         first.apply(1, get);
-        violates(() -> second.apply(2, put), "node 1 skipped index 1, where node 0 applied get k (operation 8 of client 3)", 1, 8L);
+        violates(
+                () -> second.apply(2, put),
+                "node 1 skipped index 1, where node 0 applied get k (operation 8 of client 3)",
+                1,
+                8L);
     }
 
     @Test
@@ -72,14 +85,22 @@ class ConflictTextTest {
         assertThat(CommandText.decode(put)).contains("put k \"a\" (operation 7 of client 3)");
         assertThat(CommandText.decode(get)).contains("get k (operation 8 of client 3)");
         assertThat(CommandText.decode(invoke(0, new Delete("k")))).contains("delete k (operation 0 of client 3)");
-        assertThat(CommandText.decode(invoke(1, new Append("k", A)))).contains("append k \"a\" (operation 1 of client 3)");
-        assertThat(CommandText.decode(invoke(2, new CompareAndSet("k", null, A)))).contains("compare-and-set k nothing to \"a\" (operation 2 of client 3)");
+        assertThat(CommandText.decode(invoke(1, new Append("k", A))))
+                .contains("append k \"a\" (operation 1 of client 3)");
+        assertThat(CommandText.decode(invoke(2, new CompareAndSet("k", null, A))))
+                .contains("compare-and-set k nothing to \"a\" (operation 2 of client 3)");
         assertThat(CommandText.operationId(get)).hasValue(8);
     }
 
     @Test
     void aCustomEncodingStillHasItsOrigin() {
-        byte[] entry = new Bytes().putInt(0).putString("SET k a").putInt(CLIENT).putLong(5).putLong(0).toArray();
+        byte[] entry = new Bytes()
+                .putInt(0)
+                .putString("SET k a")
+                .putInt(CLIENT)
+                .putLong(5)
+                .putLong(0)
+                .toArray();
         assertThat(CommandText.decode(entry)).contains("a write (operation 5 of client 3)");
     }
 
@@ -91,7 +112,8 @@ class ConflictTextTest {
             for (byte wrong : new byte[] {-1, Byte.MIN_VALUE, Byte.MAX_VALUE}) {
                 byte[] corrupted = put.clone();
                 corrupted[i] = wrong;
-                assertThat(CommandText.decode(corrupted).isPresent()).isEqualTo(CommandText.operationId(corrupted).isPresent());
+                assertThat(CommandText.decode(corrupted).isPresent())
+                        .isEqualTo(CommandText.operationId(corrupted).isPresent());
             }
         }
     }

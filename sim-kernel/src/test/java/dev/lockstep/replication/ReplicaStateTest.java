@@ -83,7 +83,8 @@ class ReplicaStateTest {
         assertThat(apply(1, 0, new Append("k", A))).isEqualTo(new Answer(1, Outcome.DONE));
         assertThat(read().text()).isEqualTo("aa");
         assertThat(events)
-                .filteredOn(Applied.class::isInstance).extracting(event -> ((Applied) event).operationId())
+                .filteredOn(Applied.class::isInstance)
+                .extracting(event -> ((Applied) event).operationId())
                 .containsExactly(0L, 1L, Applied.NO_OPERATION, Applied.NO_OPERATION);
     }
 

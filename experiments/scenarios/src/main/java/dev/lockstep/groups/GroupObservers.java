@@ -1,7 +1,5 @@
 package dev.lockstep.groups;
 
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
@@ -15,6 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -125,18 +125,21 @@ class GroupObservers<T extends Observer> implements PartitionedObserver {
         }
 
         /** Maps the client ids in a group's messages to those of the run, which are evenly spaced. */
-private String clientsOf(int group) {
- if (ids.one().clients() == 0) { return ""; }
- return IntStream.range(ids.one().replicas(), ids.one().size()).limit(2)
-  .mapToObj(client -> "its client " + client + " is client " + ids.inRun(group, client))
-  .collect(Collectors.joining(", ", " (", ids.one().clients() > 2 ? ", and so on)" : ")"));
-}
+        private String clientsOf(int group) {
+            if (ids.one().clients() == 0) {
+                return "";
+            }
+            return IntStream.range(ids.one().replicas(), ids.one().size())
+                    .limit(2)
+                    .mapToObj(client -> "its client " + client + " is client " + ids.inRun(group, client))
+                    .collect(Collectors.joining(", ", " (", ids.one().clients() > 2 ? ", and so on)" : ")"));
+        }
 
-/** Translates a group's violation to global ids, which are the ids that users see. */
+        /** Translates a group's violation to global ids, which are the ids that users see. */
         private InvariantViolation of(int group, InvariantViolation violation) {
             int first = ids.inRun(group, 0);
-            String detail =
-                    "in group " + group + ", whose node 0 is node " + first + " of the run" + clientsOf(group) + ": " + violation.detail();
+            String detail = "in group " + group + ", whose node 0 is node " + first + " of the run" + clientsOf(group)
+                    + ": " + violation.detail();
             return violation
                     .withDetail(detail)
                     .inGroup(group, node -> node < ids.one().size() ? ids.inRun(group, node) : NO_NODE);

@@ -1,7 +1,5 @@
 package dev.lockstep.measure;
 
-import dev.lockstep.protocol.Value;
-import dev.lockstep.protocol.OperationText;
 import dev.lockstep.check.Contradiction;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.History;
@@ -18,7 +16,9 @@ import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExecutionOrder;
 import dev.lockstep.protocol.Operation;
+import dev.lockstep.protocol.OperationText;
 import dev.lockstep.protocol.Outcome;
+import dev.lockstep.protocol.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -249,14 +249,20 @@ public final class LinearizableClients implements Invariant {
     }
 
     /** Shows more of a value than other messages do, and its padded size, because either may be what is wrong. */
-private static String result(@Nullable Outcome outcome) {
-if (outcome == null) { return "no response"; }
-Value value = outcome.value();
-if (value == null) { return OperationText.outcome(outcome); }
-return "\"" + shortened(value.text()) + "\"" + (value.sizeBytes() == value.length() ? "" : " padded to " + value.sizeBytes() + " bytes") + (outcome.applied() ? "" : " (not applied)");
-}
+    private static String result(@Nullable Outcome outcome) {
+        if (outcome == null) {
+            return "no response";
+        }
+        Value value = outcome.value();
+        if (value == null) {
+            return OperationText.outcome(outcome);
+        }
+        return "\"" + shortened(value.text()) + "\""
+                + (value.sizeBytes() == value.length() ? "" : " padded to " + value.sizeBytes() + " bytes")
+                + (outcome.applied() ? "" : " (not applied)");
+    }
 
-/** Abbreviates a long value, favouring its end, which holds the most recent appends. */
+    /** Abbreviates a long value, favouring its end, which holds the most recent appends. */
     private static String shortened(String text) {
         return text.length() <= 300 ? text : text.substring(0, 100) + " ... " + text.substring(text.length() - 200);
     }

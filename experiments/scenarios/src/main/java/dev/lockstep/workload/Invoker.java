@@ -116,6 +116,8 @@ final class Invoker {
         firstId = earlierRuns * IDS_PER_RUN * invoked.length;
     }
 
-/** Returns the node id of the client with this index. All output names a client by its node id. */
-int nodeOf(int client) { return cluster.replicas() + client; }
+    /** Returns the node id of the client with this index. All output names a client by its node id. */
+    int nodeOf(int client) {
+        return cluster.replicas() + client;
+    }
 }

@@ -66,7 +66,9 @@ final class RenewalLoad implements ClientLoad {
             this.client = client;
         }
 
-int node() { return invoker.nodeOf(client); }
+        int node() {
+            return invoker.nodeOf(client);
+        }
 
         /** Handles an event, and returns whether it completed an attempt. */
         boolean consume(Host host, long timeNanos, ProtocolEvent event) {

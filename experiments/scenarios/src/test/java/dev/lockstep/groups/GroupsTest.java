@@ -83,7 +83,8 @@ class GroupsTest {
 
         assertThatThrownBy(() -> noEvents.observe(0, 7, new ProtocolEvent() {}))
                 .isInstanceOf(InvariantViolation.class)
-                .hasMessage("no-events: in group 2, whose node 0 is node 6 of the run (its client 3 is client 11): node 1 spoke");
+                .hasMessage(
+                        "no-events: in group 2, whose node 0 is node 6 of the run (its client 3 is client 11): node 1 spoke");
     }
 
     @Test

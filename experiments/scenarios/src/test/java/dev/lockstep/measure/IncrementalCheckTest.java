@@ -124,7 +124,8 @@ class IncrementalCheckTest {
             overwrite(100);
             complete(new Get("k"), new Outcome(true, late));
         }
-        assertThatThrownBy(() -> check.finish(nowNanos)).hasMessageContaining("the result of get k (operation 202 of client 1)");
+        assertThatThrownBy(() -> check.finish(nowNanos))
+                .hasMessageContaining("the result of get k (operation 202 of client 1)");
     }
 
     private void overwrite(int times) {

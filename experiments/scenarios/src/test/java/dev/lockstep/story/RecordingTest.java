@@ -47,7 +47,9 @@ class RecordingTest {
         List<Sentence> sentences = liars.story(Story.USUAL_SENTENCES).sentences();
         assertThat(sentences).hasSizeBetween(4, Story.USUAL_SENTENCES + 1);
         assertThat(sentences.get(0).text()).startsWith("node 0, the primary, turns Byzantine");
-        assertThat(sentences).extracting(Sentence::text).anyMatch(text -> text.startsWith("node 0 proposes batch 1 in view 0"));
+        assertThat(sentences)
+                .extracting(Sentence::text)
+                .anyMatch(text -> text.startsWith("node 0 proposes batch 1 in view 0"));
         Sentence last = sentences.get(sentences.size() - 1);
         assertThat(last.text()).startsWith("agreement is violated: ");
         assertThat(last.event()).isEqualTo(liars.result().events());

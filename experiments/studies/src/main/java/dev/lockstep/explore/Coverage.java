@@ -1,10 +1,9 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.node.DiagnosticEvent;
 import dev.lockstep.host.ClassTable;
 import dev.lockstep.host.Observer;
-import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.ContentHash;
+import dev.lockstep.node.DiagnosticEvent;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.random.Mix;

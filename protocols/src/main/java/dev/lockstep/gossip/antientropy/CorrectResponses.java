@@ -1,6 +1,5 @@
 package dev.lockstep.gossip.antientropy;
 
-import dev.lockstep.protocol.OperationText;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.host.NodeLifecycle;
@@ -9,6 +8,7 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.OperationText;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
 import java.util.ArrayDeque;
@@ -186,8 +186,12 @@ final class CorrectResponses implements Invariant {
         }
         responses++;
         if (!request.outcomes.contains(response.outcome())) {
-            throw violation("the " + operation.kind() + " of key " + operation.key() + " returned " + OperationText.outcome(response.outcome())
-                            + ", but the writes that node " + request.replica + " holds give " + request.outcomes.stream().map(OperationText::outcome).toList())
+            throw violation("the " + operation.kind() + " of key " + operation.key() + " returned "
+                            + OperationText.outcome(response.outcome()) + ", but the writes that node "
+                            + request.replica + " holds give "
+                            + request.outcomes.stream()
+                                    .map(OperationText::outcome)
+                                    .toList())
                     .rule("wrong-response")
                     .nodes(request.replica)
                     .operation(response.operationId())

@@ -14,7 +14,7 @@ final class Agreement extends PbftInvariant {
 
     Agreement(CommittedBatches committed, RecentBatches batches) {
         super("agreement", PbftEvent.Committed.class, PbftEvent.CheckpointStable.class);
- this.batches = batches;
+        this.batches = batches;
         this.committed = committed;
     }
 
@@ -24,14 +24,16 @@ final class Agreement extends PbftInvariant {
             long known = committed.commit(node, commit.sequence(), commit.view(), commit.digest());
             if (known != 0 && known != commit.digest()) {
                 int other = committed.committer(commit.sequence());
-InvariantViolation violation = violation("replica " + node + " committed a batch with sequence number " + commit.sequence()
-                                + " in view " + commit.view() + " that differs from the one replica " + other + " committed in view "
-                                + committed.view(commit.sequence()))
+                InvariantViolation violation = violation(
+                                "replica " + node + " committed a batch with sequence number " + commit.sequence()
+                                        + " in view " + commit.view() + " that differs from the one replica " + other
+                                        + " committed in view "
+                                        + committed.view(commit.sequence()))
                         .rule("different-batch")
                         .nodes(node, other)
                         .index(commit.sequence())
                         .term(commit.view(), committed.view(commit.sequence()));
-throw batches.withConflict(violation, commit.sequence(), commit.digest(), known);
+                throw batches.withConflict(violation, commit.sequence(), commit.digest(), known);
             }
         } else if (event instanceof PbftEvent.CheckpointStable stable) {
             committed.recordStable(node, stable.sequence());

@@ -11,7 +11,7 @@ final class CheckpointAgreement extends PbftInvariant {
 
     private record Checkpoint(int replica, long digest) {}
 
-private final TreeMap<Long, Checkpoint> checkpoints = new TreeMap<>();
+    private final TreeMap<Long, Checkpoint> checkpoints = new TreeMap<>();
 
     CheckpointAgreement() {
         super("checkpoint-agreement", PbftEvent.CheckpointTaken.class, PbftEvent.CheckpointStable.class);

@@ -18,9 +18,9 @@ final class CommittedBatches {
     private final SequenceTable views = new SequenceTable();
 
     /** The replica that committed each batch in that view, plus one. */
-private final SequenceTable committers = new SequenceTable();
+    private final SequenceTable committers = new SequenceTable();
 
-private final long[] stable;
+    private final long[] stable;
     private long horizon;
     private long highest;
 
@@ -33,11 +33,14 @@ private final long[] stable;
         long known = digests.get(sequence);
         if (known == 0 && sequence > horizon) {
             digests.set(sequence, digest);
-            views.set(sequence, view + 1); committers.set(sequence, replica + 1L);
+            views.set(sequence, view + 1);
+            committers.set(sequence, replica + 1L);
             highest = Math.max(highest, sequence);
             return digest;
         }
-        if (known == digest && view < view(sequence)) { views.set(sequence, view + 1); committers.set(sequence, replica + 1L);
+        if (known == digest && view < view(sequence)) {
+            views.set(sequence, view + 1);
+            committers.set(sequence, replica + 1L);
         }
         return known;
     }
@@ -53,9 +56,11 @@ private final long[] stable;
     }
 
     /** Returns the first replica that committed the batch in its {@link #view}, or -1 if {@link #digest} is 0. */
-int committer(long sequence) { return (int) committers.get(sequence) - 1; }
+    int committer(long sequence) {
+        return (int) committers.get(sequence) - 1;
+    }
 
-/** Returns the highest committed sequence number. */
+    /** Returns the highest committed sequence number. */
     long highest() {
         return highest;
     }
@@ -83,6 +88,7 @@ int committer(long sequence) { return (int) committers.get(sequence) - 1; }
         long lowest = Arrays.stream(stable).min().orElseThrow();
         horizon = Math.max(horizon, Math.max(lowest, sequence - MAX_LAG));
         digests.discardUpTo(horizon);
-        views.discardUpTo(horizon); committers.discardUpTo(horizon);
+        views.discardUpTo(horizon);
+        committers.discardUpTo(horizon);
     }
 }

@@ -116,17 +116,18 @@ final class Evidence {
     }
 
     /** A commit that its sender omitted from a later view-change message. */
-record Concealed(int replica, long sequence, long view, long digest) {}
+    record Concealed(int replica, long sequence, long view, long digest) {}
 
-/** Returns the commits that the view-change messages for this new view omit. */
-List<Concealed> concealed(NewViewAccepted accepted) {
-List<Concealed> concealed = new ArrayList<>();
+    /** Returns the commits that the view-change messages for this new view omit. */
+    List<Concealed> concealed(NewViewAccepted accepted) {
+        List<Concealed> concealed = new ArrayList<>();
         for (ViewChange viewChange : accepted.viewChanges()) {
             long first = Math.max(viewChange.stableSequence(), highest - SEQUENCES) + 1;
             for (long sequence = first; sequence <= highest; sequence++) {
                 SlotVotes slot = slots[(int) (sequence & (SEQUENCES - 1))];
                 Vote commit = slot != null && slot.sequence == sequence ? slot.concealedBy(viewChange) : null;
-if (commit != null) { concealed.add(new Concealed(viewChange.replica(), sequence, commit.view, commit.digest));
+                if (commit != null) {
+                    concealed.add(new Concealed(viewChange.replica(), sequence, commit.view, commit.digest));
                 }
             }
         }
@@ -195,13 +196,17 @@ if (commit != null) { concealed.add(new Concealed(viewChange.replica(), sequence
             votes.add(new Vote(vouched.kind(), vouched.view(), vouched.digest(), others));
         }
 
-        @Nullable Vote concealedBy(ViewChange viewChange) {
+        @Nullable
+        Vote concealedBy(ViewChange viewChange) {
             for (Vote vote : votes) {
                 if (vote.kind == MessageKind.COMMIT
                         && vote.view < viewChange.view()
                         && vote.replicas.get(viewChange.replica())
                         && conceals(viewChange, sequence, vote)) {
-                    return vote; } } return null;
+                    return vote;
+                }
+            }
+            return null;
         }
 
         void addContradicting(BitSet culprits) {

@@ -28,7 +28,7 @@ final class NewViewFollows extends PbftInvariant {
 
     NewViewFollows(int replicas, int f, FaultyReplicas faulty, RecentBatches batches) {
         super("new-view-follows", PbftEvent.NewViewAccepted.class, PbftEvent.Accepted.class);
- this.batches = batches;
+        this.batches = batches;
         this.replicas = replicas;
         this.f = f;
         this.faulty = faulty;
@@ -83,11 +83,12 @@ final class NewViewFollows extends PbftInvariant {
 
     private InvariantViolation wrongChoice(int node, PbftEvent.NewViewAccepted newView, Chosen chosen, String reason) {
         long view = newView.newView().view();
-        InvariantViolation violation = violation("replica " + node + " entered view " + view + ", which assigns sequence number "
-                        + chosen.sequence() + " to a batch that " + reason)
+        InvariantViolation violation = violation("replica " + node + " entered view " + view
+                        + ", which assigns sequence number " + chosen.sequence() + " to a batch that " + reason)
                 .nodes(node, newView.newView().replica())
                 .index(chosen.sequence())
-                .term(view); return batches.withBatch(violation, chosen.sequence(), chosen.digest());
+                .term(view);
+        return batches.withBatch(violation, chosen.sequence(), chosen.digest());
     }
 
     private boolean isQuorum(int count) {

@@ -22,7 +22,7 @@ final class OneBatchPerSlot extends PbftInvariant {
                 PbftEvent.Accepted.class,
                 PbftEvent.CheckpointStable.class,
                 PbftEvent.Recovered.class);
- this.batches = batches;
+        this.batches = batches;
         digests = new SequenceTable[cluster.replicas()];
         views = new SequenceTable[cluster.replicas()];
         for (int replica = 0; replica < digests.length; replica++) {
@@ -36,13 +36,14 @@ final class OneBatchPerSlot extends PbftInvariant {
             long sequence = accepted.sequence();
             long digest = accepted.batch().digest();
             if (views[node].get(sequence) == accepted.view() + 1 && digests[node].get(sequence) != digest) {
-                InvariantViolation violation = violation("replica " + node + " accepted two batches with sequence number " + sequence
-                                + " in view " + accepted.view())
+                InvariantViolation violation = violation(
+                                "replica " + node + " accepted two batches with sequence number " + sequence
+                                        + " in view " + accepted.view())
                         .rule("accepted-two-batches")
                         .nodes(node)
                         .index(sequence)
                         .term(accepted.view());
-throw batches.withConflict(violation, sequence, digest, digests[node].get(sequence));
+                throw batches.withConflict(violation, sequence, digest, digests[node].get(sequence));
             }
             views[node].set(sequence, accepted.view() + 1);
             digests[node].set(sequence, digest);

@@ -29,7 +29,7 @@ final class OrderedByPrimary extends PbftInvariant {
 
     OrderedByPrimary(int replicas, FaultyReplicas faulty, RecentBatches batches) {
         super("ordered-by-primary", PbftEvent.ViewEntered.class, PbftEvent.Accepted.class, PbftEvent.Recovered.class);
- this.batches = batches;
+        this.batches = batches;
         this.replicas = replicas;
         this.faulty = faulty;
     }
@@ -63,14 +63,17 @@ final class OrderedByPrimary extends PbftInvariant {
                 && known.covers(accepted.sequence())
                 && !Objects.equals(known.get(accepted.sequence()), digest)) {
             Long assigned = known.get(accepted.sequence());
-InvariantViolation violation = violation("replica " + node + " accepted a batch with sequence number " + accepted.sequence()
+            InvariantViolation violation = violation("replica " + node + " accepted a batch with sequence number "
+                            + accepted.sequence()
                             + " in view " + accepted.view() + " that the primary, replica " + primary(accepted.view())
                             + ", did not order")
                     .rule("not-ordered")
                     .nodes(node, primary(accepted.view()))
                     .index(accepted.sequence())
                     .term(accepted.view());
-throw assigned == null ? batches.withBatch(violation, accepted.sequence(), digest) : batches.withConflict(violation, accepted.sequence(), digest, assigned);
+            throw assigned == null
+                    ? batches.withBatch(violation, accepted.sequence(), digest)
+                    : batches.withConflict(violation, accepted.sequence(), digest, assigned);
         }
     }
 

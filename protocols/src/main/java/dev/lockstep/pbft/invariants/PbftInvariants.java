@@ -1,6 +1,5 @@
 package dev.lockstep.pbft.invariants;
 
-import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
@@ -13,6 +12,7 @@ import dev.lockstep.pbft.NewViewRule;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.PbftOptions;
 import dev.lockstep.pbft.Quorums;
+import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,10 +31,11 @@ public final class PbftInvariants implements Invariant {
     private final Evidence evidence;
     private final CommittedBatches committed;
     private final IssuedRequests issued;
-private final RecentBatches batches;
+    private final RecentBatches batches;
     private final ClassTable<PbftInvariant[]> byEvent;
     private final List<Class<? extends ProtocolEvent>> interests = new ArrayList<>(List.of(
-            NodeLifecycle.class, ClientEvent.Invoked.class,
+            NodeLifecycle.class,
+            ClientEvent.Invoked.class,
             PbftEvent.Recovered.class,
             PbftEvent.RecoveryCompleted.class,
             PbftEvent.Asked.class,
@@ -51,7 +52,8 @@ private final RecentBatches batches;
         faulty = new FaultyReplicas(quorums);
         evidence = new Evidence(NewViewRule.of(options, quorums));
         committed = new CommittedBatches(cluster.replicas());
-        issued = new IssuedRequests(cluster); batches = new RecentBatches(cluster);
+        issued = new IssuedRequests(cluster);
+        batches = new RecentBatches(cluster);
         CheckpointAgreement checkpointAgreement = new CheckpointAgreement();
         List<PbftInvariant> invariants = List.of(
                 new PreparedAgreement(committed, batches),
@@ -105,10 +107,15 @@ private final RecentBatches batches;
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        if (event instanceof ClientEvent.Invoked invoked) { batches.invocations().add(node, invoked); return;
-} else if (event instanceof PbftEvent.Accepted accepted) { batches.add(node, accepted.sequence(), accepted.batch());
-} else if (event instanceof PbftEvent.Executed executed) { batches.add(node, executed.sequence(), executed.batch()); }
-if (!(event instanceof PbftEvent pbftEvent)) {
+        if (event instanceof ClientEvent.Invoked invoked) {
+            batches.invocations().add(node, invoked);
+            return;
+        } else if (event instanceof PbftEvent.Accepted accepted) {
+            batches.add(node, accepted.sequence(), accepted.batch());
+        } else if (event instanceof PbftEvent.Executed executed) {
+            batches.add(node, executed.sequence(), executed.batch());
+        }
+        if (!(event instanceof PbftEvent pbftEvent)) {
             trackFaults(node, event);
             return;
         } else if (event instanceof PbftEvent.Recovered || event instanceof PbftEvent.RecoveryCompleted) {

@@ -16,12 +16,12 @@ final class PreparedAgreement extends PbftInvariant {
     /** The view of each prepared batch, plus one so that 0 means absent. */
     private final SequenceTable views = new SequenceTable();
 
-/** The first replica that prepared each batch. */
-private final SequenceTable preparers = new SequenceTable();
+    /** The first replica that prepared each batch. */
+    private final SequenceTable preparers = new SequenceTable();
 
     PreparedAgreement(CommittedBatches committed, RecentBatches batches) {
         super("prepared-agreement", PbftEvent.Prepared.class, PbftEvent.CheckpointStable.class);
- this.batches = batches;
+        this.batches = batches;
         this.committed = committed;
     }
 
@@ -37,20 +37,23 @@ private final SequenceTable preparers = new SequenceTable();
             long view = views.get(sequence) - 1;
             if (prepared.view() > view) {
                 views.set(sequence, prepared.view() + 1);
-                digests.set(sequence, prepared.digest()); preparers.set(sequence, node);
+                digests.set(sequence, prepared.digest());
+                preparers.set(sequence, node);
             } else if (prepared.view() == view && digests.get(sequence) != prepared.digest()) {
                 int other = (int) preparers.get(sequence);
-InvariantViolation violation = violation("replica " + node + " prepared a batch with sequence number " + sequence + " in view "
-                                + view + " that differs from the one replica " + other + " prepared")
+                InvariantViolation violation = violation(
+                                "replica " + node + " prepared a batch with sequence number " + sequence + " in view "
+                                        + view + " that differs from the one replica " + other + " prepared")
                         .rule("different-batch")
                         .nodes(node, other)
                         .index(sequence)
                         .term(view);
-throw batches.withConflict(violation, sequence, prepared.digest(), digests.get(sequence));
+                throw batches.withConflict(violation, sequence, prepared.digest(), digests.get(sequence));
             }
         } else {
             digests.discardUpTo(committed.horizon());
-            views.discardUpTo(committed.horizon()); preparers.discardUpTo(committed.horizon());
+            views.discardUpTo(committed.horizon());
+            preparers.discardUpTo(committed.horizon());
         }
     }
 }

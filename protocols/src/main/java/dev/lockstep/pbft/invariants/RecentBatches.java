@@ -34,7 +34,8 @@ final class RecentBatches {
 
     EntryDescription describe(Request request) {
         return cluster.isReplica(request.client())
-                ? EntryDescription.of(OperationText.of(request.operation()) + " (from replica " + request.client() + ")")
+                ? EntryDescription.of(
+                        OperationText.of(request.operation()) + " (from replica " + request.client() + ")")
                 : invocations.describe(request.client(), request.operation());
     }
 
@@ -72,14 +73,17 @@ final class RecentBatches {
         }
         List<EntryDescription> rest = requests.get().stream()
                 .skip(skipped)
-                .map(entry -> entry instanceof Batch.Inline inline ? describe(inline.request()) : EntryDescription.of("an unknown request"))
+                .map(entry -> entry instanceof Batch.Inline inline
+                        ? describe(inline.request())
+                        : EntryDescription.of("an unknown request"))
                 .toList();
         return rest.isEmpty() && skipped > 0 ? EntryDescription.of("nothing") : EntryDescription.ofAll(rest);
     }
 
     private static int commonPrefix(List<Batch.Entry> one, List<Batch.Entry> other) {
         int length = 0;
-        while (length < Math.min(one.size(), other.size()) && one.get(length).digest() == other.get(length).digest()) {
+        while (length < Math.min(one.size(), other.size())
+                && one.get(length).digest() == other.get(length).digest()) {
             length++;
         }
         return length;

@@ -1,10 +1,10 @@
 package dev.lockstep.pbft.invariants;
 
-import dev.lockstep.protocol.OperationText;
-import dev.lockstep.protocol.EntryDescription;
 import dev.lockstep.pbft.ClientMessage.Request;
 import dev.lockstep.pbft.IssuedRequests;
 import dev.lockstep.pbft.PbftEvent;
+import dev.lockstep.protocol.EntryDescription;
+import dev.lockstep.protocol.OperationText;
 import dev.lockstep.statemachine.OutcomeDigest;
 
 /**
@@ -18,7 +18,7 @@ final class RepliesMatchExecution extends PbftInvariant {
 
     RepliesMatchExecution(IssuedRequests requests, RecentBatches batches) {
         super("answered-is-executed", PbftEvent.Answered.class, PbftEvent.Executed.class);
- this.batches = batches;
+        this.batches = batches;
         this.requests = requests;
     }
 
@@ -28,7 +28,9 @@ final class RepliesMatchExecution extends PbftInvariant {
         if (event instanceof PbftEvent.Answered answered && answered.ordered()) {
             long outcomeDigest = OutcomeDigest.of(answered.outcome());
             if (!requests.recordReply(node, answered.lane(), answered.timestamp(), outcomeDigest)) {
-                throw violation(batches.invocations().describe(answered.operationId()) + " returned " + OperationText.outcome(answered.outcome()) + ", which differs from the executed result")
+                throw violation(batches.invocations().describe(answered.operationId()) + " returned "
+                                + OperationText.outcome(answered.outcome())
+                                + ", which differs from the executed result")
                         .rule("reply-contradicts-execution")
                         .nodes(node)
                         .operation(answered.operationId());
@@ -37,9 +39,10 @@ final class RepliesMatchExecution extends PbftInvariant {
         Request contradicted = requests.contradicted();
         if (contradicted != null) {
             EntryDescription command = batches.describe(contradicted);
-throw violation(command + " got a reply that differs from the executed result of replica " + node)
+            throw violation(command + " got a reply that differs from the executed result of replica " + node)
                     .rule("execution-contradicts-reply")
-                    .nodes(node, contradicted.client()).operation(command.ids())
+                    .nodes(node, contradicted.client())
+                    .operation(command.ids())
                     .index(requests.executedUpTo());
         }
     }

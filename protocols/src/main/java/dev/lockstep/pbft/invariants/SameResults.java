@@ -12,12 +12,12 @@ final class SameResults extends PbftInvariant {
     private final CommittedBatches committed;
     private final SequenceTable results = new SequenceTable();
 
-/** The first replica that executed each batch. */
-private final SequenceTable executors = new SequenceTable();
+    /** The first replica that executed each batch. */
+    private final SequenceTable executors = new SequenceTable();
 
     SameResults(CommittedBatches committed, RecentBatches batches) {
         super("same-results", PbftEvent.Executed.class, PbftEvent.CheckpointStable.class);
- this.batches = batches;
+        this.batches = batches;
         this.committed = committed;
     }
 
@@ -31,18 +31,21 @@ private final SequenceTable executors = new SequenceTable();
             resultsHash |= 1;
             long known = results.get(executed.sequence());
             if (known == 0) {
-                results.set(executed.sequence(), resultsHash); executors.set(executed.sequence(), node);
+                results.set(executed.sequence(), resultsHash);
+                executors.set(executed.sequence(), node);
             } else if (known != resultsHash) {
                 int other = (int) executors.get(executed.sequence());
-InvariantViolation violation = violation("the results of replica " + node + " for batch " + executed.sequence()
-                                + " differ from the earlier results of replica " + other)
+                InvariantViolation violation = violation("the results of replica " + node + " for batch "
+                                + executed.sequence() + " differ from the earlier results of replica " + other)
                         .rule("different-results")
                         .nodes(node, other)
                         .index(executed.sequence());
-throw batches.withBatch(violation, executed.sequence(), executed.batch().digest());
+                throw batches.withBatch(
+                        violation, executed.sequence(), executed.batch().digest());
             }
         } else {
-            results.discardUpTo(committed.horizon()); executors.discardUpTo(committed.horizon());
+            results.discardUpTo(committed.horizon());
+            executors.discardUpTo(committed.horizon());
         }
     }
 }

@@ -21,7 +21,7 @@ final class TotalOrder extends PbftInvariant {
                 PbftEvent.StateTransferred.class,
                 PbftEvent.Recovered.class,
                 PbftEvent.RecoveryCompleted.class);
- this.batches = batches;
+        this.batches = batches;
         this.committed = committed;
         executed = new long[cluster.replicas()];
     }
@@ -56,10 +56,18 @@ final class TotalOrder extends PbftInvariant {
         }
     }
 
-private InvariantViolation uncommitted(int node, long sequence, long digest) {
-int other = committed.committer(sequence);
-InvariantViolation violation = violation("replica " + node + " executed a batch with sequence number " + sequence
- + (other < 0 ? " that is not committed" : " that differs from the one replica " + other + " committed")).rule("uncommitted-batch").nodes(node, other).index(sequence);
-return other < 0 ? batches.withBatch(violation, sequence, digest) : batches.withConflict(violation, sequence, digest, committed.digest(sequence));
-}
+    private InvariantViolation uncommitted(int node, long sequence, long digest) {
+        int other = committed.committer(sequence);
+        InvariantViolation violation = violation(
+                        "replica " + node + " executed a batch with sequence number " + sequence
+                                + (other < 0
+                                        ? " that is not committed"
+                                        : " that differs from the one replica " + other + " committed"))
+                .rule("uncommitted-batch")
+                .nodes(node, other)
+                .index(sequence);
+        return other < 0
+                ? batches.withBatch(violation, sequence, digest)
+                : batches.withConflict(violation, sequence, digest, committed.digest(sequence));
+    }
 }

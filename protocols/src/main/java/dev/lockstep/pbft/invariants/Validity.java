@@ -1,9 +1,9 @@
 package dev.lockstep.pbft.invariants;
 
-import dev.lockstep.protocol.EntryDescription;
 import dev.lockstep.pbft.ClientMessage.Request;
 import dev.lockstep.pbft.IssuedRequests;
 import dev.lockstep.pbft.PbftEvent;
+import dev.lockstep.protocol.EntryDescription;
 
 /** Checks that every executed request was issued by its client. */
 final class Validity extends PbftInvariant {
@@ -13,7 +13,7 @@ final class Validity extends PbftInvariant {
 
     Validity(IssuedRequests requests, RecentBatches batches) {
         super("validity", PbftEvent.Asked.class, PbftEvent.Executed.class);
- this.batches = batches;
+        this.batches = batches;
         this.requests = requests;
     }
 
@@ -23,9 +23,10 @@ final class Validity extends PbftInvariant {
         Request invented = requests.neverIssued();
         if (invented != null) {
             EntryDescription command = batches.describe(invented);
-throw violation("replica " + node + " executed " + command + " in a request that its client never sent")
+            throw violation("replica " + node + " executed " + command + " in a request that its client never sent")
                     .rule("request-never-sent")
-                    .nodes(node, invented.client()).operation(command.ids())
+                    .nodes(node, invented.client())
+                    .operation(command.ids())
                     .index(requests.executedUpTo());
         }
     }

@@ -16,14 +16,14 @@ final class ViewChangeSafety extends PbftInvariant {
     private final CommittedBatches committed;
     private long latestView = -1;
     private int firstToEnter;
-private long stable;
+    private long stable;
     private List<Chosen> chosen = List.of();
     /** The highest sequence number committed before the latest view began. */
     private long committedBefore;
 
     ViewChangeSafety(CommittedBatches committed, RecentBatches batches) {
         super("view-change-safety", PbftEvent.ViewEntered.class, PbftEvent.Committed.class);
- this.batches = batches;
+        this.batches = batches;
         this.committed = committed;
     }
 
@@ -36,7 +36,8 @@ private long stable;
     void check(int node, PbftEvent event) {
         if (event instanceof PbftEvent.ViewEntered entered) {
             if (entered.view() > latestView) {
-                latestView = entered.view(); firstToEnter = node;
+                latestView = entered.view();
+                firstToEnter = node;
                 stable = entered.stableSequence();
                 chosen = entered.chosen();
                 committedBefore = committed.highest();
@@ -55,23 +56,24 @@ private long stable;
             last = choice.sequence();
             long known = committed.digest(last);
             if (known != 0 && known != choice.digest() && committed.view(last) < entered.view()) {
-                InvariantViolation violation = violation("replica " + node + " entered view " + entered.view() + ", which replaces batch " + last
-                                + ", committed by replica " + committed.committer(last) + " in view " + committed.view(last))
+                InvariantViolation violation = violation("replica " + node + " entered view " + entered.view()
+                                + ", which replaces batch " + last + ", committed by replica "
+                                + committed.committer(last) + " in view " + committed.view(last))
                         .rule("committed-batch-replaced")
                         .nodes(node, committed.committer(last))
                         .index(last)
                         .term(entered.view(), committed.view(last));
-throw batches.withConflict(violation, last, choice.digest(), known);
+                throw batches.withConflict(violation, last, choice.digest(), known);
             }
         }
         if (last < committedBefore) {
-            InvariantViolation violation = violation("replica " + node + " entered view " + entered.view() + ", which ends with batch " + last
-                            + " though batch " + committedBefore + " is committed")
+            InvariantViolation violation = violation("replica " + node + " entered view " + entered.view()
+                            + ", which ends with batch " + last + " though batch " + committedBefore + " is committed")
                     .rule("committed-batch-dropped")
                     .nodes(node, committed.committer(committedBefore))
                     .index(last, committedBefore)
                     .term(entered.view());
-throw batches.withBatch(violation, committedBefore, committed.digest(committedBefore));
+            throw batches.withBatch(violation, committedBefore, committed.digest(committedBefore));
         }
     }
 
@@ -82,13 +84,19 @@ throw batches.withBatch(violation, committedBefore, committed.digest(committedBe
         long position = commit.sequence() - stable - 1;
         boolean kept = position < chosen.size() && chosen.get((int) position).digest() == commit.digest();
         if (!kept) {
-            InvariantViolation violation = violation("replica " + node + " committed batch " + commit.sequence() + " in view " + commit.view()
-                            + " though view " + latestView + " has begun without it")
+            InvariantViolation violation = violation("replica " + node + " committed batch " + commit.sequence()
+                            + " in view " + commit.view() + " though view " + latestView + " has begun without it")
                     .rule("commit-in-old-view")
                     .nodes(node, firstToEnter)
                     .index(commit.sequence())
                     .term(commit.view(), latestView);
-throw position < chosen.size() ? batches.withConflict(violation, commit.sequence(), commit.digest(), chosen.get((int) position).digest()) : batches.withBatch(violation, commit.sequence(), commit.digest());
+            throw position < chosen.size()
+                    ? batches.withConflict(
+                            violation,
+                            commit.sequence(),
+                            commit.digest(),
+                            chosen.get((int) position).digest())
+                    : batches.withBatch(violation, commit.sequence(), commit.digest());
         }
     }
 }

@@ -24,7 +24,7 @@ final class VoteQuorums extends PbftInvariant {
 
     VoteQuorums(int replicas, int f, FaultyReplicas faulty, RecentBatches batches) {
         super("votes-of-quorums", PbftEvent.Vouched.class);
- this.batches = batches;
+        this.batches = batches;
         this.replicas = replicas;
         this.f = f;
         this.faulty = faulty;
@@ -36,14 +36,15 @@ final class VoteQuorums extends PbftInvariant {
             return;
         }
         if (2 * vouched.replicas().cardinality() <= replicas + f) {
-            InvariantViolation violation = violation("replica " + node + " counts " + vouched.replicas() + " as a quorum of " + replicas
-                            + " replicas, for batch " + vouched.sequence() + " in view " + vouched.view())
+            InvariantViolation violation = violation(
+                            "replica " + node + " counts " + vouched.replicas() + " as a quorum of " + replicas
+                                    + " replicas, for batch " + vouched.sequence() + " in view " + vouched.view())
                     .rule("too-few-votes")
                     .nodes(node)
                     .nodes(vouched.replicas())
                     .index(vouched.sequence())
                     .term(vouched.view());
-throw batches.withBatch(violation, vouched.sequence(), vouched.digest());
+            throw batches.withBatch(violation, vouched.sequence(), vouched.digest());
         }
         List<Voters> before = votersBySequence.get(vouched.sequence(), () -> new ArrayList<>(1));
         boolean isNew = true;
@@ -66,13 +67,14 @@ throw batches.withBatch(violation, vouched.sequence(), vouched.digest());
         both.and(other.replicas());
         for (int replica = both.nextSetBit(0); replica >= 0; replica = both.nextSetBit(replica + 1)) {
             if (!faulty.wasFaulty(replica)) {
-                InvariantViolation violation = violation("correct replica " + replica + " voted for two batches with sequence number "
-                                + other.sequence() + " in view " + other.view())
+                InvariantViolation violation = violation(
+                                "correct replica " + replica + " voted for two batches with sequence number "
+                                        + other.sequence() + " in view " + other.view())
                         .rule("voted-twice")
                         .nodes(replica, node, one.collector)
                         .index(other.sequence())
                         .term(other.view());
-throw batches.withConflict(violation, other.sequence(), other.digest(), one.digest);
+                throw batches.withConflict(violation, other.sequence(), other.digest(), one.digest);
             }
         }
     }

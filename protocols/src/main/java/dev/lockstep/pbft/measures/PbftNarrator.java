@@ -1,14 +1,13 @@
 package dev.lockstep.pbft.measures;
 
-import dev.lockstep.pbft.Batch;
 import dev.lockstep.check.FirstReports;
-import dev.lockstep.protocol.OperationText;
-import dev.lockstep.protocol.EntryDescription;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.pbft.Batch;
 import dev.lockstep.pbft.PbftEvent;
+import dev.lockstep.protocol.EntryDescription;
 import dev.lockstep.protocol.Narrator;
+import dev.lockstep.protocol.OperationText;
 import dev.lockstep.protocol.Telling;
-
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,19 +33,18 @@ public final class PbftNarrator implements Narrator {
 
     private @Nullable Telling ordering(int node, ProtocolEvent event) {
         if (event instanceof PbftEvent.Proposed proposed) {
-            return Telling.step(
-                    "proposes batch " + proposed.sequence() + " in view " + proposed.view());
+            return Telling.step("proposes batch " + proposed.sequence() + " in view " + proposed.view());
         } else if (event instanceof PbftEvent.Accepted accepted) {
-return Telling.step("accepts " + remember(node, accepted.sequence(), accepted.batch()) + " in view " + accepted.view());
-} else if (event instanceof PbftEvent.Prepared prepared) {
+            return Telling.step(
+                    "accepts " + remember(node, accepted.sequence(), accepted.batch()) + " in view " + accepted.view());
+        } else if (event instanceof PbftEvent.Prepared prepared) {
             return Telling.step("has a prepare quorum for " + batch(prepared.sequence(), prepared.digest())
                     + " in view " + prepared.view());
         } else if (event instanceof PbftEvent.Committed committed) {
             return Telling.step(
                     "commits " + batch(committed.sequence(), committed.digest()) + " in view " + committed.view());
         } else if (event instanceof PbftEvent.Executed executed) {
-            return Telling.step(
-                    "executes " + remember(node, executed.sequence(), executed.batch()));
+            return Telling.step("executes " + remember(node, executed.sequence(), executed.batch()));
         } else if (event instanceof PbftEvent.ExecutedTentatively executed) {
             return Telling.step("tentatively executes " + batch(executed.sequence(), executed.digest()));
         } else if (event instanceof PbftEvent.TakenBack back) {
@@ -73,16 +71,22 @@ return Telling.step("accepts " + remember(node, accepted.sequence(), accepted.ba
     }
 
     private String remember(int node, long sequence, Batch batch) {
-batches.add(sequence, batch.digest(), node, batch);
-return batch(sequence, batch);
-}
+        batches.add(sequence, batch.digest(), node, batch);
+        return batch(sequence, batch);
+    }
 
-private String batch(long sequence, long digest) {
-return batches.find(sequence, digest).map(known -> batch(sequence, known.value())).orElse("batch " + sequence);
-}
+    private String batch(long sequence, long digest) {
+        return batches.find(sequence, digest)
+                .map(known -> batch(sequence, known.value()))
+                .orElse("batch " + sequence);
+    }
 
-private static String batch(long sequence, Batch batch) {
-String commands = EntryDescription.summary(batch.size(), i -> batch.entries().get(i) instanceof Batch.Inline inline ? OperationText.of(inline.request().operation()) : "an unknown request");
-return "batch " + sequence + " " + (batch.size() == 0 ? "[no-op]" : commands);
-}
+    private static String batch(long sequence, Batch batch) {
+        String commands = EntryDescription.summary(
+                batch.size(),
+                i -> batch.entries().get(i) instanceof Batch.Inline inline
+                        ? OperationText.of(inline.request().operation())
+                        : "an unknown request");
+        return "batch " + sequence + " " + (batch.size() == 0 ? "[no-op]" : commands);
+    }
 }

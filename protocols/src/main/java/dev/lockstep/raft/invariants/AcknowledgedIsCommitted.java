@@ -1,8 +1,8 @@
 package dev.lockstep.raft.invariants;
 
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.OperationText;
 import dev.lockstep.protocol.RecentInvocations;
-import dev.lockstep.protocol.Cluster;
 import dev.lockstep.raft.RaftEvent;
 
 /**
@@ -12,11 +12,12 @@ import dev.lockstep.raft.RaftEvent;
 final class AcknowledgedIsCommitted extends RaftInvariant {
 
     private final ExecutedOperations operations;
-private final RecentInvocations invocations;
+    private final RecentInvocations invocations;
 
     AcknowledgedIsCommitted(Cluster cluster, ExecutedOperations operations, RecentInvocations invocations) {
         super("acknowledged-is-committed", cluster, RaftEvent.EntriesApplied.class, RaftEvent.Answered.class);
-        this.operations = operations; this.invocations = invocations;
+        this.operations = operations;
+        this.invocations = invocations;
     }
 
     @Override
@@ -24,7 +25,8 @@ private final RecentInvocations invocations;
         operations.update(event);
         if (event instanceof RaftEvent.Answered answered
                 && !operations.wasExecuted(node, answered.session(), answered.sequence(), answered.outcome())) {
-            throw violation(invocations.describe(answered.operationId()) + " returned " + OperationText.outcome(answered.outcome())
+            throw violation(invocations.describe(answered.operationId()) + " returned "
+                            + OperationText.outcome(answered.outcome())
                             + ", but no such operation is committed with that outcome")
                     .rule("not-committed")
                     .nodes(node)

@@ -24,23 +24,25 @@ final class CommitRule extends RaftInvariant {
         if (event instanceof RaftEvent.CommitAdvanced advanced && advanced.leader()) {
             long index = advanced.commitIndex();
             if (advanced.entryTerm() != advanced.term()) {
-                InvariantViolation violation = violation("leader " + node + " of term " + advanced.term() + " committed entry " + index
-                                + " of term " + advanced.entryTerm() + " by counting replicas")
+                InvariantViolation violation = violation(
+                                "leader " + node + " of term " + advanced.term() + " committed entry " + index
+                                        + " of term " + advanced.entryTerm() + " by counting replicas")
                         .rule("entry-of-older-term")
                         .nodes(node)
                         .index(index)
                         .term(advanced.term(), advanced.entryTerm());
-throw logs.recent().withEntry(violation, index, logs.prefixHash(node, index));
+                throw logs.recent().withEntry(violation, index, logs.prefixHash(node, index));
             }
             BitSet replicas = replicas(index, logs.prefixHash(node, index));
             if (!Majorities.isQuorum(logs.configuration(node), replicas)) {
-                InvariantViolation violation = violation("leader " + node + " committed entry " + index + ", which only servers " + replicas
-                                + " have on disk: not a majority of " + logs.configuration(node))
+                InvariantViolation violation = violation(
+                                "leader " + node + " committed entry " + index + ", which only servers " + replicas
+                                        + " have on disk: not a majority of " + logs.configuration(node))
                         .rule("no-majority")
                         .nodes(node)
                         .nodes(replicas)
                         .index(index);
-throw logs.recent().withEntry(violation, index, logs.prefixHash(node, index));
+                throw logs.recent().withEntry(violation, index, logs.prefixHash(node, index));
             }
         }
     }

@@ -18,9 +18,9 @@ final class CommittedStays extends RaftInvariant {
     private final LongList committedTerms;
 
     /** The server that first committed each entry, plus one so that 0 means absent. */
-private final LongList committers;
+    private final LongList committers;
 
-private final long[] terms;
+    private final long[] terms;
     private long committedIndex;
 
     CommittedStays(Cluster cluster, ReplicaLogs logs) {
@@ -34,7 +34,8 @@ private final long[] terms;
                 RaftEvent.Recovered.class);
         this.logs = logs;
         this.committedHashes = logs.newList();
-        this.committedTerms = logs.newList(); this.committers = logs.newList();
+        this.committedTerms = logs.newList();
+        this.committers = logs.newList();
         this.terms = new long[cluster.replicas()];
     }
 
@@ -55,7 +56,8 @@ private final long[] terms;
             truncated(node, truncated.fromIndex());
         } else if (event instanceof RaftEvent.LogCompacted) {
             committedHashes.discardBefore(logs.horizon());
-            committedTerms.discardBefore(logs.horizon()); committers.discardBefore(logs.horizon());
+            committedTerms.discardBefore(logs.horizon());
+            committers.discardBefore(logs.horizon());
         }
     }
 
@@ -79,28 +81,34 @@ private final long[] terms;
         if (index <= committedIndex
                 && committedTerms.get(index) <= terms[node]
                 && logs.prefixHash(node, index) == committedHashes.get(index)) {
-            InvariantViolation violation = violation("server " + node + " removed entry " + index + ", which is committed")
+            InvariantViolation violation = violation(
+                            "server " + node + " removed entry " + index + ", which is committed")
                     .rule("committed-entry-removed")
-                    .nodes(node, committer(index)).index(index);
-throw logs.recent().withEntry(violation, index, committedHashes.get(index));
+                    .nodes(node, committer(index))
+                    .index(index);
+            throw logs.recent().withEntry(violation, index, committedHashes.get(index));
         }
     }
 
     private void committed(int node, long term, long index) {
         long known = Math.min(index, committedIndex);
         if (known >= logs.horizon() && !logs.holds(node, known, committedHashes.get(known))) {
-            InvariantViolation violation = violation("server " + node + " committed entry " + index + ", but its log differs up to index "
-                            + known + " from what was committed before")
+            InvariantViolation violation = violation("server " + node + " committed entry " + index
+                            + ", but its log differs up to index " + known + " from what was committed before")
                     .rule("different-prefix")
-                    .nodes(node, committer(known)).index(index, known);
-throw logs.recent().withDifference(violation, node, known, committedHashes.get(known));
+                    .nodes(node, committer(known))
+                    .index(index, known);
+            throw logs.recent().withDifference(violation, node, known, committedHashes.get(known));
         }
         for (long i = committedIndex + 1; i <= index; i++) {
             committedHashes.set(i, logs.prefixHash(node, i));
-            committedTerms.set(i, term); committers.set(i, node + 1L);
+            committedTerms.set(i, term);
+            committers.set(i, node + 1L);
         }
         committedIndex = Math.max(committedIndex, index);
     }
 
-private int committer(long index) { return (int) committers.get(index) - 1; }
+    private int committer(long index) {
+        return (int) committers.get(index) - 1;
+    }
 }

@@ -1,8 +1,8 @@
 package dev.lockstep.raft.invariants;
 
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.EntryDescription;
 import dev.lockstep.protocol.RecentInvocations;
-import dev.lockstep.protocol.Cluster;
 import dev.lockstep.raft.RaftEvent;
 import dev.lockstep.statemachine.Command;
 
@@ -10,11 +10,12 @@ import dev.lockstep.statemachine.Command;
 final class ExactlyOnce extends RaftInvariant {
 
     private final ExecutedOperations operations;
-private final RecentInvocations invocations;
+    private final RecentInvocations invocations;
 
     ExactlyOnce(Cluster cluster, ExecutedOperations operations, RecentInvocations invocations) {
         super("exactly-once", cluster, RaftEvent.EntriesApplied.class);
-        this.operations = operations; this.invocations = invocations;
+        this.operations = operations;
+        this.invocations = invocations;
     }
 
     @Override
@@ -23,9 +24,11 @@ private final RecentInvocations invocations;
         Command.Execute repeated = operations.repeated();
         if (repeated != null) {
             EntryDescription command = invocations.describe(repeated.client(), repeated.operation());
-throw violation("server " + node + " executed " + command + " twice, or after its client had stopped waiting for it")
+            throw violation("server " + node + " executed " + command
+                            + " twice, or after its client had stopped waiting for it")
                     .rule("executed-twice")
-                    .nodes(node, repeated.client()).operation(command.ids())
+                    .nodes(node, repeated.client())
+                    .operation(command.ids())
                     .index(operations.lastIndex());
         }
     }

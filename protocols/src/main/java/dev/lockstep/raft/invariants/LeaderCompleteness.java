@@ -19,7 +19,7 @@ final class LeaderCompleteness extends RaftInvariant {
     private long committingTerm;
     private long committedIndex;
     private long committedHash;
-private int committer = RaftMessage.NOBODY;
+    private int committer = RaftMessage.NOBODY;
     private long newestTerm;
     private int newestLeader = RaftMessage.NOBODY;
 
@@ -64,12 +64,14 @@ private int committer = RaftMessage.NOBODY;
         Commit commit = new Commit(node, advanced.commitIndex(), logs.prefixHash(node, advanced.commitIndex()));
         if (advanced.term() == committingTerm) {
             committedIndex = commit.index;
-            committedHash = commit.prefixHash; committer = node;
+            committedHash = commit.prefixHash;
+            committer = node;
         } else if (advanced.term() > committingTerm) {
             ended.put(committingTerm, new Commit(committer, committedIndex, committedHash));
             committingTerm = advanced.term();
             committedIndex = commit.index;
-            committedHash = commit.prefixHash; committer = node;
+            committedHash = commit.prefixHash;
+            committer = node;
         } else {
             ended.merge(advanced.term(), commit, (a, b) -> a.index > b.index ? a : b);
         }
@@ -94,13 +96,13 @@ private int committer = RaftMessage.NOBODY;
 
     private void require(int leader, long term, Commit commit, long committedIn) {
         if (!logs.holds(leader, commit.index, commit.prefixHash)) {
-            InvariantViolation violation = violation("leader " + leader + " of term " + term + " lacks entry " + commit.index
-                            + " or one before it, committed in term " + committedIn)
+            InvariantViolation violation = violation("leader " + leader + " of term " + term + " lacks entry "
+                            + commit.index + " or one before it, committed in term " + committedIn)
                     .rule("committed-entry-missing")
                     .nodes(leader, commit.server)
                     .index(commit.index)
                     .term(term, committedIn);
-throw logs.recent().withDifference(violation, leader, commit.index, commit.prefixHash);
+            throw logs.recent().withDifference(violation, leader, commit.index, commit.prefixHash);
         }
     }
 

@@ -81,14 +81,15 @@ final class LogMatching extends RaftInvariant {
             long term = entries.get(i).term();
             long prefixHash = logs.prefixHash(node, index);
             long expected = known(index, term, prefixHash);
-if (expected != prefixHash) {
-                InvariantViolation violation = violation("the log of server " + node + " differs from another one up to index " + index
-                                + ", where both have an entry of term " + term)
+            if (expected != prefixHash) {
+                InvariantViolation violation = violation(
+                                "the log of server " + node + " differs from another one up to index " + index
+                                        + ", where both have an entry of term " + term)
                         .rule("different-prefix")
                         .nodes(node)
                         .index(index)
                         .term(term);
-throw logs.recent().withDifference(violation, node, index, expected);
+                throw logs.recent().withDifference(violation, node, index, expected);
             }
         }
     }

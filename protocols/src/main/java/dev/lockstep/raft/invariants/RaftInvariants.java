@@ -1,6 +1,5 @@
 package dev.lockstep.raft.invariants;
 
-import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
@@ -9,6 +8,7 @@ import dev.lockstep.host.ClassTable;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.raft.Configuration;
 import dev.lockstep.raft.RaftEvent;
@@ -120,7 +120,8 @@ public final class RaftInvariants implements Invariant {
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
         return List.of(
-                RaftEvent.class, ClientEvent.Invoked.class,
+                RaftEvent.class,
+                ClientEvent.Invoked.class,
                 NodeLifecycle.Crashed.class,
                 NodeLifecycle.BackedUp.class,
                 NodeLifecycle.SyncedDataLost.class);
@@ -142,8 +143,9 @@ public final class RaftInvariants implements Invariant {
                         ? violation
                         : violation.withDetail(violation.detail() + "; " + diskLoss + lostEntries(node, raftEvent));
             }
-        } else if (event instanceof ClientEvent.Invoked invoked) { logs.recent().invocations().add(node, invoked);
-} else if (event instanceof NodeLifecycle) {
+        } else if (event instanceof ClientEvent.Invoked invoked) {
+            logs.recent().invocations().add(node, invoked);
+        } else if (event instanceof NodeLifecycle) {
             if (NodeLifecycle.losesSyncedData(event) && cluster.isReplica(node)) {
                 loseDisk(node, event instanceof NodeLifecycle.Crashed ? "its disk" : "synced data");
             } else if (event instanceof NodeLifecycle.BackedUp) {

@@ -11,7 +11,7 @@ final class ReadsAreCurrent extends RaftInvariant {
 
     private final ReadsInFlight committedBefore = new ReadsInFlight();
     private final ReplicaLogs logs;
-private long committedIndex;
+    private long committedIndex;
 
     ReadsAreCurrent(Cluster cluster, ReplicaLogs logs) {
         super(
@@ -19,7 +19,8 @@ private long committedIndex;
                 cluster,
                 RaftEvent.CommitAdvanced.class,
                 RaftEvent.ReadBegun.class,
-                RaftEvent.ReadAnswered.class); this.logs = logs;
+                RaftEvent.ReadAnswered.class);
+        this.logs = logs;
     }
 
     @Override

@@ -17,7 +17,7 @@ final class RecentEntries {
 
     private final FirstReports<LogEntry> appended = new FirstReports<>();
     private final FirstReports<LogEntry> applied = new FirstReports<>();
-private final RecentInvocations invocations = new RecentInvocations();
+    private final RecentInvocations invocations = new RecentInvocations();
     private final ReplicaLogs logs;
 
     RecentEntries(ReplicaLogs logs) {
@@ -29,12 +29,16 @@ private final RecentInvocations invocations = new RecentInvocations();
     }
 
     /** Returns the entry that was applied first at each index, which {@link StateMachineSafety} records. */
-FirstReports<LogEntry> applied() { return applied; }
+    FirstReports<LogEntry> applied() {
+        return applied;
+    }
 
-/** Returns the first server that applied an index, or -1 if it is not retained. */
-int firstToApply(long index) { return applied.at(index).stream().mapToInt(Report::node).findFirst().orElse(-1); }
+    /** Returns the first server that applied an index, or -1 if it is not retained. */
+    int firstToApply(long index) {
+        return applied.at(index).stream().mapToInt(Report::node).findFirst().orElse(-1);
+    }
 
-void add(int server, long index, long prefixHash, LogEntry entry) {
+    void add(int server, long index, long prefixHash, LogEntry entry) {
         appended.add(index, prefixHash, server, entry);
     }
 
@@ -64,12 +68,14 @@ void add(int server, long index, long prefixHash, LogEntry entry) {
         }
         int holder = expected.node();
         Optional<Report<LogEntry>> earlier = predecessor(expected);
-        while (earlier.isPresent() && !logs.holds(server, earlier.get().index(), earlier.get().hash())) {
+        while (earlier.isPresent()
+                && !logs.holds(server, earlier.get().index(), earlier.get().hash())) {
             expected = earlier.get();
             earlier = predecessor(expected);
         }
         long first = expected.index();
-        InvariantViolation half = with(violation.nodes(holder), "; at index " + first + ", server " + holder + " had ", expected);
+        InvariantViolation half =
+                with(violation.nodes(holder), "; at index " + first + ", server " + holder + " had ", expected);
         String contrast = ", but server " + server + " has ";
         if (first > logs.lastIndex(server)) {
             return half.withDetail(half.detail() + contrast + "no entry");

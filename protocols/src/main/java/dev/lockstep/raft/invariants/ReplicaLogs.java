@@ -26,7 +26,7 @@ public final class ReplicaLogs {
 
     private final LongList.PagePool pages = new LongList.PagePool();
     private final RecentEntries recent = new RecentEntries(this);
-private final LongList[] prefixHashes;
+    private final LongList[] prefixHashes;
     private final ObservedConfigurations[] configurations;
     private final long[] lastIndexes;
 
@@ -91,11 +91,15 @@ private final LongList[] prefixHashes;
                 : prefixHashes[server].get(index);
     }
 
-    RecentEntries recent() { return recent; }
+    RecentEntries recent() {
+        return recent;
+    }
 
-long lastIndex(int server) { return lastIndexes[server]; }
+    long lastIndex(int server) {
+        return lastIndexes[server];
+    }
 
-long commitIndex(int server) {
+    long commitIndex(int server) {
         return commitIndexes[server];
     }
 
@@ -177,7 +181,8 @@ long commitIndex(int server) {
         long hash = prefixHash(server, firstIndex - 1);
         for (int i = 0; i < entries.size(); i++) {
             hash = Mix.mix(hash, entries.get(i).hash());
-            hashes.set(firstIndex + i, hash); recent.add(server, firstIndex + i, hash, entries.get(i));
+            hashes.set(firstIndex + i, hash);
+            recent.add(server, firstIndex + i, hash, entries.get(i));
             configurations[server].appended(firstIndex + i, entries.get(i));
         }
         lastIndexes[server] = firstIndex + entries.size() - 1;

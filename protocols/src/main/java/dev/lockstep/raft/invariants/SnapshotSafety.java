@@ -97,9 +97,13 @@ final class SnapshotSafety extends RaftInvariant {
                 terms.set(index, applied.entries().get(i).term());
             } else if (isKnown(index) && states.get(index) != applied.stateHash(i)) {
                 int other = logs.recent().firstToApply(index);
-InvariantViolation violation = violation("after entry " + index + " the state of server " + node + " differs from that of " + (other < 0 ? "another server" : "server " + other) + ", in its data or client sessions").rule("different-state").nodes(node, other)
+                InvariantViolation violation = violation("after entry " + index + " the state of server " + node
+                                + " differs from that of " + (other < 0 ? "another server" : "server " + other)
+                                + ", in its data or client sessions")
+                        .rule("different-state")
+                        .nodes(node, other)
                         .index(index);
-throw logs.recent().withEntry(violation, index, logs.prefixHash(node, index));
+                throw logs.recent().withEntry(violation, index, logs.prefixHash(node, index));
             }
         }
         lastApplied[node] = applied.firstIndex() + count - 1;
@@ -126,7 +130,8 @@ throw logs.recent().withEntry(violation, index, logs.prefixHash(node, index));
                             + (terms.get(index) == term
                                     ? ", which differs from the state after that entry"
                                     : ", but that entry is of term " + terms.get(index)))
-                    .rule(terms.get(index) == term ? "wrong-snapshot-state" : "wrong-snapshot-term").nodes(node, logs.recent().firstToApply(index))
+                    .rule(terms.get(index) == term ? "wrong-snapshot-state" : "wrong-snapshot-term")
+                    .nodes(node, logs.recent().firstToApply(index))
                     .index(index)
                     .term(term, terms.get(index));
         }

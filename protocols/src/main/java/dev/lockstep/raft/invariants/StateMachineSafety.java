@@ -1,18 +1,17 @@
 package dev.lockstep.raft.invariants;
 
-import java.util.Locale;
 import dev.lockstep.check.FirstReports.Report;
-
 import dev.lockstep.check.InvariantViolation;
-import dev.lockstep.protocol.OperationText;
-import dev.lockstep.protocol.EntryDescription;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.EntryDescription;
+import dev.lockstep.protocol.OperationText;
 import dev.lockstep.raft.LogEntry;
 import dev.lockstep.raft.LongList;
 import dev.lockstep.raft.RaftEvent;
 import dev.lockstep.random.Mix;
 import dev.lockstep.statemachine.OutcomeDigest;
 import dev.lockstep.statemachine.Result;
+import java.util.Locale;
 
 /**
  * State Machine Safety: if a server has applied a log entry at a given index to its state machine, no other server will
@@ -76,27 +75,37 @@ final class StateMachineSafety extends RaftInvariant {
         long hash = Mix.mix(entry.hash() + result.verdict().ordinal(), OutcomeDigest.of(result.outcome()));
         long known = applied.get(index);
         if (known == 0) {
-            applied.set(index, hash); logs.recent().applied().add(index, hash, node, entry);
+            applied.set(index, hash);
+            logs.recent().applied().add(index, hash, node, entry);
         } else if (known != hash) {
             throw different(node, index, entry, result);
         }
     }
 
-private InvariantViolation different(int node, long index, LogEntry entry, Result result) {
-EntryDescription actual = logs.recent().describe(entry);
-String action = "server " + node + " applied " + actual + " at index " + index;
-InvariantViolation violation = violation(action + ", where another server had applied a different entry or got a different result")
- .rule("different-entry").nodes(node).index(index).operation(actual.ids());
-Report<LogEntry> first = logs.recent().applied().find(index, applied.get(index)).orElse(null);
-if (first == null) { return violation; }
-EntryDescription expected = logs.recent().describe(first.value());
-String difference = first.value().hash() == entry.hash()
- ? " with the result " + describe(result) + ", but server " + first.node() + " got a different result for the same entry"
- : ", where server " + first.node() + " had applied " + expected;
-return violation.withDetail(action + difference).nodes(first.node()).operation(expected.ids());
-}
+    private InvariantViolation different(int node, long index, LogEntry entry, Result result) {
+        EntryDescription actual = logs.recent().describe(entry);
+        String action = "server " + node + " applied " + actual + " at index " + index;
+        InvariantViolation violation = violation(
+                        action + ", where another server had applied a different entry or got a different result")
+                .rule("different-entry")
+                .nodes(node)
+                .index(index)
+                .operation(actual.ids());
+        Report<LogEntry> first =
+                logs.recent().applied().find(index, applied.get(index)).orElse(null);
+        if (first == null) {
+            return violation;
+        }
+        EntryDescription expected = logs.recent().describe(first.value());
+        String difference = first.value().hash() == entry.hash()
+                ? " with the result " + describe(result) + ", but server " + first.node()
+                        + " got a different result for the same entry"
+                : ", where server " + first.node() + " had applied " + expected;
+        return violation.withDetail(action + difference).nodes(first.node()).operation(expected.ids());
+    }
 
-private static String describe(Result result) {
-return "(" + result.verdict().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ", " + OperationText.outcome(result.outcome()) + ")";
-}
+    private static String describe(Result result) {
+        return "(" + result.verdict().name().toLowerCase(Locale.ROOT).replace('_', ' ') + ", "
+                + OperationText.outcome(result.outcome()) + ")";
+    }
 }

@@ -1,11 +1,11 @@
 package dev.lockstep.raft.measures;
 
-import dev.lockstep.raft.LogSlice;
-import dev.lockstep.raft.EntryText;
-import dev.lockstep.protocol.EntryDescription;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.EntryDescription;
 import dev.lockstep.protocol.Narrator;
 import dev.lockstep.protocol.Telling;
+import dev.lockstep.raft.EntryText;
+import dev.lockstep.raft.LogSlice;
 import dev.lockstep.raft.QuiescenceEvent;
 import dev.lockstep.raft.RaftEvent;
 import dev.lockstep.raft.RoleName;
@@ -86,8 +86,7 @@ public final class RaftNarrator implements Narrator {
 
     private static @Nullable Telling log(ProtocolEvent event) {
         if (event instanceof RaftEvent.EntriesAppended appended) {
-            return Telling.step("appends "
-                    + entries(appended.firstIndex(), appended.entries()));
+            return Telling.step("appends " + entries(appended.firstIndex(), appended.entries()));
         } else if (event instanceof RaftEvent.LogTruncated truncated) {
             return Telling.turn(
                     "truncates its log from entry " + truncated.fromIndex() + ", which conflicts with the leader's");
@@ -98,8 +97,7 @@ public final class RaftNarrator implements Narrator {
                     + advanced.commitIndex() + " of term " + advanced.entryTerm()
                     + (advanced.leader() ? ", and commits it" : " is committed"));
         } else if (event instanceof RaftEvent.EntriesApplied applied) {
-            return Telling.step(
-                    "applies " + entries(applied.firstIndex(), applied.entries()));
+            return Telling.step("applies " + entries(applied.firstIndex(), applied.entries()));
         } else if (event instanceof RaftEvent.SnapshotTaken taken) {
             return Telling.step("takes a snapshot up to entry " + taken.lastIndex());
         } else if (event instanceof RaftEvent.SnapshotInstalled installed) {
@@ -121,7 +119,8 @@ public final class RaftNarrator implements Narrator {
     }
 
     private static String entries(long first, LogSlice entries) {
-String range = entries.size() == 1 ? "entry " + first : "entries " + first + " to " + (first + entries.size() - 1);
-return range + " " + EntryDescription.summary(entries.size(), i -> EntryText.of(entries.get(i)));
+        String range =
+                entries.size() == 1 ? "entry " + first : "entries " + first + " to " + (first + entries.size() - 1);
+        return range + " " + EntryDescription.summary(entries.size(), i -> EntryText.of(entries.get(i)));
     }
 }

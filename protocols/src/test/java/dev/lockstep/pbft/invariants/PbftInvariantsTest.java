@@ -1,10 +1,8 @@
 package dev.lockstep.pbft.invariants;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import dev.lockstep.protocol.OperationText;
-import dev.lockstep.protocol.ClientEvent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.host.DiskFate;
@@ -17,8 +15,10 @@ import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.PbftEvent.Chosen;
 import dev.lockstep.pbft.PbftOptions;
 import dev.lockstep.pbft.ReplicaUnderTest;
+import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.OperationText;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
 import dev.lockstep.statemachine.OutcomeDigest;
@@ -64,19 +64,22 @@ class PbftInvariantsTest {
     }
 
     @Test
-void conflictingBatchesAreNamedByTheirCommandsAndReplicas() {
- invariants.observe(0, CLIENT, new ClientEvent.Invoked(7, request.operation()));
- observe(0, new PbftEvent.Accepted(0, 1, batch));
- commit(2, 0, 1, batch);
+    void conflictingBatchesAreNamedByTheirCommandsAndReplicas() {
+        invariants.observe(0, CLIENT, new ClientEvent.Invoked(7, request.operation()));
+        observe(0, new PbftEvent.Accepted(0, 1, batch));
+        commit(2, 0, 1, batch);
 
- assertThatThrownBy(() -> commit(1, 3, 1, Batch.NULL)).isInstanceOfSatisfying(InvariantViolation.class, violation -> {
-  assertThat(violation.detail()).contains("replica 2 committed in view 0: no-op instead of " + OperationText.of(request.operation()) + " (operation 7 of client 4)");
-  assertThat(violation.facts().nodes()).containsExactly(1, 2);
-  assertThat(violation.facts().operations()).containsExactly(7L);
- });
-}
+        assertThatThrownBy(() -> commit(1, 3, 1, Batch.NULL))
+                .isInstanceOfSatisfying(InvariantViolation.class, violation -> {
+                    assertThat(violation.detail())
+                            .contains("replica 2 committed in view 0: no-op instead of "
+                                    + OperationText.of(request.operation()) + " (operation 7 of client 4)");
+                    assertThat(violation.facts().nodes()).containsExactly(1, 2);
+                    assertThat(violation.facts().operations()).containsExactly(7L);
+                });
+    }
 
-@Test
+    @Test
     void aGapBreaksTotalOrder() {
         commit(0, 0, 2, Batch.NULL);
 

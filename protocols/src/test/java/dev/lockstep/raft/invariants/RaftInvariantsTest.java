@@ -1,8 +1,5 @@
 package dev.lockstep.raft.invariants;
 
-import dev.lockstep.statemachine.Command;
-import dev.lockstep.protocol.KeyValueOperation;
-import dev.lockstep.protocol.ClientEvent;
 import static dev.lockstep.raft.ServerUnderTest.entriesOfTerms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -12,7 +9,9 @@ import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
 import dev.lockstep.raft.Configuration;
@@ -38,6 +37,7 @@ import dev.lockstep.raft.ReadOptions;
 import dev.lockstep.raft.RoleChange;
 import dev.lockstep.raft.RoleName;
 import dev.lockstep.raft.ServerUnderTest;
+import dev.lockstep.statemachine.Command;
 import dev.lockstep.statemachine.Result;
 import dev.lockstep.statemachine.Result.Verdict;
 import java.util.function.Consumer;
@@ -63,26 +63,34 @@ class RaftInvariantsTest {
     }
 
     @Test
-void aMissingCommitNamesTheFirstDifferentCommandsAndBothServers() {
- KeyValueOperation delete = new KeyValueOperation.Delete("k");
- KeyValueOperation get = new KeyValueOperation.Get("k");
- invariants.observe(0, 3, new ClientEvent.Invoked(7, delete));
- invariants.observe(0, 3, new ClientEvent.Invoked(8, get));
- LogEntry common = new LogEntry(1, Command.NoOp.INSTANCE);
- tell(2, new EntriesAppended(1, LogSlice.of(common, new LogEntry(1, new Command.Execute(3, 1, 2, 1, get)))));
- LogSlice committed = LogSlice.of(common, new LogEntry(2, new Command.Execute(3, 1, 1, 1, delete)), new LogEntry(2, Command.NoOp.INSTANCE));
- for (int server = 0; server < 2; server++) { tell(server, new EntriesAppended(1, committed)); tell(server, new RaftEvent.LogStored(3)); }
- tell(0, new CommitAdvanced(2, 3, 2, true));
+    void aMissingCommitNamesTheFirstDifferentCommandsAndBothServers() {
+        KeyValueOperation delete = new KeyValueOperation.Delete("k");
+        KeyValueOperation get = new KeyValueOperation.Get("k");
+        invariants.observe(0, 3, new ClientEvent.Invoked(7, delete));
+        invariants.observe(0, 3, new ClientEvent.Invoked(8, get));
+        LogEntry common = new LogEntry(1, Command.NoOp.INSTANCE);
+        tell(2, new EntriesAppended(1, LogSlice.of(common, new LogEntry(1, new Command.Execute(3, 1, 2, 1, get)))));
+        LogSlice committed = LogSlice.of(
+                common,
+                new LogEntry(2, new Command.Execute(3, 1, 1, 1, delete)),
+                new LogEntry(2, Command.NoOp.INSTANCE));
+        for (int server = 0; server < 2; server++) {
+            tell(server, new EntriesAppended(1, committed));
+            tell(server, new RaftEvent.LogStored(3));
+        }
+        tell(0, new CommitAdvanced(2, 3, 2, true));
 
- assertThatThrownBy(() -> elect(2, 3)).isInstanceOfSatisfying(InvariantViolation.class, violation -> {
-  assertThat(violation.detail()).endsWith("at index 2, server 0 had delete k (operation 7 of client 3) of term 2," + " but server 2 has get k (operation 8 of client 3) of term 1");
-  assertThat(violation.facts().nodes()).containsExactly(2, 0);
-  assertThat(violation.facts().indexes()).containsExactly(3L, 2L);
-  assertThat(violation.facts().operations()).containsExactly(7L, 8L);
- });
-}
+        assertThatThrownBy(() -> elect(2, 3)).isInstanceOfSatisfying(InvariantViolation.class, violation -> {
+            assertThat(violation.detail())
+                    .endsWith("at index 2, server 0 had delete k (operation 7 of client 3) of term 2,"
+                            + " but server 2 has get k (operation 8 of client 3) of term 1");
+            assertThat(violation.facts().nodes()).containsExactly(2, 0);
+            assertThat(violation.facts().indexes()).containsExactly(3L, 2L);
+            assertThat(violation.facts().operations()).containsExactly(7L, 8L);
+        });
+    }
 
-@Test
+    @Test
     void preVoteQuorum() {
         tell(1, new PreVoteGranted(4, 1));
         tell(0, new PreVoteGranted(5, 1));
