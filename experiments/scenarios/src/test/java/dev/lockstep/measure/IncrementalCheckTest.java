@@ -112,7 +112,7 @@ class IncrementalCheckTest {
         assertThatThrownBy(() -> check.finish(nowNanos))
                 .isInstanceOf(InvariantViolation.class)
                 .hasMessageContaining("on key k explains the result of get k (operation 100 of client 1)")
-                .hasMessageContaining("never written or had been overwritten, as put 9");
+                .hasMessageContaining("never written or had been overwritten, as put k \"9");
     }
 
     @Test
@@ -124,7 +124,8 @@ class IncrementalCheckTest {
             overwrite(100);
             complete(new Get("k"), new Outcome(true, late));
         }
-        assertThatThrownBy(() -> check.finish(nowNanos)).hasMessageContaining("the result of get k (operation 202 of client 1)");
+        assertThatThrownBy(() -> check.finish(nowNanos))
+                .hasMessageContaining("the result of get k (operation 202 of client 1)");
     }
 
     private void overwrite(int times) {
