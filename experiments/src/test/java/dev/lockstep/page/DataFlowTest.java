@@ -79,7 +79,7 @@ class DataFlowTest {
         Path page = directory.resolve("run.html");
         ForgetfulLog.record(Ballast.HUGE, 1).write(page, Recording.USUAL_EVENTS);
         assertThat(Files.size(page)).isLessThan(10_000_000);
-        assertThat(page).content(StandardCharsets.UTF_8).containsPattern("Left out: .*all but 128 elements.*the state at \\d+ of");
+        assertThat(page).content(StandardCharsets.UTF_8).containsPattern("Left out: .*all but 64 elements.*the state at \\d+ of");
     }
 
     private static String explained(Ballast ballast, int seconds) {

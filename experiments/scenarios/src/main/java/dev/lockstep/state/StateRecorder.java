@@ -26,10 +26,10 @@ import dev.lockstep.state.StateHistory.Section;
 public final class StateRecorder {
 
     private static final int MAX_VALUES = 4_000;
-    private static final int MAX_ELEMENTS = 128;
+    private static final int MAX_ELEMENTS = 64;
 
     /** The budget of a history in values visited, which corresponds to a few CPU seconds. */
-    private static final long MAX_WORK = 25_000_000;
+    private static final long MAX_WORK = 15_000_000;
 
     /** The budget of a history in characters. */
     private static final long MAX_SIZE = 12_000_000;
@@ -87,10 +87,10 @@ public final class StateRecorder {
         }
     }
 
-    /** Returns whether the history has exceeded its budget of time or memory. */
-    public boolean isExhausted() {
-        long total = work + readers.stream().mapToLong(reader -> reader.fields.work()).sum();
-        return total > MAX_WORK || history.size() > MAX_SIZE;
+    /** Returns the fraction of its budget of time or memory that the history has used, whichever is larger. */
+public double usage() {
+long total = work + readers.stream().mapToLong(reader -> reader.fields.work()).sum();
+        return Math.max((double) total / MAX_WORK, (double) history.size() / MAX_SIZE);
     }
 
     public StateHistory history() {

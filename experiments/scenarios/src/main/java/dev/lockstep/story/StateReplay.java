@@ -1,5 +1,7 @@
 package dev.lockstep.story;
 
+import java.util.Set;
+import java.util.stream.Collectors;
 import com.google.common.collect.Iterables;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.protocol.Cluster;
@@ -25,20 +27,30 @@ import com.google.common.collect.Streams;
 final class StateReplay implements DispatchListener {
 
     private static final int MAX_REPLICAS = 9;
-    private static final int MAX_CLIENTS = 3;
+    private static final int MAX_CLIENTS = 4;
+private static final int SAMPLE_EVENTS = 250;
 
     private final EventGraph graph;
     private final Run run;
     private final StateRecorder recorder;
-    private final NavigableSet<Long> wanted;
+    private final Set<Long> slice;
+    private final long last;
+
+    /** The first of the consecutive events to record. It advances if the budget would not last until the end. */
+    private long first;
+
+    private double usageAtSample;
     private @Nullable Dispatch current;
     private boolean hasStopped;
 
-    private StateReplay(Recording recording, Run run, StateRecorder recorder, NavigableSet<Long> wanted) {
+    private StateReplay(Recording recording, Run run, StateRecorder recorder, List<Dispatch> slice, int limit) {
+        List<Dispatch> window = recording.latest(limit);
         this.graph = recording.graph();
         this.run = run;
         this.recorder = recorder;
-        this.wanted = wanted;
+        this.slice = slice.stream().limit(limit).map(Dispatch::event).collect(Collectors.toSet());
+        this.first = window.get(0).event();
+        this.last = Iterables.getLast(window).event();
     }
 
     /**
@@ -52,13 +64,11 @@ final class StateReplay implements DispatchListener {
         Run run = all.isEmpty() || limit == 0 ? null : recording.repetition();
         StateRecorder recorder = new StateRecorder(run == null ? recording.run() : run, nodes, recording.digests(), values);
         if (run != null) {
-            NavigableSet<Long> wanted = new TreeSet<>();
-            slice.stream().limit(limit).forEach(event -> wanted.add(event.event()));
-            recording.latest(limit).forEach(event -> wanted.add(event.event()));
-            new StateReplay(recording, run, recorder, wanted).execute(recording.cancellation());
-            int done = recorder.history().events().size();
-            if (recorder.isExhausted() && !recorder.history().events().contains(wanted.last())) {
-                // later states tend to be larger
+            StateReplay replay = new StateReplay(recording, run, recorder, slice, limit);
+replay.execute(recording.cancellation());
+int done = recorder.history().events().size();
+            if (recorder.usage() > 1 && !recorder.history().events().contains(replay.last)) {
+                
                 return record(recording, values, slice, Math.min(done, limit) / 3);
             }
         } else if (!all.isEmpty() && limit > 0 && !SpaceTimeDiagram.endsEarly(recording, all)) {
@@ -96,7 +106,7 @@ final class StateReplay implements DispatchListener {
     private void execute(ProgressListener cancellation) {
         run.simulation().listen(this);
         run.listen((point, type, subject, node, peer, timeNanos) -> {
-            if (point == TriggerPoint.SYNC && type.equals("force") && current != null && wanted.contains(current.event())) {
+            if (point == TriggerPoint.SYNC && type.equals("force") && current != null && isWanted(current.event())) {
                 recorder.history().blockingSyncs().add(current.event());
             }
         });
@@ -112,19 +122,36 @@ final class StateReplay implements DispatchListener {
             recorder.history().omissions().add("the state from event " + next.event()
                     + " on, where a repetition of the run differs: the protocol is not deterministic, or reading its state changes it");
             stop();
-        } else if (next.event() > wanted.last()) {
+        } else if (next.event() > last) {
             stop();
         }
         current = next;
     }
 
     private void finishEvent(@Nullable Dispatch next) {
-        if (!hasStopped && current != null && (wanted.contains(current.event()) || wanted.contains(current.event() + 1))) {
+        if (!hasStopped && current != null && (isWanted(current.event()) || isWanted(current.event() + 1))) {
             recorder.record(current, next);
-            if (recorder.isExhausted()) {
+            if (recorder.usage() > 1) {
                 stop();
+            } else if (current.event() >= first && (current.event() - first) % SAMPLE_EVENTS == 0) {
+                fitWindow(current.event());
             }
         }
+    }
+
+    /** Skips ahead if, at the cost of the last sample, the remaining events would exceed the budget. */
+    private void fitWindow(long event) {
+        double usage = recorder.usage();
+        double affordable = (1 - usage) * SAMPLE_EVENTS / (usage - usageAtSample);
+        // the first events of a run read all nodes from scratch
+        if (event > first && event > 2 * SAMPLE_EVENTS && affordable < last - event) {
+            first = last - (long) (affordable / 2);
+        }
+        usageAtSample = usage;
+    }
+
+    private boolean isWanted(long event) {
+        return event >= first || slice.contains(event);
     }
 
     private void stop() {

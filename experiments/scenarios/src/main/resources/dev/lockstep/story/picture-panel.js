@@ -48,7 +48,7 @@ function messagesAfter(run, event) {
       messages.push({ cause: run.causeNumber[later], from: run.from[later], to: run.node[later], delivery: later });
     }
   }
-  const isPending = (message) => message.cause === run.number[event] || (message.cause < run.number[event] && message.until > run.time[event]);
+  const isPending = (message) => message.cause === run.number[event] || (message.cause < run.number[event] && message.until >= run.time[event]);
   return [...messages, ...run.state.undelivered.filter(isPending)];
 }
 
