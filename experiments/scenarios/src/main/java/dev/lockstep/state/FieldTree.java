@@ -293,7 +293,7 @@ List<Map.Entry<Object, Object>> elements = new ArrayList<>();
             return;
         }
         slot.value = value;
-        slot.isImmutable = !isSame && isImmutable(value);
+        slot.isImmutable = !isSame && ((value instanceof Record && slot.field.equals("options")) || isImmutable(value));
         slot.isContainer = false;
         if (value == null || slot.isImmutable || isInline(value)) {
             String text = ContentText.of(slot.field, value, ContentText.MAX_LENGTH, digests);

@@ -69,7 +69,7 @@ record DiagramState(
                 List.copyOf(state.events()),
                 notes(recording, described, text, state),
                 undelivered(recording, described),
-                flow.keyFields().ranked(),
+                flow.keyFields().paths(),
                 List.copyOf(strings.keySet()),
                 variables);
     }

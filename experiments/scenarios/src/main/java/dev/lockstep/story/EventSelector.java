@@ -92,6 +92,7 @@ final class EventSelector {
                 .toList();
         // in order, because a narrator may learn from earlier events
 List<EventFormatter.Description> descriptions = notables.stream().map(formatter::describe).toList();
+double laterFaults = 0;
 double laterMajorEvents = 0;
         for (int i = notables.size() - 1; i >= 0; i--) {
             ObservedEvent observed = notables.get(i);
@@ -99,7 +100,9 @@ double laterMajorEvents = 0;
             if (description.weight() == Weight.DETAIL ) {
                 continue;
             }
-            double age = recording.indexEvents().contains(observed) ? 0 : laterMajorEvents;
+            boolean isFault = observed.payload() instanceof FaultEvent.Began;
+// a fault is not outdated by the elections that it causes
+double age = isFault ? laterFaults++ : recording.indexEvents().contains(observed) ? 0 : laterMajorEvents;
 double score = score(observed, description) - Math.min(MAX_AGE_PENALTY, AGE_PENALTY * age);
             if (score >= MIN_SCORE) {
                 // two related events of one node may be the contradiction itself, so repetition costs less

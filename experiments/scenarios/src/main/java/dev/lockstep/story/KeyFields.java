@@ -17,7 +17,7 @@ import dev.lockstep.state.StateHistory.Section;
 import dev.lockstep.state.StateHistory.Variable;
 
 /**
- * Ranks the scalar fields of replicas by how well they summarize a node. The best change, but rarely, are near the root of
+ * Selects the few scalar fields that best summarize a replica. They change, but rarely, are near the root of
  * the object graph, and have a name that protocols use for their control state.
  */
 final class KeyFields {
@@ -29,7 +29,7 @@ final class KeyFields {
     private static final int MAX_PER_NODE = 5;
     private static final int MAX_VALUE_LENGTH = 40;
 
-    private final Map<String, Double> scores = new LinkedHashMap<>();
+    private final List<String> best;
     private final Map<Integer, List<Variable>> byNode = new HashMap<>();
 
     KeyFields(StateHistory state, Cluster cluster) {
@@ -37,30 +37,28 @@ final class KeyFields {
                 .filter(variable -> variable.section() == Section.FIELD && cluster.isReplica(variable.node()))
                 .filter(variable -> variable.path().indexOf('[') < 0)
                 .toList();
-        for (Variable variable : scalars) {
+        Map<String, Double> scores = new LinkedHashMap<>();
+for (Variable variable : scalars) {
             Set<String> values = variable.writes().stream().map(StateHistory.Write::text).filter(Objects::nonNull).collect(Collectors.toSet());
             boolean isShort = values.stream().allMatch(value -> value.length() <= MAX_VALUE_LENGTH);
             if (isShort && ((values.size() > 1 && !variable.isReference()) || isControlState(variable.path()))) {
-                scores.merge(variable.path(), score(variable.path(), values.size()), Math::min);
+                scores.merge(variable.path(), score(variable.path(), values.size()), Math::max);
             }
         }
         Set<String> names = new HashSet<>();
-        List<String> best = ranked().stream().filter(path -> names.add(name(path))).limit(MAX_PER_NODE).toList();
+        best = scores.entrySet().stream().sorted(Map.Entry.<String, Double>comparingByValue().reversed()).map(Map.Entry::getKey).filter(path -> names.add(name(path))).limit(MAX_PER_NODE).toList();
         scalars.stream()
                 .filter(variable -> best.contains(variable.path()))
                 .sorted(Comparator.comparingInt(variable -> best.indexOf(variable.path())))
                 .forEach(variable -> byNode.computeIfAbsent(variable.node(), first -> new ArrayList<>()).add(variable));
     }
 
-    /** Returns the paths of the candidates, best first. */
-    List<String> ranked() {
-        return scores.entrySet().stream()
-                .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
-                .map(Map.Entry::getKey)
-                .toList();
-    }
+    /** Returns the paths of the key fields, best first. */
+List<String> paths() {
+ return best;
+}
 
-    /** Returns the few best fields of a node. */
+/** Returns the key fields of a node. */
     List<Variable> of(int node) {
         return byNode.getOrDefault(node, List.of());
     }

@@ -27,7 +27,7 @@ import com.google.common.collect.Streams;
 final class StateReplay implements DispatchListener {
 
     private static final int MAX_REPLICAS = 9;
-    private static final int MAX_CLIENTS = 4;
+    private static final int MAX_CLIENTS = 5;
 private static final int SAMPLE_EVENTS = 250;
 
     private final EventGraph graph;

@@ -1,6 +1,6 @@
 // The state of the nodes side by side: one column per node, and one group of rows for its fields and for each collection.
 
-const SHOWN_FIELDS = 6;
+const SHOWN_MARKED = 6;
 const SHOWN_ELEMENTS = 3;
 const MAX_GROUP_ROWS = 400;
 const naturalOrder = new Intl.Collator("en", { numeric: true }).compare;
@@ -40,7 +40,7 @@ function writeAt(variable, number) {
 function changeSummary(run, event) {
   const rank = (write) => run.state.rank.get(write.variable.path) ?? Infinity;
   const writes = run.state.writesOf.get(run.number[event]) ?? [];
-  const fields = writes.filter((write) => rank(write) < SHOWN_FIELDS && write.text !== undefined).sort((a, b) => rank(a) - rank(b));
+  const fields = writes.filter((write) => rank(write) < Infinity && write.text !== undefined).sort((a, b) => rank(a) - rank(b));
   const data = writes.filter((write) => write.variable.section === "STORAGE" || write.isTraced);
   return [
     ...fields.map((write) => write.variable.path.split(".").at(-1) + " " + (write.before === undefined ? "" : write.before + " → ") + write.text),
@@ -48,17 +48,17 @@ function changeSummary(run, event) {
   ];
 }
 
-function groupName({ section, path }) {
+function groupName(state, { section, path }) {
   const bracket = path.indexOf("[");
   if (section === "STORAGE") {
     return path.startsWith("log[") ? "storage log" : "storage cells";
   }
-  return section === "TIMER" ? "timers" : bracket >= 0 ? path.slice(0, bracket) : section === "SIZE" ? path : "fields";
+  return section === "TIMER" ? "timers" : bracket >= 0 ? path.slice(0, bracket) : section === "SIZE" ? path : state.rank.has(path) ? "key fields" : "fields";
 }
 
 /** Returns the groups of rows after an event number. A row maps each node to its last write. */
 function groupsAt(state, number, nodes, filter) {
-  const groups = new Map(["fields", "storage cells", "storage log"].map((name) => [name, { name, rows: new Map(), sizes: new Map(), isOpen: true }]));
+  const groups = new Map(["key fields", "storage log", "storage cells", "fields"].map((name) => [name, { name, rows: new Map(), sizes: new Map(), isOpen: true }]));
   const roles = new Map();
   for (const variable of state.variables) {
     const write = nodes.includes(variable.node) && variable.section !== "UNSYNCED" ? writeAt(variable, number) : undefined;
@@ -67,7 +67,7 @@ function groupsAt(state, number, nodes, filter) {
     }
     const isChanged = write.number === number && write.isExact;
     const onDisk = variable.section === "STORAGE" ? writeAt(state.unsynced.get(variable.node + variable.path), number)?.text : undefined;
-    const name = groupName(variable);
+    const name = groupName(state, variable);
     if (variable.section === "STATUS") {
       roles.set(variable.node, { write, isChanged });
     } else if ((write.text !== undefined || isChanged || onDisk) && (name + " " + variable.path + " " + write.text).toLowerCase().includes(filter)) {
@@ -78,21 +78,27 @@ function groupsAt(state, number, nodes, filter) {
         const row = entry(group.rows, variable.path, { path: variable.path, cells: new Map() });
         row.cells.set(variable.node, { write, isChanged, onDisk });
         row.isTraced ||= write.isTraced;
-        row.isMarked ||= isChanged || write.isTraced || onDisk !== undefined;
+        row.isChanged ||= isChanged;
+        row.isUnsynced ||= onDisk !== undefined;
         group.isTraced ||= write.isTraced;
       }
     }
   }
-  const order = (group) => (group.name === "fields" ? 0 : group.isTraced && /^\w+$/.test(group.name) ? 1 : group.isOpen ? 2 : group.isTraced ? 3 : 4);
+  const order = (group) => (group.name === "key fields" ? 0 : group.isTraced && !group.isOpen && isTopLevel(group) ? 1 : group.isOpen ? 2 : group.isTraced ? 3 : 4);
   return { roles, groups: [...groups.values()].filter((group) => group.rows.size > 0).sort((a, b) => order(a) - order(b)) };
+}
+
+function isTopLevel(group) {
+  return !group.name.includes(".");
 }
 
 /** Returns the rows to show of a group: those that are changed, traced or unsynced, and the key fields or the end of a log. */
 function shownRows(state, group, isExpanded) {
   const rank = (row) => state.rank.get(row.path) ?? state.rank.size;
   const rows = [...group.rows.values()].sort((a, b) => rank(a) - rank(b) || naturalOrder(a.path, b.path));
-  const usual = group.name === "fields" ? rows.slice(0, Math.min(SHOWN_FIELDS, state.rank.size || Infinity)) : (group.isOpen || /^\w+$/.test(group.name)) && !group.isTraced ? rows.slice(-SHOWN_ELEMENTS) : [];
-  const marked = [...rows.filter((row) => row.isTraced).slice(-SHOWN_FIELDS), ...rows.filter((row) => row.isMarked).slice(0, SHOWN_FIELDS)];
+  const hasEnd = group.name !== "fields" && group.name !== "timers" && (group.isOpen || isTopLevel(group)) && !group.isTraced;
+  const usual = group.name === (state.rank.size > 0 ? "key fields" : "fields") ? rows.slice(0, SHOWN_MARKED) : hasEnd ? rows.slice(-SHOWN_ELEMENTS) : [];
+  const marked = [...rows.filter((row) => row.isTraced).slice(-SHOWN_MARKED), ...rows.filter((row) => row.isChanged).slice(0, SHOWN_MARKED), ...rows.filter((row) => row.isUnsynced).slice(0, SHOWN_MARKED)];
   return isExpanded ? rows.slice(0, MAX_GROUP_ROWS) : rows.filter((row) => usual.includes(row) || marked.includes(row));
 }
 
@@ -145,8 +151,9 @@ function groupBody(view, group, nodes, isExpanded) {
     drawState(view);
   });
   toggle.setAttribute("aria-expanded", isExpanded);
+  const hidden = [...group.rows.values()].filter((row) => (row.isChanged || row.isUnsynced) && !rows.includes(row)).length;
   const isPartial = [...group.sizes.values()].some((size) => size?.includes(","));
-  toggle.append(element("span", (rows.length < group.rows.size ? " " + rows.length + " of " + counted(group.rows.size, "row") : "") + (isPartial ? " · partly recorded" : "")));
+  toggle.append(element("span", (rows.length < group.rows.size ? " " + rows.length + " of " + counted(group.rows.size, "row") : "") + (hidden > 0 ? " · " + hidden + " more changed or unsynced" : "") + (isPartial ? " · partly recorded" : "")));
   const title = element("th", "", "group");
   title.colSpan = nodes.length + 1;
   title.append(toggle);
@@ -156,8 +163,8 @@ function groupBody(view, group, nodes, isExpanded) {
     const isElement = row.path.includes("[");
     const values = [...new Set(nodes.map((node) => row.cells.get(node)?.write.text))].filter((text) => text !== undefined);
     const name = element("th");
-    (isElement ? row.path.slice(row.path.indexOf("[")) : row.path).split(/(?=\.)/).forEach((part) => name.append(part, element("wbr")));
-    line.dataset.path = row.path;
+    (isElement ? row.path.slice(row.path.indexOf("[")) : group.name === "key fields" ? row.path.split(".").at(-1) : row.path).split(/(?=\.)/).forEach((part) => name.append(part, element("wbr")));
+    line.dataset.path = name.title = row.path;
     line.append(name);
     for (const cell of nodes.map((node) => row.cells.get(node))) {
       const place = line.insertCell();
