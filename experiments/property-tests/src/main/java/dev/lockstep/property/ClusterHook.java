@@ -8,13 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.WeakHashMap;
-import net.jqwik.api.lifecycle.AroundPropertyHook;
 import net.jqwik.api.lifecycle.AroundTryHook;
 import net.jqwik.api.lifecycle.Lifespan;
 import net.jqwik.api.lifecycle.PropagationMode;
-import net.jqwik.api.lifecycle.PropertyExecutionResult;
-import net.jqwik.api.lifecycle.PropertyExecutor;
-import net.jqwik.api.lifecycle.PropertyLifecycleContext;
 import net.jqwik.api.lifecycle.Store;
 import net.jqwik.api.lifecycle.TryExecutionResult;
 import net.jqwik.api.lifecycle.TryExecutor;
@@ -22,16 +18,16 @@ import net.jqwik.api.lifecycle.TryLifecycleContext;
 import net.jqwik.api.state.ActionChain;
 
 /**
- * Closes the test clusters of each try, so that their end-of-run checks can falsify it. After a failed property it prints the
- * shrunk steps, the causal trace and the path of a diagram. jqwik finds it by {@link java.util.ServiceLoader}.
+ * Closes the test clusters of each try, so that their end-of-run checks can falsify it.
+ * {@link FailureHook} reports the failure. jqwik finds it by {@link java.util.ServiceLoader}.
  */
 @Internal
-public final class ClusterHook implements AroundPropertyHook, AroundTryHook {
+public final class ClusterHook implements AroundTryHook {
 
     /** Wraps {@code @BeforeTry} and {@code @AfterTry} methods, whose proximity is -10. */
     private static final int PROXIMITY = -50;
 
-    private record FailedTry(ClusterScope scope, List<String> steps) {}
+    record FailedTry(ClusterScope scope, List<String> steps) {}
 
     /** For {@link java.util.ServiceLoader}. */
     public ClusterHook() {}
@@ -44,11 +40,6 @@ public final class ClusterHook implements AroundPropertyHook, AroundTryHook {
     @Override
     public int aroundTryProximity() {
         return PROXIMITY;
-    }
-
-    @Override
-    public int aroundPropertyProximity() {
-        return Integer.MIN_VALUE;
     }
 
     @Override
@@ -82,22 +73,9 @@ public final class ClusterHook implements AroundPropertyHook, AroundTryHook {
         return failed;
     }
 
-    @Override
-    public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
-        PropertyExecutionResult result = property.execute();
-        result.throwable().ifPresent(failure -> {
-            FailedTry shrunk = failures().get(failure);
-            if (shrunk != null) {
-                String name = context.containerClass().getSimpleName() + "."
-                        + context.targetMethod().getName();
-                List<String> lines = new ArrayList<>(shrunk.steps);
-                lines.addAll(shrunk.scope.explain(name, failure));
-                // printed when the property's stores are closed, after jqwik's report
-                Store.create(FailedTry.class, Lifespan.RUN, () -> new FailureNote(lines))
-                        .get();
-            }
-        });
-        return result;
+    /** Returns the try of the current property that ended with this failure, if it started a cluster. */
+    static Optional<FailedTry> failedTry(Throwable failure) {
+        return Optional.ofNullable(failures().get(failure));
     }
 
     private static List<String> steps(List<Object> parameters) {

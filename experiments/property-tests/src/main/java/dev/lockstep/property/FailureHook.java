@@ -1,10 +1,13 @@
 package dev.lockstep.property;
 
 import dev.lockstep.property.TriedRuns.TriedRun;
+import java.lang.reflect.Method;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import net.jqwik.api.lifecycle.AroundPropertyHook;
 import net.jqwik.api.lifecycle.AroundTryHook;
 import net.jqwik.api.lifecycle.FalsifiedSample;
@@ -19,13 +22,16 @@ import net.jqwik.api.lifecycle.TryExecutor;
 import net.jqwik.api.lifecycle.TryLifecycleContext;
 
 /**
- * Handles properties that fail with a {@link ViolationError}, or with any other error after a run of
- * {@link Simulations}. During shrinking, a violation of a different check counts as a pass, so that the shrunk run
- * shows the original failure. The hook then writes a capsule and prints the replay command after jqwik's report.
+ * Reports failed properties that use {@link Simulations}, test clusters or values of {@link LockstepDomain}: it saves
+ * their runs and a full report, and prints a summary instead of jqwik's report. During shrinking, a violation of a
+ * different check counts as a pass, so that the shrunk run shows the original failure.
  *
  * <p>After a property passes, the hook prints what its runs checked. jqwik finds it by {@link java.util.ServiceLoader}.
  */
 public final class FailureHook implements AroundPropertyHook, AroundTryHook {
+
+    /** The properties whose tries are shrinking attempts. Those run on another thread, which can outlive the stores. */
+    private final Set<Method> falsified = ConcurrentHashMap.newKeySet();
 
     /** For {@link java.util.ServiceLoader}. */
     public FailureHook() {}
@@ -43,25 +49,33 @@ public final class FailureHook implements AroundPropertyHook, AroundTryHook {
 
     @Override
     public PropertyExecutionResult aroundProperty(PropertyLifecycleContext context, PropertyExecutor property) {
+        falsified.remove(context.targetMethod());
         String owner = context.containerClass().getSimpleName() + "."
                 + context.targetMethod().getName();
         PropertyExecutionResult result = PropertyChecks.around(owner, property);
-        result.throwable().ifPresent(shrunk -> {
-            List<TriedRun> runs = runs(shrunk);
-            if (runs.isEmpty()) {
-                return;
-            }
+        if (result.status() != PropertyExecutionResult.Status.FAILED
+                || result.throwable().isEmpty()) {
+            return result;
+        }
+        Throwable shrunk = result.throwable().get();
+        List<TriedRun> runs = runs(shrunk);
+        Optional<ClusterHook.FailedTry> clusters = ClusterHook.failedTry(shrunk);
+        boolean hasGeneratedValue =
+                result.falsifiedParameters().orElse(List.of()).stream().anyMatch(new ValueFormat()::appliesTo);
+        if (runs.isEmpty() && clusters.isEmpty() && !hasGeneratedValue) {
+            return result;
+        }
+        FailureReport report = new FailureReport(owner, result);
+        if (!runs.isEmpty()) {
             List<TriedRun> original = result.originalSample()
                     .flatMap(FalsifiedSample::falsifyingError)
                     .map(FailureHook::runs)
                     .filter(first -> !first.isEmpty())
                     .orElse(runs);
-
-            FailureNote note = FailureNote.of(owner, original, runs, shrunk);
-            // a store with this lifespan is closed when the property ends, after jqwik's report
-            Store.create(FailureNote.class, Lifespan.RUN, () -> note).get();
-        });
-        return result;
+            report.addRuns(original, runs);
+        }
+        clusters.ifPresent(report::addClusters);
+        return report.publish(context.containerClass());
     }
 
     @Override
@@ -70,11 +84,14 @@ public final class FailureHook implements AroundPropertyHook, AroundTryHook {
         TryExecutionResult result;
         List<TriedRun> runs;
         try {
-            result = attempt.execute(parameters);
+            result = falsified.contains(context.targetMethod())
+                    ? PropertyChecks.ignoring(() -> attempt.execute(parameters))
+                    : attempt.execute(parameters);
         } finally {
             runs = TriedRuns.end();
         }
         if (result.isFalsified() && !runs.isEmpty()) {
+            falsified.add(context.targetMethod());
             result.throwable().ifPresent(failure -> failures().put(failure, runs));
         }
         return violation(result.throwable())

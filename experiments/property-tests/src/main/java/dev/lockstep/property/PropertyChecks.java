@@ -5,6 +5,7 @@ import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.store.ConsoleText;
+import java.util.function.Supplier;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.lifecycle.PropertyExecutor;
 
@@ -29,6 +30,21 @@ final class PropertyChecks {
             return result;
         } finally {
             CURRENT.remove();
+        }
+    }
+
+    /** Executes a try without counting or printing its checks. */
+    static <T> T ignoring(Supplier<T> attempt) {
+        CheckSummary before = CURRENT.get();
+        CURRENT.set(CheckSummary.EMPTY);
+        try {
+            return attempt.get();
+        } finally {
+            if (before == null) {
+                CURRENT.remove();
+            } else {
+                CURRENT.set(before);
+            }
         }
     }
 

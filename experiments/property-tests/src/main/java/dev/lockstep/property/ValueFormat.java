@@ -6,7 +6,10 @@ import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.shrink.ScenarioText;
 import dev.lockstep.workload.Workload;
+import java.util.Arrays;
 import net.jqwik.api.SampleReportingFormat;
+import net.jqwik.api.state.ActionChain;
+import org.jspecify.annotations.Nullable;
 
 /** Formats generated values for jqwik's reports, concisely and in reusable syntax. */
 final class ValueFormat implements SampleReportingFormat {
@@ -24,12 +27,18 @@ final class ValueFormat implements SampleReportingFormat {
         return SampleReportingFormat.plainLabel(text(value));
     }
 
-    private static String text(Object value) {
+    /** Formats any parameter of a property. */
+    static String text(@Nullable Object value) {
         if (value instanceof Scenario scenario) {
             return ScenarioText.of(scenario);
         } else if (value instanceof FaultPlan plan) {
             return plan.faults().isEmpty() ? "no faults" : plan.toString();
+        } else if (value instanceof NetworkConfig || value instanceof Workload) {
+            return LockstepMapper.yaml().write(value).strip();
+        } else if (value instanceof ActionChain<?> chain) {
+            return String.join("\n", chain.transformations());
         }
-        return LockstepMapper.yaml().write(value).strip();
+        String bracketed = Arrays.deepToString(new Object[] {value}); // also prints the elements of an array
+        return bracketed.substring(1, bracketed.length() - 1);
     }
 }

@@ -4,7 +4,7 @@ import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
-import java.util.stream.Collectors;
+import java.util.List;
 import java.util.stream.Stream;
 
 /** Thrown when a check fails in a run. It carries the scenario and seed that reproduce the run. */
@@ -17,23 +17,36 @@ public final class ViolationError extends AssertionError {
     private final transient Violation violation;
 
     ViolationError(Scenario scenario, long seed, Violation violation) {
-        super(text(scenario, violation));
+        this(text(violation, steps(scenario)), scenario, seed, violation);
+    }
+
+    private ViolationError(String message, Scenario scenario, long seed, Violation violation) {
+        super(message);
         this.scenario = scenario;
         this.seed = seed;
         this.violation = violation;
     }
 
     /** Appends the faults and actions to the violation, because many tools show only the message of a failure. */
-    private static String text(Scenario scenario, Violation violation) {
-        String steps = Stream.concat(
+    private static String text(Violation violation, List<String> steps) {
+        return violation.textWithStacks() + (steps.isEmpty() ? "" : "\nunder\n  " + String.join("\n  ", steps));
+    }
+
+    /** Returns a copy whose message has one line for the violation and one for the faults and actions. */
+    ViolationError abridged() {
+        List<String> steps = steps(scenario);
+        String under = steps.isEmpty() ? "" : "\nunder " + Abridge.oneLine(String.join("; ", steps));
+        return new ViolationError(Abridge.oneLine(violation.text()) + under, scenario, seed, violation);
+    }
+
+    private static List<String> steps(Scenario scenario) {
+        return Stream.concat(
                         scenario.faults().faults().stream().map(Fault::text),
                         scenario.administration().stream()
                                 .map(action ->
                                         action.action() + (action.group() == 0 ? "" : " in group " + action.group())
                                                 + " at " + DurationText.format(action.at())))
-                .map(step -> "\n  " + step)
-                .collect(Collectors.joining());
-        return violation.textWithStacks() + (steps.isEmpty() ? "" : "\nunder" + steps);
+                .toList();
     }
 
     /** Returns the scenario of the failed run. */

@@ -8,6 +8,8 @@ import dev.lockstep.scenario.EchoProtocol;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import net.jqwik.api.Example;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
@@ -137,6 +139,36 @@ final class Broken {
                 @ForAll @Simulated(protocol = "echo", orderings = LinkOrdering.IN_ORDER) Scenario scenario) {
             String first = Simulations.check(scenario, 1).fingerprint();
             assertThat(Simulations.check(scenario, 2).fingerprint()).isEqualTo(first);
+        }
+    }
+
+    /** Has more faults, runs, message lines and causes than the console has room for. */
+    static class Verbose {
+
+        @Property(tries = 1)
+        void failsAtLength(@ForAll int number) {
+            String faults = IntStream.rangeClosed(1, 50)
+                    .mapToObj(millis -> "{pause: {node: 0, at: " + millis + "ms, lasts: 100us}}")
+                    .collect(Collectors.joining(", "));
+            Scenario scenario = Scenario.fromYaml("{protocol: echo, duration: 1010ms, faults: [" + faults + "]}");
+            for (int seed = 1; seed <= 4; seed++) {
+                Simulations.check(scenario, seed);
+            }
+            throw new IllegalStateException(
+                    ("line " + number + "\n").repeat(100), new ArithmeticException("the root cause"));
+        }
+    }
+
+    /** Every run is undecided, including those of the thread on which jqwik shrinks. */
+    static class UndecidedWhileShrinking {
+
+        @Property(seed = "1")
+        void seedsAreSmall(@ForAll byte seed) {
+            RunResult result = Simulations.check(
+                    Scenario.fromYaml(
+                            "{protocol: raft, nodes: 3, duration: 1010ms, faults: [{crash: {node: 0, at: 0s}}, {crash: {node: 1, at: 0s}}]}"),
+                    seed);
+            assertThat((int) seed).as(result.status().name()).isLessThan(3);
         }
     }
 

@@ -33,6 +33,7 @@ class ClusterChainTest {
         assertThat(run.failure().orElseThrow()).hasMessageContaining("violation of stored-stays");
         assertThat(steps(run)).hasSizeBetween(2, 3).anyMatch(step -> step.contains("DiskFate."));
         assertThat(run.printed()).doesNotContain("UNDECIDED");
+        assertThat(run.linesInMaven()).isLessThanOrEqualTo(40);
         assertThat(diagrams.resolve("Hasty.isSafe/seed-1.html")).isNotEmptyFile();
     }
 

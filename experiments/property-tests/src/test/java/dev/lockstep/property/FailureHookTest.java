@@ -35,12 +35,11 @@ class FailureHookTest {
         assertThat(capsule.resolvedScenario().clients()).isEqualTo(1);
         assertThat(capsule.resolvedScenario().workload()).isEqualTo(WorkloadSimplifier.PLAIN);
         assertThat(capsule.resolvedScenario().network()).isEqualTo(NetworkConfig.defaults());
+        assertThat(run.linesInMaven()).isLessThanOrEqualTo(40);
+        assertLastLinesSayWhatIsLeftAndHowToReplayIt(run.lines());
     }
 
-    @Test
-    void theLastLinesSayWhatIsLeftAndHowToReplayIt() throws IOException {
-        List<String> lines = run(Broken.Always.class).lines();
-
+    private void assertLastLinesSayWhatIsLeftAndHowToReplayIt(List<String> lines) throws IOException {
         assertThat(lines).anyMatch(line -> line.matches("faults   none( of \\d left after shrinking)?"));
         assertThat(lines.get(lines.size() - 4)).as("the end of the story").contains("answer-limit is violated");
         assertThat(lines.get(lines.size() - 3)).isEqualTo("capsule  " + onlyFile());
@@ -48,6 +47,30 @@ class FailureHookTest {
         assertThat(lines.get(lines.size() - 2)).isEqualTo("picture  " + picture);
         assertThat(Iterables.getLast(lines)).matches("replay   \\S*lockstep (--with \\S+ )*replay " + onlyFile());
         assertThat(picture).exists();
+    }
+
+    @Test
+    void whatExceedsFortyLinesIsOnlyInTheReport() {
+        PropertyRun run = run(Broken.Verbose.class);
+
+        Path report = folder.resolve("Verbose.failsAtLength/report.txt");
+        assertThat(run.linesInMaven()).isLessThanOrEqualTo(40);
+        assertThat(run.printed()).contains("report   " + report, "sample   0", "more lines in the report");
+        assertThat(run.lines()).filteredOn(line -> line.startsWith("replay ")).hasSize(4);
+        Throwable failure = run.failure().orElseThrow();
+        assertThat(failure).hasMessageContaining("IllegalStateException: line 0");
+        assertThat(failure.getStackTrace()[0].getMethodName()).isEqualTo("failsAtLength");
+        assertThat(report).content().contains("at 50ms", "line 0\n".repeat(100), "the root cause", "at net.jqwik");
+    }
+
+    @Test
+    void shrinkingAttemptsPrintNothingAndStandardOutputHasNoReportOfJqwik() {
+        PropertyRun run = run(Broken.UndecidedWhileShrinking.class);
+
+        assertThat(run.failure().orElseThrow()).hasMessageContaining("UNDECIDED");
+        assertThat(run.printed())
+                .startsWith("UndecidedWhileShrinking.seedsAreSmall failed")
+                .doesNotContain("tries = ");
     }
 
     @Test
@@ -74,9 +97,8 @@ class FailureHookTest {
         PropertyRun run = PropertyRun.of(Broken.Always.class, file);
 
         assertThat(run.failure().orElseThrow()).isInstanceOf(ViolationError.class);
-        assertThat(Iterables.getLast(run.lines()))
-                .startsWith("no capsule: file=")
-                .contains("cannot be written");
+        assertThat(run.lines()).anyMatch(line -> line.matches("no capsule: file=.*cannot be written.*"));
+        assertThat(run.printed()).as("nothing is abridged without a file").contains("no report: ", "Sample");
     }
 
     @Test
@@ -127,7 +149,10 @@ class FailureHookTest {
     void whatFailsForReasonsOfItsOwnIsOnlyShrunk() throws IOException {
         PropertyRun run = run(Broken.OwnAssertion.class);
 
-        assertThat(run.printed()).contains("Shrunk Sample").doesNotContain("capsule");
+        assertThat(run.printed()).contains("sample   ").doesNotContain("capsule");
+        assertThat(folder.resolve("OwnAssertion.plansAreShort/report.txt"))
+                .content()
+                .contains("Shrunk sample", "Original sample");
         assertThat(files()).isEmpty();
     }
 
