@@ -25,9 +25,10 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class for adapting a leader-based replication library as a protocol. It supplies the clients, invariants,
- * roles, metrics and administrative actions. A subclass supplies the name, the options and {@link #replica}, and maps
- * its options to the protected methods.
+ * The base class for a leader-based replicated log, whether written for Lockstep or adapted from a library. It supplies
+ * the clients, invariants, roles, metrics and administrative actions. A subclass supplies the name, the options and
+ * {@link #replica}, and maps its options to the protected methods. A replica executes committed commands with a
+ * {@link LogApplier}, or with a {@link ReplicaState} if it hosts a library.
  *
  * @param <O> the options
  */

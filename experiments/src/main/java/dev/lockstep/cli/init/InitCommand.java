@@ -38,8 +38,9 @@ public final class InitCommand extends Subcommand {
     @Option(
             names = "--template",
             paramLabel = "KIND",
-            description = "replicated-log (Multi-Paxos, to start a leader-based protocol from), protocol (a quorum register)"
- + " or server (a small server with sockets and files, and its client). Default: protocol.")
+            description =
+                    "replicated-log (Multi-Paxos, to start a leader-based protocol from), protocol (a quorum register)"
+                            + " or server (a small server with sockets and files, and its client). Default: protocol.")
     private ProjectKind kind = ProjectKind.PROTOCOL;
 
     /** Creates a command that prints to the given terminal. */
@@ -59,7 +60,8 @@ public final class InitCommand extends Subcommand {
         NewDirectory.write(directory, files);
 
         PrintStream out = session.out();
-        out.println("Created the " + kind.toString().replace('-', ' ') + " " + project.name() + " in " + absolute + ":");
+        out.println(
+                "Created the " + kind.toString().replace('-', ' ') + " " + project.name() + " in " + absolute + ":");
         files.keySet().forEach(file -> out.println("  " + file));
         if (bundled.isPresent()) {
             out.println();

@@ -27,6 +27,7 @@ enum ProjectKind {
                     "src/main/java/@PACKAGE_PATH@/LatencyExperiment.java",
                     "src/main/resources/META-INF/services/dev.lockstep.protocol.Protocol",
                     "src/test/java/@PACKAGE_PATH@/MultiPaxosTest.java",
+                    "src/test/java/@PACKAGE_PATH@/ReplicaTest.java",
                     "src/test/java/@PACKAGE_PATH@/LinearizabilityTest.java",
                     "src/test/resources/junit-platform.properties")),
     SERVER(

@@ -46,6 +46,19 @@ class InitCommandTest {
     }
 
     @Test
+    void aReplicatedLogHasAboutTwoHundredLinesAndNothingOfTheRegister() throws IOException {
+        assertThat(execute(0, "init", "--template", "replicated-log", directory + "/paxos"))
+                .contains("Created the replicated log paxos");
+        execute(0, "init", "--template", "replicated-log", "--gradle", directory + "/gradle");
+        assertThat(Files.readAllLines(directory.resolve("paxos/src/main/java/org/example/paxos/Replica.java")))
+                .hasSizeLessThan(220);
+        assertThat(directory.resolve("gradle/build.gradle")).content().contains("net.jqwik", "LatencyExperiment");
+        for (Path file : filesIn(directory)) {
+            assertThat(file).content().doesNotContainPattern("@[A-Z_]+@|#if |#end|QuorumRegister");
+        }
+    }
+
+    @Test
     void bothKindsOfProjectSetTheOptionsOfTheTestJvmInOneProperty() {
         execute(0, "init", directory.resolve("maven").toString());
         execute(0, "init", "--gradle", directory.resolve("gradle").toString());
