@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.protocol.ReplicaProgress;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.protocol.ClientEvent;
@@ -102,7 +103,7 @@ double laterMajorEvents = 0;
             }
             boolean isFault = observed.payload() instanceof FaultEvent.Began;
 // a fault is not outdated by the elections that it causes
-double age = isFault ? laterFaults++ : recording.indexEvents().contains(observed) ? 0 : laterMajorEvents;
+double age = isFault ? laterFaults++ : isDecision(observed) ? 0 : laterMajorEvents;
 double score = score(observed, description) - Math.min(MAX_AGE_PENALTY, AGE_PENALTY * age);
             if (score >= MIN_SCORE) {
                 // two related events of one node may be the contradiction itself, so repetition costs less
@@ -144,10 +145,14 @@ candidates.add(new Candidate(observed, description, score, repetitionPenalty, pe
         return chosen;
     }
 
-    /** An event that covers the violation's log index counts twice: it is a step of the conflicting value itself. */
     private int sharedValues(ObservedEvent observed) {
         int shared = scope.sharedWith(observed.payload());
-        return recording.indexEvents().contains(observed) ? 2 : shared;
+        return isDecision(observed) ? Math.max(2, shared) : shared;
+    }
+
+    /** Returns whether a node of the violation applies its log index, or passes it. */
+    private boolean isDecision(ObservedEvent observed) {
+        return observed.payload() instanceof ReplicaProgress && scope.names(observed.node()) && recording.indexEvents().contains(observed);
     }
 
     private boolean isViolating(ObservedEvent observed) {

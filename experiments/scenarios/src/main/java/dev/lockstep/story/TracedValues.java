@@ -87,7 +87,11 @@ private static final int MAX_COMMANDS = 4;
         Set<Long> involved = new LinkedHashSet<>();
         recording.conflict().ifPresent(conflict -> Lists.reverse(conflict.shown()).forEach(shown -> involved.add(shown.id())));
         involved.addAll(recording.scope().operations());
-        for (ObservedEvent event : recording.indexEvents().all()) {
+        if (!involved.isEmpty() && recording.scope().indexes().size() > 1) {
+// the other indexes are only bounds, such as those of a stale read
+return involved;
+}
+for (ObservedEvent event : recording.indexEvents().all()) {
             List<Long> inEntry = new ArrayList<>();
             Parts.visit(recording.indexEvents().entryOf(event), (field, part) -> {
                 Long id = part instanceof Operation ? ids.get(part) : operationId(field, part);

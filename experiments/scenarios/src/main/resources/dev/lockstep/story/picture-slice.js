@@ -156,6 +156,9 @@ function graph(run, rows, lanes, height) {
     const [x, top] = [lanes.x(run.node[event]), y.get(event)];
     if (isRemote(run, event)) {
       svg.append(arrowShape(lanes.x(run.from[event]), y.get(run.cause[event]), x, top, kindColour(run, event)));
+    } else if (run.from[event] >= 0 && run.kinds[run.kind[event]].type === "MESSAGE" && y.has(run.cause[event])) {
+      const sent = y.get(run.cause[event]);
+      svg.append(shape("path", { d: `M${x} ${sent}Q${x - 20} ${(sent + top) / 2} ${x} ${top}`, stroke: kindColour(run, event), fill: "none" }));
     }
     for (const lost of run.undeliveredBy(event).filter((message) => (message.isLost || isHeld(message)) && lanes.x(message.to) !== undefined)) {
       svg.append(shape("path", { d: `M${x} ${top}l${(lanes.x(lost.to) - x) * 0.75} 18m-3 -3l6 6m0 -6l-6 6`, class: "lost" }));

@@ -40,7 +40,7 @@ function writeAt(variable, number) {
 function changeSummary(run, event) {
   const rank = (write) => run.state.rank.get(write.variable.path) ?? Infinity;
   const writes = run.state.writesOf.get(run.number[event]) ?? [];
-  const fields = writes.filter((write) => rank(write) < Infinity && write.text !== undefined).sort((a, b) => rank(a) - rank(b));
+  const fields = writes.filter((write) => write.variable.section === "FIELD" && rank(write) < Infinity && write.text !== undefined).sort((a, b) => rank(a) - rank(b));
   const data = writes.filter((write) => write.variable.section === "STORAGE" || write.isTraced);
   return [
     ...fields.map((write) => write.variable.path.split(".").at(-1) + " " + (write.before === undefined ? "" : write.before + " → ") + write.text),
