@@ -25,7 +25,7 @@ public final class ScenarioSource {
 
     private ScenarioSource() {}
 
-    /** Returns the named experiment, or an entry that wraps the YAML file. */
+    /** Returns the named experiment, an entry that wraps the YAML file, or else the named protocol's default scenario. */
     public static CatalogEntry find(String nameOrFile) {
         Optional<CatalogEntry> named = Catalog.named(nameOrFile);
         if (named.isPresent()) {
@@ -33,10 +33,12 @@ public final class ScenarioSource {
         }
         Path file = path(nameOrFile);
         if (!TextFiles.exists(file)) {
-            throw notFound(nameOrFile, List.of());
+            return Catalog.ofProtocol(nameOrFile).orElseThrow(() -> notFound(nameOrFile, List.of()));
         }
         if (Files.isDirectory(file)) {
-            throw new InvalidInputException("scenario=" + nameOrFile + " must be a YAML file, but is a directory");
+            return Catalog.ofProtocol(nameOrFile)
+                    .orElseThrow(() -> new InvalidInputException(
+                            "scenario=" + nameOrFile + " must be a YAML file, but is a directory"));
         }
         TextLimits.requireSmall("scenario", file);
         return read(file);

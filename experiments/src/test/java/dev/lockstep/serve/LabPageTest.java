@@ -96,6 +96,11 @@ class LabPageTest {
         go("#/start/raft-quorums");
         await("document.getElementById('field-seed')");
         type("field-seed", "2");
+        assertThat(page.evaluate(
+                                "[...document.getElementById('field-shuffleTies').options].map(one => one.value).join()")
+                        .asText())
+                .isEqualTo("true,false");
+        type("field-shuffleTies", "true");
         press("Start");
         await("document.querySelector('dd.good')");
         go("#/");
@@ -110,7 +115,7 @@ class LabPageTest {
         await("document.querySelector('main td a')");
         page.evaluate("document.querySelector('main td a').click()");
         await("[...document.querySelectorAll('main td a')].some(one => one.textContent === 'report')");
-        look("session", "h1", "raft-quorums", width);
+        look("session", "pre", "run raft-quorums --set shuffleTies=true", width);
         assertThat(page.complaints()).isEmpty();
     }
 

@@ -84,7 +84,8 @@ class LabServerTest {
                         .at("/run/figures/operationsPerSecond")
                         .doubleValue())
                 .isGreaterThan(90);
-        assertThat(get("/report?run=" + run).body()).contains("<h1>raft-quorums</h1>", "All runs", "Operations");
+        assertThat(get("/report?run=" + run).body())
+                .contains("<h1>raft-quorums</h1>", "All runs", "Operations", "lockstep run raft-quorums --set nodes=5");
     }
 
     @Test

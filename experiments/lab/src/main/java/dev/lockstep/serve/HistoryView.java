@@ -99,12 +99,19 @@ final class HistoryView {
         RunRow run = stored.run();
         try {
             Scenario scenario = ScenarioTree.ofStored(stored.scenario()).bind();
+            SessionRow session = withStore(store -> store.session(id.substring(0, id.lastIndexOf('/'))));
             if (run.clock().equals("virtual")) {
-                String command = ShellWords.join(List.of(
-                        "lockstep", "run", CommandForm.operand(run.scenario()), "--seed", String.valueOf(run.seed())));
+                boolean isOnlyRun = session.kind().equals("run") && session.runs() == 1;
+                String command = isOnlyRun
+                        ? "lockstep " + session.command()
+                        : ShellWords.join(List.of(
+                                "lockstep",
+                                "run",
+                                CommandForm.operand(run.scenario()),
+                                "--seed",
+                                String.valueOf(run.seed())));
                 return RunPage.of(scenario, bind(stored.result(), RunResult.class), Thresholds.none(), command);
             }
-            SessionRow session = withStore(store -> store.session(id.substring(0, id.lastIndexOf('/'))));
             return RealPage.ofStored(
                     scenario, bind(stored.result(), RealResult.class), "lockstep " + session.command());
         } catch (IllegalArgumentException e) {

@@ -26,14 +26,21 @@ final class Jobs implements AutoCloseable {
     private static final int STOP_TIMEOUT_SECONDS = 10;
 
     private final @Nullable HistoryFiles history;
+    private final List<String> plugInArguments;
     private final Alerts alerts;
     private final Consumer<String> warnings;
     private final ExecutorService workers;
     private final Map<String, Job> jobs = new LinkedHashMap<>();
     private long started;
 
-    Jobs(@Nullable HistoryFiles history, int workers, Alerts alerts, Consumer<String> warnings) {
+    Jobs(
+            @Nullable HistoryFiles history,
+            int workers,
+            List<String> plugInArguments,
+            Alerts alerts,
+            Consumer<String> warnings) {
         this.history = history;
+        this.plugInArguments = List.copyOf(plugInArguments);
         this.alerts = alerts;
         this.warnings = warnings;
         this.workers = Executors.newFixedThreadPool(workers, task -> {
@@ -68,6 +75,7 @@ final class Jobs implements AutoCloseable {
         request.assignments().forEach(assignment -> words.addAll(List.of("--set", assignment)));
         request.bounds().forEach(threshold -> words.addAll(List.of("--threshold", threshold)));
         words.addAll(List.of("--seed", String.valueOf(seed)));
+        words.addAll(plugInArguments);
         SessionPlan plan = new SessionPlan("run", words, job.scenario().name(), 1);
         job.run(
                 history == null ? Recorder.none() : Recorder.begin(history, plan, warnings),

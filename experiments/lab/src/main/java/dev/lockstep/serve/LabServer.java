@@ -1,6 +1,8 @@
 package dev.lockstep.serve;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.google.common.base.Splitter;
+import com.google.common.base.Suppliers;
 import com.google.common.io.Resources;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
@@ -11,6 +13,7 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.TextFiles;
 import dev.lockstep.page.PageFile;
 import dev.lockstep.recording.HistoryFiles;
+import dev.lockstep.scenario.ScenarioSchema;
 import dev.lockstep.store.LockstepVersion;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,10 +25,12 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The HTTP server of the web UI. It serves the page, and a JSON API to browse, start and monitor runs. */
@@ -54,6 +59,8 @@ public final class LabServer implements AutoCloseable {
     private final HistoryView history;
     private final Alerts alerts;
     private final Jobs jobs;
+    private final boolean hasPlugIns;
+    private final Supplier<FieldChoices> choices = Suppliers.memoize(this::fieldChoices);
 
     /**
      * The server's configuration.
@@ -78,12 +85,22 @@ public final class LabServer implements AutoCloseable {
      * @throws InvalidInputException if the address cannot be bound
      */
     public LabServer(Settings settings, Consumer<String> warnings) {
+        this(settings, List.of(), warnings);
+    }
+
+    /**
+     * Starts a server for the plug-ins of the context class loader.
+     *
+     * @param plugInArguments the arguments that load them, which become part of each recorded command
+     */
+    public LabServer(Settings settings, List<String> plugInArguments, Consumer<String> warnings) {
+        this.hasPlugIns = !plugInArguments.isEmpty();
         this.warnings = warnings;
         this.guard = new RequestGuard(settings.address());
         this.server = listen(settings);
         this.history = new HistoryView(settings.history());
         this.alerts = new Alerts(settings.webhook(), warnings);
-        this.jobs = new Jobs(settings.history(), settings.workers(), alerts, warnings);
+        this.jobs = new Jobs(settings.history(), settings.workers(), plugInArguments, alerts, warnings);
         server.createContext("/", this::handle);
         server.setExecutor(threads);
         server.start();
@@ -184,8 +201,8 @@ public final class LabServer implements AutoCloseable {
             case "/api/sessions" -> Response.json(Map.of("sessions", history.sessions()));
             case "/api/session" -> Response.json(history.session(required(query, "id"), query.get("setting")));
             case "/api/run" -> Response.json(history.run(required(query, "id")));
-            case "/api/scenarios" -> Response.json(Map.of("scenarios", ScenarioForm.scenarios()));
-            case "/api/fields" -> Response.json(Map.of("fields", ScenarioForm.fields(required(query, "scenario"))));
+            case "/api/scenarios" -> Response.json(Map.of("scenarios", ScenarioForm.scenarios(hasPlugIns)));
+            case "/api/fields" -> Response.json(ScenarioForm.fields(required(query, "scenario"), choices.get()));
             case "/api/alerts" -> Response.json(Map.of("alerts", alerts.newest()));
             case "/api/jobs" ->
                 Response.json(Map.of(
@@ -213,6 +230,16 @@ public final class LabServer implements AutoCloseable {
             return Response.json(INVALID, Map.of("mistakes", checked.mistakes()));
         }
         return Response.json(jobs.start(request, checked.scenario(), checked).view(0));
+    }
+
+    private FieldChoices fieldChoices() {
+        try {
+            return new FieldChoices(ScenarioSchema.create());
+        } catch (RuntimeException e) {
+            // a plug-in's options may have a type that the schema cannot describe
+            warnings.accept("the form has only text fields, because the scenario schema cannot be derived: " + e);
+            return new FieldChoices(JsonNodeFactory.instance.objectNode());
+        }
     }
 
     private Job job(String id) {

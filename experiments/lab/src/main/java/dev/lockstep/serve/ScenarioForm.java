@@ -5,10 +5,13 @@ import com.google.common.collect.Maps;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.TextFiles;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.CatalogEntry;
+import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.store.CommandForm;
 import dev.lockstep.threshold.Thresholds;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -21,7 +24,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Presents a catalog scenario as editable form fields, and validates the submitted values. */
+/** Presents a catalog scenario, or a protocol's default scenario, as editable form fields, and validates the submitted values. */
 final class ScenarioForm {
 
     static final String SEED = "seed";
@@ -40,7 +43,7 @@ final class ScenarioForm {
     /**
      * A request to validate or start a run.
      *
-     * @param scenario the scenario's name in the catalog
+     * @param scenario the name of a catalog entry or a protocol
      * @param fields the edited fields, by path
      * @param seed the seed as text, or null for 1
      * @param thresholds the thresholds that the run must meet, or null for none
@@ -80,27 +83,51 @@ final class ScenarioForm {
     record Checked(@Nullable Scenario scenario, long seed, Thresholds thresholds, List<FieldError> mistakes) {}
 
     /** An entry of the catalog. Without client load, a run has no throughput or latency to chart. */
-    record Choice(String name, String description, boolean hasLoad) {}
+    record Choice(String name, String description, boolean hasLoad, boolean plugIn) {}
 
-    /** Returns the catalog's scenarios, starting with the default. */
-    static List<Choice> scenarios() {
-        return Catalog.all().stream()
-                .map(entry -> new Choice(entry.name(), entry.description(), hasLoad(entry.scenario())))
-                .sorted(Comparator.comparing((Choice choice) -> !choice.name().equals(PRESELECTED))
+    /**
+     * Returns the catalog's scenarios and one for each third-party protocol, starting with the one to preselect.
+     *
+     * @param prefersPlugIns whether third-party entries come first
+     */
+    static List<Choice> scenarios(boolean prefersPlugIns) {
+        Map<String, Choice> choices = new LinkedHashMap<>();
+        Catalog.all()
+                .forEach(entry -> choices.put(entry.name(), choice(entry, !CommandForm.isBuiltIn(entry.getClass()))));
+        for (Protocol<?> protocol : Protocols.all()) {
+            if (!CommandForm.isBuiltIn(protocol.getClass())) {
+                choices.computeIfAbsent(protocol.name(), name -> choice(entry(name), true));
+            }
+        }
+        return choices.values().stream()
+                .sorted(Comparator.comparing((Choice choice) -> !(prefersPlugIns && choice.plugIn()))
+                        .thenComparing(choice -> !choice.name().equals(PRESELECTED))
                         .thenComparing(choice -> !choice.hasLoad()))
                 .toList();
+    }
+
+    private static Choice choice(CatalogEntry entry, boolean isPlugIn) {
+        try {
+            return new Choice(entry.name(), entry.description(), hasLoad(entry.scenario()), isPlugIn);
+        } catch (IllegalArgumentException e) {
+            // a protocol may reject the default scenario; selecting it shows why
+            return new Choice(entry.name(), entry.description(), false, isPlugIn);
+        }
     }
 
     static boolean hasLoad(Scenario scenario) {
         return scenario.clients() > 0;
     }
 
-    /** Returns the editable fields of a scenario, by path. */
-    static Map<String, String> fields(String name) {
+    /** The editable fields of a scenario by path, and the allowed values of those that have a fixed set. */
+    record Fields(Map<String, String> fields, Map<String, List<String>> choices) {}
+
+    static Fields fields(String name, FieldChoices choices) {
+        Scenario scenario = entry(name).scenario();
         Map<String, String> fields = new LinkedHashMap<>();
-        addFields("", ScenarioTree.of(entry(name).scenario()).toJson(), fields);
+        addFields("", ScenarioTree.of(scenario).toJson(), fields);
         fields.keySet().removeAll(List.of("name", "description", "protocol"));
-        return fields;
+        return new Fields(fields, choices.of(scenario.protocol(), fields.keySet()));
     }
 
     private static void addFields(String path, JsonNode node, Map<String, String> fields) {
@@ -206,6 +233,8 @@ final class ScenarioForm {
     }
 
     private static CatalogEntry entry(String name) {
-        return Catalog.named(name).orElseThrow(() -> new HttpStatusException(404, "scenario=" + name + " is unknown"));
+        return Catalog.named(name)
+                .or(() -> Catalog.ofProtocol(name))
+                .orElseThrow(() -> new HttpStatusException(404, "scenario=" + name + " is unknown"));
     }
 }

@@ -268,28 +268,39 @@ async function start(wanted) {
   const form = h("div", {});
   const about = h("p", {});
   const message = h("p", {class: "mistake", role: "alert"});
-  const group = (label, hasLoad) => h("optgroup", {label}, scenarios.filter(one => one.hasLoad === hasLoad).map(one => h("option", {value: one.name}, one.name)));
-  const select = h("select", {id: "scenario", onchange: () => load()}, group("With client load", true), group("Without client load", false));
+  const groupOf = one => one.plugIn ? "Plug-ins" : one.hasLoad ? "With client load" : "Without client load";
+  const group = label => h("optgroup", {label}, scenarios.filter(one => groupOf(one) === label).map(one => h("option", {value: one.name}, one.name)));
+  const select = h("select", {id: "scenario", onchange: () => load()}, [...new Set(scenarios.map(groupOf))].map(group));
   if (scenarios.some(one => one.name === wanted)) select.value = wanted;
   const go = h("button", {class: "main", onclick: () => send("/api/start")}, "Start");
   let inputs = new Map();
   let before = {};
+  let choices = {};
   let timer = 0;
   function field(path, value, multiline) {
     const id = "field-" + path;
-    const input = h(multiline ? "textarea" : "input", {id, value, "aria-describedby": id + "-mistake", rows: multiline ? 2 : null, autocomplete: "off", spellcheck: "false",
-      oninput: () => { box.classList.toggle("changed", input.value !== value); clearTimeout(timer); timer = setTimeout(() => send("/api/check"), 300); }});
+    const options = choices[path] ? [...new Set([...choices[path], value])].map(one => h("option", {value: one}, one || "not set")) : null;
+    const input = h(options ? "select" : multiline ? "textarea" : "input", {id, "aria-describedby": id + "-mistake", rows: multiline ? 2 : null, autocomplete: "off", spellcheck: "false",
+      oninput: () => { box.classList.toggle("changed", input.value !== value); clearTimeout(timer); timer = setTimeout(() => send("/api/check"), 300); }}, options);
+    input.value = value;
     const mistake = h("p", {class: "mistake", id: id + "-mistake", hidden: true});
     const box = h("div", {class: "field"}, h("label", {for: id}, path), input, mistake);
     inputs.set(path, {input, mistake});
     return box;
   }
   async function load() {
-    const {fields} = await ask("/api/fields?scenario=" + encodeURIComponent(select.value));
+    const name = select.value;
+    const answer = await ask("/api/fields?scenario=" + encodeURIComponent(name)).catch(problem => ({problem}));
+    if (name !== select.value) return;
+    clearTimeout(timer);
+    about.textContent = scenarios.find(one => one.name === name).description;
+    message.textContent = answer.problem ? answer.problem.message : "";
+    go.disabled = Boolean(answer.problem);
+    if (answer.problem) return form.replaceChildren();
+    const {fields} = answer;
     inputs = new Map();
     before = fields;
-    message.textContent = "";
-    about.textContent = scenarios.find(one => one.name === select.value).description;
+    choices = answer.choices;
     const groups = {};
     Object.keys(fields).forEach(path => { const top = path.includes(".") ? path.split(".")[0] : ""; (groups[top] = groups[top] || []).push(path); });
     form.replaceChildren(

@@ -1,5 +1,9 @@
 package dev.lockstep.scenario;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import dev.lockstep.node.Internal;
+import dev.lockstep.workload.OperationKinds;
+import dev.lockstep.workload.Workload;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -22,5 +26,33 @@ public final class Catalog {
     /** Returns the experiment with this name, or empty if there is none. */
     public static Optional<CatalogEntry> named(String name) {
         return all().stream().filter(entry -> entry.name().equals(name)).findFirst();
+    }
+
+    /** Returns an entry for the default scenario of the protocol with this name, or empty if there is none. */
+    @Internal
+    public static Optional<CatalogEntry> ofProtocol(String name) {
+        return Protocols.all().stream()
+                .filter(protocol -> protocol.name().equals(name))
+                .findFirst()
+                .map(protocol -> new Defaults(name, protocol.description()));
+    }
+
+    /** The default scenario, without the operations that the protocol does not support. */
+    private record Defaults(String name, String description) implements CatalogEntry {
+
+        @Override
+        public Scenario scenario() {
+            // binding reports a rejection by the protocol as invalid input
+            Scenario defaults = ScenarioTree.of(JsonNodeFactory.instance
+                            .objectNode()
+                            .put("name", name)
+                            .put("protocol", name))
+                    .bind();
+            Workload load = defaults.workload();
+            var supported = OperationKinds.supported(Protocols.named(name), defaults.options(), load);
+            return defaults.toBuilder()
+                    .workload(OperationKinds.restrict(load, supported))
+                    .build();
+        }
     }
 }

@@ -252,7 +252,8 @@ public final class CommandForm {
         return command(words);
     }
 
-    private static boolean isBuiltIn(Class<?> protocol) {
+    /** Returns whether the class of a protocol or experiment is part of Lockstep. */
+    public static boolean isBuiltIn(Class<?> protocol) {
         return protocol.getName().startsWith("dev.lockstep.")
                 && !Installation.locationOf(protocol).endsWith(TEST_CLASSES);
     }

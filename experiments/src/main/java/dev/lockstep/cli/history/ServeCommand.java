@@ -1,5 +1,6 @@
 package dev.lockstep.cli.history;
 
+import dev.lockstep.cli.AddedProtocols;
 import dev.lockstep.cli.CommandSession.SharedOption;
 import dev.lockstep.cli.ExitCode;
 import dev.lockstep.cli.Subcommand;
@@ -8,7 +9,9 @@ import dev.lockstep.cli.Workers;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.serve.LabServer;
 import java.net.URI;
+import java.util.List;
 import java.util.concurrent.CountDownLatch;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -67,9 +70,12 @@ public final class ServeCommand extends Subcommand {
         }
         LabServer.Settings settings =
                 new LabServer.Settings(address, port, session.historyFiles().orElse(null), workers.count(), webhook);
+        List<String> plugIns = AddedProtocols.inUse().stream()
+                .flatMap(path -> Stream.of(AddedProtocols.OPTION, path))
+                .toList();
         CountDownLatch end = new CountDownLatch(1);
         session.onInterrupt(end::countDown);
-        try (LabServer server = new LabServer(settings, session::warn)) {
+        try (LabServer server = new LabServer(settings, plugIns, session::warn)) {
             String host = address.contains(":") ? "[" + address + "]" : address;
             session.out().println("listening on http://" + host + ":" + server.port() + "; press Ctrl-C to stop");
             session.out().flush();

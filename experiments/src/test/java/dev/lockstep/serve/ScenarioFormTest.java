@@ -1,0 +1,41 @@
+package dev.lockstep.serve;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.cli.ScenarioSource;
+import dev.lockstep.scenario.ScenarioSchema;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class ScenarioFormTest {
+
+    @Test
+    void enumsAndBooleansHaveChoicesAtAnyDepth() {
+        ScenarioForm.Fields form =
+                ScenarioForm.fields("raft-across-regions", new FieldChoices(ScenarioSchema.create()));
+
+        assertThat(form.choices().get("faults.0.crash.disk")).contains("LOSE_UNSYNCED");
+        assertThat(form.choices().get("options.elections.preVote")).containsExactly("true", "false");
+        assertThat(form.choices()).doesNotContainKeys("nodes", "duration", "faults.0.crash.node");
+        form.fields().forEach((path, value) -> {
+            if (value.matches("true|false|[A-Z_]+")) {
+                assertThat(form.choices().get(path)).as(path).contains(value);
+            }
+        });
+    }
+
+    @Test
+    void aThirdPartyProtocolIsListedWithTheScenarioThatItsRecordedCommandRuns() {
+        List<ScenarioForm.Choice> choices = ScenarioForm.scenarios(true);
+        ScenarioForm.Checked checked =
+                ScenarioForm.check(new ScenarioForm.RunRequest("primary-backup", Map.of("duration", "2s"), null, null));
+
+        assertThat(choices.stream().takeWhile(ScenarioForm.Choice::plugIn))
+                .extracting(ScenarioForm.Choice::name)
+                .contains("primary-backup")
+                .doesNotContain("raft", "raft-quorums");
+        assertThat(checked.scenario())
+                .isEqualTo(ScenarioSource.changed(ScenarioSource.find("primary-backup"), List.of("duration=2s")));
+    }
+}
