@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -79,6 +80,37 @@ class BrowserTest {
         int exitCode = Lockstep.execute(words.toArray(new String[0]), stream, stream);
         assertThat(exitCode).as(printed.toString(StandardCharsets.UTF_8)).isZero();
         requireDrawn(page);
+        String html = Files.readString(page);
+        String text = html.substring(html.indexOf("<main>"), html.indexOf("</main>"))
+                .replaceAll("(?s)<pre class=\"(sh|yaml).*?</pre>", "");
+        assertThat(text).as("terminal layout").doesNotContainPattern("<pre|[─│●█]|\\w {2,}\\w");
+    }
+
+    @Test
+    void anIntervalThatReachesZeroEndsInAnArrowInsideALogarithmicChart() throws IOException, InterruptedException {
+        List<Point> points =
+                List.of(new Point(1, 10, 8.0, 12.0), new Point(2, 20, -5.0, 45.0), new Point(3, 30, 1e-9, 60.0));
+        List<Chart> charts = Stream.of(Form.BAND, Form.LINE)
+                .map(form -> Chart.of(
+                        "",
+                        ChartAxis.linear("", ""),
+                        ChartAxis.logarithmic("", ""),
+                        List.of(new Series("p99", form, points))))
+                .toList();
+        Browser reader = open(
+                written(new Page("Zero", "", List.of(Section.of("Chart", new Multiples("", charts))))), 1280, false);
+        String shapes = "[...document.querySelectorAll('.plot [stroke-width=\"1.5\"]')]";
+        assertThat(reader.evaluate(shapes + ".filter(one => one.getAttribute('d').split('L').length === 3).length")
+                        .asInt())
+                .as("arrows")
+                .isEqualTo(4);
+        assertThat(reader.evaluate("Math.max(..." + shapes + ".map(one => one.getBBox().height))")
+                        .asInt())
+                .as("the tallest interval, in pixels")
+                .isBetween(30, 200);
+        assertThat(reader.evaluate("document.querySelector('.axis-note').textContent")
+                        .asText())
+                .contains("towards zero");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import com.google.common.base.Strings;
 import dev.lockstep.history.Trend;
 import dev.lockstep.history.TrendAlert;
 import dev.lockstep.history.TrendPoint;
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The report on a scenario's results over time: a row per period, a sparkline per metric, and alerts. */
 public final class TrendReport {
+
+    private static final int RULE_WIDTH = 10;
 
     private static final double PERCENT = 100;
 
@@ -42,7 +45,8 @@ public final class TrendReport {
             table.row(bars.toArray(new String[0]));
         }
         out.println(table);
-        trend.alerts().forEach(alert -> out.println(text(alert)));
+        trend.alerts()
+                .forEach(alert -> out.println(Strings.padEnd(alert.rule().name(), RULE_WIDTH, ' ') + text(alert)));
         Warnings.lines(trend.warnings()).forEach(out::println);
         out.println();
     }
@@ -71,17 +75,16 @@ public final class TrendReport {
     static String text(TrendAlert alert) {
         return switch (alert.rule()) {
             case OUTLIERS ->
-                "OUTLIERS  " + alert.from() + ": the 95th percentile of latency, "
+                alert.from() + ": the 95th percentile of latency, "
                         + ReportNumbers.hundredths(alert.value()) + " ms, is "
                         + ReportNumbers.hundredths(alert.value() / alert.reference()) + " times the mean";
             case ERRORS ->
-                "ERRORS    " + alert.from() + ": " + percent(alert.value()) + " of the operations failed, more than "
+                alert.from() + ": " + percent(alert.value()) + " of the operations failed, more than "
                         + percent(alert.reference());
-            case WORSE -> "WORSE     " + change(alert);
+            case WORSE, CHANGED -> change(alert);
             case MISSING ->
-                "MISSING   " + alert.from() + ": " + alert.measure() + " has a value in " + percent(alert.value())
+                alert.from() + ": " + alert.measure() + " has a value in " + percent(alert.value())
                         + " of the runs, down from " + percent(alert.reference());
-            case CHANGED -> "CHANGED   " + change(alert);
         };
     }
 

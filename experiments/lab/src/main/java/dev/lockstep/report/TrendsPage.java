@@ -7,6 +7,8 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
+import dev.lockstep.page.Fact;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Form;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Point;
@@ -53,7 +55,8 @@ public final class TrendsPage {
         for (Trend trend : trends) {
             TrendReport text = new TrendReport(trend, measures);
             report.section(text.title()).pageOnly(() -> percentiles(trend)).table(text.table());
-            trend.alerts().forEach(alert -> report.prose(TrendReport.text(alert)));
+            trend.alerts()
+                    .forEach(alert -> report.add(Facts.of(new Fact(alert.rule().name(), TrendReport.text(alert)))));
             report.prose(Warnings.lines(trend.warnings()));
         }
         return report.page("Trends", "the last " + ReportNumbers.counted(days, "day") + ", by " + unit, command);

@@ -1,4 +1,5 @@
 package dev.lockstep.page;
 
 /** An element of a section. Each writer decides how to render each kind of block. */
-public sealed interface Block permits Prose, Verdict, Table, Chart, HeatMap, ParallelPlot, Multiples, Preformatted {}
+public sealed interface Block
+        permits Prose, Verdict, Headlines, Facts, Table, Chart, HeatMap, ParallelPlot, Multiples, Preformatted {}

@@ -116,10 +116,14 @@ final class HtmlWriter {
         } else if (block instanceof Verdict verdict) {
             html.append("<p class=\"verdict ").append(tone(verdict.tone())).append("\">");
             html.append(escaped(verdict.text())).append("</p>\n");
+        } else if (block instanceof Headlines headlines) {
+            add(headlines);
+        } else if (block instanceof Facts facts) {
+            add(facts);
         } else if (block instanceof Table table) {
             add(table);
         } else if (block instanceof Chart chart) {
-            add(chart);
+            add(chart, chart.bands());
         } else if (block instanceof HeatMap map) {
             add(map.title(), new MapData(map), map.table());
         } else if (block instanceof ParallelPlot plot) {
@@ -135,14 +139,45 @@ final class HtmlWriter {
         }
     }
 
+    private void add(Headlines headlines) {
+        html.append("<dl class=\"headlines\">\n");
+        for (Headlines.Item item : headlines.items()) {
+            addTerm(item.label(), item.value(), item.note());
+        }
+        html.append("</dl>\n");
+    }
+
+    private void add(Facts facts) {
+        html.append("<dl class=\"labelled\">\n");
+        facts.items().forEach(fact -> addTerm(fact.label(), fact.text()));
+        html.append("</dl>\n");
+    }
+
+    private void addTerm(String term, String... descriptions) {
+        html.append("<div><dt>").append(escaped(term)).append("</dt>");
+        for (String description : descriptions) {
+            html.append("<dd>").append(escaped(description)).append("</dd>");
+        }
+        html.append("</div>\n");
+    }
+
     private void add(Multiples multiples) {
         html.append("<figure class=\"multiples\">\n");
         if (!multiples.title().isEmpty()) {
             html.append("<figcaption>").append(escaped(multiples.title())).append("</figcaption>\n");
         }
         html.append("<div class=\"panels\">\n");
-        multiples.panels().forEach(this::add);
-        html.append("</div>\n</figure>\n");
+        List<Band> shared = multiples.sharedBands();
+        for (Block panel : multiples.panels()) {
+            if (panel instanceof Chart chart && !shared.isEmpty()) {
+                add(chart, List.of());
+            } else {
+                add(panel);
+            }
+        }
+        html.append("</div>\n");
+        addLegend(shared);
+        html.append("</figure>\n");
     }
 
     private void add(String title, Object data, Table table) {
@@ -159,15 +194,18 @@ final class HtmlWriter {
         charts.add(data);
     }
 
-    private void add(Chart chart) {
-        begin(chart.title(), ChartData.of(chart));
-        if (!chart.bands().isEmpty()) {
+    private void addLegend(List<Band> bands) {
+        if (!bands.isEmpty()) {
             html.append("<ol class=\"bands\">\n");
-            chart.bands()
-                    .forEach(band ->
-                            html.append("<li>").append(escaped(band.label())).append("</li>\n"));
+            bands.forEach(
+                    band -> html.append("<li>").append(escaped(band.label())).append("</li>\n"));
             html.append("</ol>\n");
         }
+    }
+
+    private void add(Chart chart, List<Band> legend) {
+        begin(chart.title(), ChartData.of(chart));
+        addLegend(legend);
         html.append("<details>\n<summary>Data</summary>\n");
         add(ChartTable.of(chart));
         if (!chart.bands().isEmpty()) {

@@ -1,6 +1,7 @@
 package dev.lockstep.page;
 
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Writes a page as GitHub Flavored Markdown. Charts are replaced by their data tables. */
@@ -35,6 +36,10 @@ final class MarkdownWriter {
             paragraph(MarkdownText.paragraph(prose.text()));
         } else if (block instanceof Verdict verdict) {
             paragraph("> **" + MarkdownText.oneLine(verdict.text()) + "**");
+        } else if (block instanceof Headlines headlines) {
+            add(headlines.table());
+        } else if (block instanceof Facts facts) {
+            paragraph(facts.items().stream().map(MarkdownWriter::listItem).collect(Collectors.joining("\n")));
         } else if (block instanceof Table table) {
             add(table);
         } else if (block instanceof Chart chart) {
@@ -53,6 +58,11 @@ final class MarkdownWriter {
         } else if (block instanceof Preformatted preformatted) {
             add(preformatted);
         }
+    }
+
+    private static String listItem(Fact fact) {
+        String label = fact.label().isEmpty() ? "" : "**" + MarkdownText.oneLine(fact.label()) + "**: ";
+        return "- " + label + MarkdownText.paragraph(fact.text());
     }
 
     private void add(Chart chart) {

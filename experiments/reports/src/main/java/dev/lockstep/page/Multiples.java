@@ -15,4 +15,13 @@ public record Multiples(String title, List<? extends Block> panels) implements B
     public Multiples {
         panels = List.copyOf(panels);
     }
+
+    /** Returns the bands if all panels have the same, and otherwise none. */
+    List<Band> sharedBands() {
+        List<List<Band>> distinct = panels.stream()
+                .map(panel -> panel instanceof Chart chart ? chart.bands() : List.<Band>of())
+                .distinct()
+                .toList();
+        return distinct.size() == 1 ? distinct.get(0) : List.of();
+    }
 }

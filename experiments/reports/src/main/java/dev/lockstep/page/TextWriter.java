@@ -1,12 +1,14 @@
 package dev.lockstep.page;
 
+import com.google.common.base.Strings;
 import dev.lockstep.node.Internal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** Renders blocks as plain text. Charts have no text form. */
+/** Renders blocks as plain text. Charts and headlines have no text form. */
 @Internal
 public final class TextWriter {
 
@@ -15,6 +17,8 @@ public final class TextWriter {
 
     /** A space on each side of a cell. */
     private static final int PADDING = 2;
+
+    private static final int LABEL_WIDTH = 13;
 
     private TextWriter() {}
 
@@ -27,10 +31,19 @@ public final class TextWriter {
             text = verdict.text();
         } else if (block instanceof Preformatted preformatted) {
             text = preformatted.text();
+        } else if (block instanceof Facts facts) {
+            text = facts.items().stream().map(TextWriter::aligned).collect(Collectors.joining("\n"));
         } else if (block instanceof Table table) {
             text = write(table, Map.of());
         }
         return text.lines().toList();
+    }
+
+    private static String aligned(Fact fact) {
+        return fact.label().isEmpty()
+                ? fact.text()
+                : Strings.padEnd(fact.label() + " ", LABEL_WIDTH, ' ')
+                        + fact.text().replace("\n", "\n" + " ".repeat(LABEL_WIDTH));
     }
 
     /**

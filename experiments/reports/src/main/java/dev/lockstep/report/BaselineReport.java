@@ -8,6 +8,8 @@ import dev.lockstep.comparison.Numbers;
 import dev.lockstep.cost.CostComparison;
 import dev.lockstep.cost.CostDifference;
 import dev.lockstep.page.Cell;
+import dev.lockstep.page.Fact;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
 import java.io.PrintStream;
@@ -44,7 +46,7 @@ public final class BaselineReport {
     Report content() {
         Tone tone = isRegression() ? Tone.BAD : isInconclusive() ? Tone.WARNING : Tone.GOOD;
         Report report = new Report(Report.RESULT).banner(new Verdict(tone, outcome()));
-        report.table(table()).table(costs()).gap().prose(sentences()).section("Changes");
+        report.table(table()).table(costs()).gap().add(notes()).prose(summary()).section("Changes");
         for (CaseComparison one : cases) {
             List<Difference> differences =
                     one.changes().stream().map(Change::difference).toList();
@@ -129,10 +131,10 @@ public final class BaselineReport {
                 .toList();
     }
 
-    private void addNote(List<String> sentences, MetricNote.Kind kind, String text) {
+    private void addNote(List<Fact> notes, MetricNote.Kind kind, String label, String text) {
         List<String> names = noted(cases, kind);
         if (!names.isEmpty()) {
-            sentences.add(text + ": " + String.join(", ", names));
+            notes.add(new Fact(label, text + ": " + String.join(", ", names)));
         }
     }
 
@@ -143,30 +145,36 @@ public final class BaselineReport {
         return cells;
     }
 
-    /** Returns the notes, and a summary of how many cases are unchanged and how many regressed. */
-    private List<String> sentences() {
+    /** Returns a summary of how many cases are unchanged and how many regressed. */
+    private String summary() {
         long same = cases.stream()
                 .filter(one -> one.seeds() > 0 && one.same() == one.seeds())
                 .count();
-        List<String> sentences = new ArrayList<>();
+        return same + " of " + cases.size() + " cases have unchanged fingerprints; " + outcome();
+    }
+
+    private Facts notes() {
+        List<Fact> notes = new ArrayList<>();
         if (costs != null && costs.impossible() != null) {
-            sentences.add("costs        not compared: " + costs.impossible());
+            notes.add(new Fact("costs", "not compared: " + costs.impossible()));
         } else if (costs != null) {
-            sentences.add("costs        CPU time relative to a fixed calibration workload, which now takes "
-                    + ReportNumbers.hundredths(costs.machine())
-                    + " times as long as when the baseline was measured;");
-            sentences.add(
-                    "             median over JVMs, bootstrap confidence interval; p: exact Mann-Whitney test, Bonferroni-corrected");
+            notes.add(new Fact(
+                    "costs",
+                    "CPU time relative to a fixed calibration workload, which now takes "
+                            + ReportNumbers.hundredths(costs.machine())
+                            + " times as long as when the baseline was measured;\n"
+                            + "median over JVMs, bootstrap confidence interval;"
+                            + " p: exact Mann-Whitney test, Bonferroni-corrected"));
         }
-        addNote(sentences, MetricNote.Kind.NEW, "new          not in the baseline, so not compared");
-        addNote(sentences, MetricNote.Kind.REDEFINED, "redefined    not compared until the baseline is saved again");
+        addNote(notes, MetricNote.Kind.NEW, "new", "not in the baseline, so not compared");
+        addNote(notes, MetricNote.Kind.REDEFINED, "redefined", "not compared until the baseline is saved again");
         addNote(
-                sentences,
+                notes,
                 MetricNote.Kind.UNKNOWN_DIRECTION,
-                "unknown      any change counts as worse until Protocol.metrics() gives a direction");
-        sentences.add("baseline     saved by lockstep " + version);
-        sentences.add(same + " of " + cases.size() + " cases have unchanged fingerprints; " + outcome());
-        return sentences;
+                "unknown",
+                "any change counts as worse until Protocol.metrics() gives a direction");
+        notes.add(new Fact("baseline", "saved by lockstep " + version));
+        return new Facts(notes);
     }
 
     /** Returns whether a case or the CPU cost per event regressed. */

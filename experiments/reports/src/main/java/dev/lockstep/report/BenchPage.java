@@ -2,6 +2,8 @@ package dev.lockstep.report;
 
 import dev.lockstep.bench.BenchGrades;
 import dev.lockstep.bench.BenchSuite;
+import dev.lockstep.node.Internal;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Page;
 import dev.lockstep.sweep.SweepResult;
 import java.util.List;
@@ -20,6 +22,12 @@ public final class BenchPage {
 
     /** Returns the page; {@code command} reproduces it. */
     public Page page(String command, List<String> cost) {
+        return page(command, Facts.unlabelled(cost));
+    }
+
+    /** Returns the same page, with the cost as labelled facts. */
+    @Internal
+    public Page page(String command, Facts cost) {
         return report.content().cost(cost).page("Benchmark", subtitle, command);
     }
 }

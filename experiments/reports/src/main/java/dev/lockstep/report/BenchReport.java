@@ -10,7 +10,10 @@ import dev.lockstep.bench.Recommendation;
 import dev.lockstep.bench.ScalingGroup;
 import dev.lockstep.bench.Spawning;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Fact;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Preformatted;
+import dev.lockstep.page.Prose;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.sweep.CellResult;
@@ -98,7 +101,7 @@ public final class BenchReport {
         if (!recommendations.isEmpty()) {
             addRecommendations(report.section("Recommendations"));
         }
-        return report.gap().findings(List.of("grades       " + counts(), "succeeded    " + succeeded()));
+        return report.gap().findings(Facts.of(new Fact("grades", counts()), new Fact("succeeded", succeeded())));
     }
 
     private void addRecommendations(Report report) {
@@ -108,10 +111,11 @@ public final class BenchReport {
             Recommendation one = advice.recommendation();
             String proposal = (one.proposal().isWhatIf() ? "what if: " : "")
                     + one.proposal().text();
-            report.prose(
-                    number++ + ". " + one.name() + " (" + one.grade().text() + "), " + one.limit() + ": " + proposal,
-                    "   " + one.evidence());
-            report.textOnly(List.of("   " + advice.command())).pageOnly(() -> new Preformatted("sh", advice.command()));
+            String heading =
+                    number++ + ". " + one.name() + " (" + one.grade().text() + "), " + one.limit() + ": " + proposal;
+            report.textOnly(List.of(heading, "   " + one.evidence(), "   " + advice.command()));
+            report.charts(() ->
+                    List.of(new Prose(heading + "\n" + one.evidence()), new Preformatted("sh", advice.command())));
         }
     }
 

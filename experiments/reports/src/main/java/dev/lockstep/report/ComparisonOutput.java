@@ -3,7 +3,9 @@ package dev.lockstep.report;
 import dev.lockstep.comparison.ArmComparison;
 import dev.lockstep.comparison.PairedComparison;
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Page;
+import dev.lockstep.page.TextWriter;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.SweepExecution;
 import dev.lockstep.sweep.SweepMetrics;
@@ -61,12 +63,12 @@ public final class ComparisonOutput implements SweepOutput {
     @Override
     public void print(PrintStream out, SweepResult result, double wallSeconds) {
         report().print(out);
-        cost(result, wallSeconds).forEach(out::println);
+        TextWriter.lines(cost(result, wallSeconds)).forEach(out::println);
         SweepLines.printChecks(result, out);
     }
 
-    private List<String> cost(SweepResult result, double wallSeconds) {
-        return SweepLines.cost("compare", result, execution.workers(), wallSeconds);
+    private Facts cost(SweepResult result, double wallSeconds) {
+        return SweepLines.costFacts("compare", result, execution.workers(), wallSeconds);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package dev.lockstep.report;
 
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Prose;
 import dev.lockstep.sweep.SweepResult;
@@ -13,12 +14,16 @@ public final class ComparisonPage {
 
     /** Returns the page of a comparison; {@code command} reproduces it. */
     public static Page of(ComparisonReport report, SweepResult result, String command, List<String> cost) {
+        return of(report, result, command, Facts.unlabelled(cost));
+    }
+
+    static Page of(ComparisonReport report, SweepResult result, String command, Facts cost) {
         return report.page(result.metrics(), Verdicts.of(result), command, cost);
     }
 
     /** Returns the page of a comparison of stored runs, which opens with the given notes. */
     public static Page ofStored(ComparisonReport report, String command, List<String> notes) {
         MetricRegistry metrics = MetricRegistry.ofNames(ArmCharts.measures(report.comparison()));
-        return report.page(metrics, new Prose(String.join("\n", notes)), command, List.of());
+        return report.page(metrics, new Prose(String.join("\n", notes)), command, Facts.of());
     }
 }

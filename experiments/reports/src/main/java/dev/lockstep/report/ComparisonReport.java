@@ -6,6 +6,7 @@ import dev.lockstep.comparison.Numbers;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Page;
 import dev.lockstep.sweep.Axis;
 import dev.lockstep.sweep.NumericAxis;
@@ -19,6 +20,9 @@ import java.util.stream.Collectors;
 
 /** The report on how each arm differs from the first. */
 public final class ComparisonReport {
+
+    /** The header of the column of bars, which are drawn with characters and so appear only in text. */
+    static final String BARS = "interval";
 
     /** The number of characters on each side of a bar's centre. */
     private static final int BAR_HALF = 12;
@@ -72,7 +76,7 @@ public final class ComparisonReport {
     }
 
     /** Returns the page. It opens with charts, and uses labels instead of metric names. */
-    Page page(MetricRegistry metrics, Block banner, String command, List<String> cost) {
+    Page page(MetricRegistry metrics, Block banner, String command, Facts cost) {
         List<String> measures = ArmCharts.measures(comparison);
         MetricLabels labels = new MetricLabels(metrics);
         ArmCharts charts = new ArmCharts(comparison, labels);
@@ -83,7 +87,7 @@ public final class ComparisonReport {
         if (!measures.isEmpty()) {
             // the charts replace the column of bars
             report.section("Differences").charts(charts::forests);
-            report.add(labelled.table().toTable().without("interval")).prose(legend());
+            report.add(labelled.table().toTable().without(BARS)).prose(legend());
             report.section("Metrics").add(labels.glossary(measures));
         }
         String others =
@@ -162,7 +166,7 @@ public final class ComparisonReport {
                 .figures(comparison.first())
                 .figures("this " + arm)
                 .figures("difference", "%")
-                .text("interval")
+                .text(BARS)
                 .figures("effect", "p", "pairing");
         comparison.differences().forEach(difference -> table.row(row(difference)));
         return table;

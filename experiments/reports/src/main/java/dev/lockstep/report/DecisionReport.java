@@ -30,7 +30,7 @@ final class DecisionReport {
     void addTo(Report report, TimeCharts time) {
         if (!decisions.isEmpty()) {
             report.section("Controllers").charts(() -> charts(time));
-            report.table(table(TEXT_ROWS), table(PAGE_ROWS).toTable());
+            report.table(table(TEXT_ROWS), () -> table(PAGE_ROWS).toTable());
         }
     }
 

@@ -11,6 +11,8 @@ import dev.lockstep.growth.Usage;
 import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Cell;
+import dev.lockstep.page.Fact;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
@@ -84,7 +86,7 @@ public final class GrowthReport {
                 .gap()
                 .findings(rows.stream().flatMap(row -> findings(row).stream()).toList())
                 .verdict(verdict())
-                .cost(List.of("wall time    " + NumberFormats.fixed(wallSeconds, 1) + " s"));
+                .cost(Facts.of(new Fact("wall time", NumberFormats.fixed(wallSeconds, 1) + " s")));
     }
 
     private TextTable table() {

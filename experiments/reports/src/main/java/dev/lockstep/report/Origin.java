@@ -1,9 +1,11 @@
 package dev.lockstep.report;
 
 import dev.lockstep.node.Internal;
+import dev.lockstep.page.Fact;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Page;
-import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Section;
+import dev.lockstep.page.TextWriter;
 import dev.lockstep.recording.Machine;
 import dev.lockstep.store.LockstepVersion;
 import java.time.Instant;
@@ -35,15 +37,19 @@ public final class Origin {
 
     /** Returns one line per field. */
     public static List<String> lines() {
-        List<String> lines = new ArrayList<>();
-        fields().forEach((name, value) -> lines.add(name + " ".repeat(13 - name.length()) + value));
-        return lines;
+        return TextWriter.lines(facts());
+    }
+
+    private static Facts facts() {
+        return new Facts(fields().entrySet().stream()
+                .map(field -> new Fact(field.getKey(), field.getValue()))
+                .toList());
     }
 
     /** Returns the page with a provenance section appended. */
     public static Page on(Page page) {
         List<Section> sections = new ArrayList<>(page.sections());
-        sections.add(Section.of("Environment", new Preformatted("", String.join("\n", lines()))));
+        sections.add(Section.of("Environment", facts()));
         return new Page(page.title(), page.subtitle(), sections);
     }
 }

@@ -36,7 +36,9 @@ public final class PredictionReport {
     private static Report content(Comparison comparison) {
         RealResult real = comparison.real();
         RunResult virtual = comparison.virtual().result();
-        Report report = new Report(Report.RESULT).table(table(comparison));
+        Report report = new Report(Report.RESULT)
+                .banner(Verdicts.of(comparison.checks()))
+                .table(table(comparison));
         if (real.latency().count() > 0 && virtual.latency().count() > 0) {
             report.gap()
                     .textOnly(

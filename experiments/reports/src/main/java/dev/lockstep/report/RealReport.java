@@ -8,6 +8,8 @@ import dev.lockstep.measure.LatencyHistogram;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
 import dev.lockstep.page.Chart;
+import dev.lockstep.page.Fact;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.realtime.GarbageUse;
@@ -59,6 +61,8 @@ public final class RealReport {
             "operationsFailed",
             "operationsAbandoned");
 
+    private static final String COMPARISON = "Compared with virtual time";
+
     private RealReport() {}
 
     /** Prints the results of both runs and their differences. */
@@ -69,15 +73,15 @@ public final class RealReport {
     static Report content(Comparison comparison) {
         RealResult real = comparison.real();
         RealMetrics metrics = new RealMetrics(comparison);
-        Report report = new Report(Report.RESULT);
+        Report report = new Report(Report.RESULT, COMPARISON, Report.CHECKS);
         addCharts(report, comparison);
         if (!real.faults().isEmpty() || !real.decisions().isEmpty()) {
             report.gap().textOnly(new Timeline(real.succeededPerSecond(), real.decisions()).lines(real.faults()));
         }
         addChanges(report, real);
-        report.section(Report.RESULT).table(metrics.rows());
+        report.section(COMPARISON).table(metrics.rows());
         addResources(report, real, comparison.virtual().result());
-        addChecks(report.gap().findings(metrics.differences()).gap(), comparison);
+        addChecks(report.gap().notes(metrics.differences()).gap(), comparison);
         return report;
     }
 
@@ -87,8 +91,9 @@ public final class RealReport {
         report.findings(
                 real.violations().stream().map(Violation::textOnRealThreads).toList());
         report.findings(UndecidedText.lines(real.undecided()));
-        report.findings(List.of(LatencyCorrelation.of(real).text()));
-        report.findings(FaultNotes.of(real.faults())).table(summary(real)).checks(CheckSummary.of(real.checks()));
+        report.notes(List.of(LatencyCorrelation.of(real).text()));
+        report.notes(FaultNotes.of(real.faults())).section(Report.CHECKS).checks(CheckSummary.of(real.checks()));
+        report.section("Metrics").table(summary(real));
         addCharts(report, real, null);
         addResources(report, real, null);
         return addChanges(report, real);
@@ -113,10 +118,11 @@ public final class RealReport {
 
     private static void addResources(Report report, RealResult real, @Nullable RunResult virtual) {
         ResourceUse use = real.resources();
+        report.section("Resources");
         if (use == null) {
             report.gap().prose("the run ended before the measurement started");
         } else {
-            report.table(threads(use)).gap().aligned(machine(real, use.garbage(), virtual));
+            report.table(threads(use)).gap().add(machine(real, use.garbage(), virtual));
         }
     }
 
@@ -128,7 +134,8 @@ public final class RealReport {
         virtual.violations().forEach(violation -> findings.add(violation.text()));
         UndecidedText.lines(real.undecided()).forEach(line -> findings.add(line + " (real threads)"));
         UndecidedText.lines(virtual.undecided()).forEach(line -> findings.add(line + " (virtual time)"));
-        report.findings(FaultNotes.of(comparison))
+        report.notes(FaultNotes.of(comparison))
+                .section(Report.CHECKS)
                 .checks(CheckSummary.of(real.checks()))
                 .findings(findings);
         Verdict verdict = Verdicts.of(comparison.checks());
@@ -138,16 +145,25 @@ public final class RealReport {
         report.verdict(new Verdict(verdict.tone(), verdict.text() + basis));
     }
 
-    /** Adds sections on latency, throughput and resources, where they were measured. */
+    /** Adds the highlights, and sections on latency and resources, where they were measured. */
     static void addCharts(Report report, Comparison comparison) {
+        if (new RealMetrics(comparison).isInvalid()) {
+            report.highlights(() ->
+                    List.of(new Verdict(Tone.WARNING, "other processes interfered, so the timings are not valid")));
+        }
         addCharts(report, comparison.real(), comparison.virtual().result());
     }
 
     private static void addCharts(Report report, RealResult real, @Nullable RunResult virtual) {
         Supplier<TimeCharts> time = () -> new TimeCharts(real.asRunResult(), "time");
+        report.highlights(() -> {
+            RunResult result = real.asRunResult();
+            return RunHeadlines.of(
+                    result, MetricRegistry.ofNames(result.measures().keySet()));
+        });
+        report.highlights(() -> time.get().overview(real.measuredFromSeconds()));
         if (real.latency().count() > 0 && !real.latencyHistogram().isEmpty()) {
             report.section("Latency").charts(() -> latencyCharts(real, virtual));
-            report.section("Over time").charts(() -> time.get().throughputAndLatency());
         }
         report.section("Resources").charts(() -> time.get().resources(real.samples(), real.measuredFromSeconds()));
     }
@@ -219,45 +235,51 @@ public final class RealReport {
      * Describes threads, heap and scheduling delays. A run without its simulation is a stored one, possibly from
      * another machine.
      */
-    private static List<String> machine(RealResult real, GarbageUse garbage, @Nullable RunResult virtual) {
-        Lateness late = real.lateness();
-        List<String> lines = new ArrayList<>();
+    private static Facts machine(RealResult real, GarbageUse garbage, @Nullable RunResult virtual) {
+        List<Fact> facts = new ArrayList<>();
         String cores = ", on " + Runtime.getRuntime().availableProcessors() + " cores";
-        lines.add("threads      " + real.threads() + (virtual == null ? "" : cores));
-        lines.add("heap         " + collections(garbage));
+        facts.add(new Fact("threads", real.threads() + (virtual == null ? "" : cores)));
         HeapUse heap = real.heap();
-        if (heap != null) {
-            lines.add("             " + mebibytes(heap.bytes()) + " at the end, "
-                    + (heap.recordBytes() == 0
-                            ? "including the state of the checks"
-                            : mebibytes(heap.recordBytes()) + " of which is the event log for the checks"));
-        }
-        lines.add(String.format(
+        facts.add(new Fact("heap", collections(garbage) + (heap == null ? "" : "\n" + finalHeap(heap))));
+        facts.add(new Fact("deliveries", deliveries(real)));
+        facts.addAll(inputAndOutput(ResourceMeans.of(real)));
+        String time = String.format(
                 Locale.ROOT,
-                "deliveries   %,d; scheduling delay p50 %.2f ms, p99 %.2f ms, max %.2f ms",
-                late.deliveries(),
-                late.p50Nanos() / NANOS_PER_MILLI,
-                late.p99Nanos() / NANOS_PER_MILLI,
-                late.maxNanos() / NANOS_PER_MILLI));
-        long lost = real.drops().getOrDefault(DropReason.QUEUE_FULL.name(), 0L);
-        if (lost > 0) {
-            lines.add("             " + ReportNumbers.integer(lost)
-                    + " messages dropped at full inboxes, TCP windows or NICs");
-        }
-        lines.addAll(inputAndOutput(ResourceMeans.of(real)));
-        lines.add(String.format(
-                Locale.ROOT,
-                "time         %.1f s, measured from %.1f s%s",
+                "%.1f s, measured from %.1f s%s",
                 real.seconds(),
                 real.measuredFromSeconds(),
                 virtual == null
                         ? ""
-                        : "; the simulation took " + ReportNumbers.hundredths(virtual.wallSeconds()) + " s"));
-        return lines;
+                        : "; the simulation took " + ReportNumbers.hundredths(virtual.wallSeconds()) + " s");
+        facts.add(new Fact("time", time));
+        return new Facts(facts);
     }
 
-    /** Returns a line each for sockets and the disk, with the values that were measured. */
-    private static List<String> inputAndOutput(Map<ResourceFigure, Double> means) {
+    private static String finalHeap(HeapUse heap) {
+        return mebibytes(heap.bytes()) + " at the end, "
+                + (heap.recordBytes() == 0
+                        ? "including the state of the checks"
+                        : mebibytes(heap.recordBytes()) + " of which is the event log for the checks");
+    }
+
+    private static String deliveries(RealResult real) {
+        Lateness late = real.lateness();
+        long lost = real.drops().getOrDefault(DropReason.QUEUE_FULL.name(), 0L);
+        return String.format(
+                Locale.ROOT,
+                "%,d; scheduling delay p50 %.2f ms, p99 %.2f ms, max %.2f ms%s",
+                late.deliveries(),
+                late.p50Nanos() / NANOS_PER_MILLI,
+                late.p99Nanos() / NANOS_PER_MILLI,
+                late.maxNanos() / NANOS_PER_MILLI,
+                lost == 0
+                        ? ""
+                        : "\n" + ReportNumbers.integer(lost)
+                                + " messages dropped at full inboxes, TCP windows or NICs");
+    }
+
+    /** Returns a fact each for sockets and the disk, with the values that were measured. */
+    private static List<Fact> inputAndOutput(Map<ResourceFigure, Double> means) {
         Stream<String> sockets = Stream.of(
                 mean(means, ResourceFigure.SOCKETS, "%,.2f MiB/s sent"),
                 mean(means, ResourceFigure.RECEIVED, "%,.2f MiB/s received"),
@@ -266,8 +288,7 @@ public final class RealReport {
                 mean(means, ResourceFigure.WRITTEN, "%,.2f MiB/s written"),
                 mean(means, ResourceFigure.DISK_READ, "%,.2f MiB/s read"),
                 mean(means, ResourceFigure.SYNC_LATENCY, "%,.2f ms per sync"));
-        return Stream.concat(line("sockets      ", sockets), line("disk         ", disk))
-                .toList();
+        return Stream.concat(fact("sockets", sockets), fact("disk", disk)).toList();
     }
 
     private static String mean(Map<ResourceFigure, Double> means, ResourceFigure figure, String format) {
@@ -275,9 +296,9 @@ public final class RealReport {
         return mean == null ? "" : String.format(Locale.ROOT, format, mean);
     }
 
-    private static Stream<String> line(String label, Stream<String> parts) {
+    private static Stream<Fact> fact(String label, Stream<String> parts) {
         String text = parts.filter(part -> !part.isEmpty()).collect(Collectors.joining(", "));
-        return text.isEmpty() ? Stream.empty() : Stream.of(label + text);
+        return text.isEmpty() ? Stream.empty() : Stream.of(new Fact(label, text));
     }
 
     private static String collections(GarbageUse garbage) {

@@ -3,13 +3,13 @@ package dev.lockstep.report;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Cell;
 import dev.lockstep.page.Chart;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.HeatMap;
 import dev.lockstep.page.Multiples;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
-import dev.lockstep.page.Table;
 import dev.lockstep.page.TextWriter;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
@@ -26,21 +26,25 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The content of a report, assembled once for text, Markdown and HTML.
  *
  * <p>Text has no headings and keeps the order in which content was added, because scripts read the last lines. A page groups
- * the same content by section: it opens with the verdict and the findings, and ends with how to reproduce the result. Empty
- * tables, paragraphs and sections are omitted.
+ * the same content by section: it opens with the verdict, the findings and the highlights, and ends with how to reproduce
+ * the result. Empty tables, paragraphs and sections are omitted.
  */
 final class Report {
 
     static final String RESULT = "Result";
+    static final String CHECKS = "Checks";
 
     private final List<String> text = new ArrayList<>();
     private final List<Block> opening = new ArrayList<>();
+    private final List<Supplier<List<? extends Block>>> highlights = new ArrayList<>();
+    private final List<Block> details = new ArrayList<>();
     private final List<Block> closing = new ArrayList<>();
 
     /** Suppliers, so that text output does not compute charts. */
@@ -62,18 +66,18 @@ final class Report {
     }
 
     Report table(TextTable table) {
-        return table(table, table.toTable());
+        return table(table, table::toTable);
     }
 
     /** Adds a table that has different rows or columns in text and on a page. */
-    Report table(TextTable inText, Table onPage) {
+    Report table(TextTable inText, Supplier<Block> onPage) {
         return inText.isEmpty()
                 ? this
-                : gap().textOnly(List.of(inText.toString())).pageOnly(() -> onPage);
+                : gap().textOnly(List.of(inText.toString())).pageOnly(onPage);
     }
 
     Report add(Block block) {
-        return textOnly(TextWriter.lines(block)).pageOnly(() -> block);
+        return textOnly(block).pageOnly(() -> block);
     }
 
     Report prose(String... lines) {
@@ -82,11 +86,6 @@ final class Report {
 
     Report prose(List<String> lines) {
         return lines.isEmpty() ? this : add(new Prose(String.join("\n", lines)));
-    }
-
-    /** Adds lines that are aligned with spaces. */
-    Report aligned(List<String> lines) {
-        return lines.isEmpty() ? this : add(new Preformatted("", String.join("\n", lines)));
     }
 
     /** Adds a blank line to the text output. */
@@ -99,6 +98,10 @@ final class Report {
         return this;
     }
 
+    Report textOnly(Block block) {
+        return textOnly(TextWriter.lines(block));
+    }
+
     Report pageOnly(Supplier<Block> block) {
         return charts(() -> List.of(block.get()));
     }
@@ -109,12 +112,12 @@ final class Report {
     }
 
     /** Puts charts and heat maps into one grid, so that several fit on a screen. Other blocks follow it. */
-    static List<Block> inGrid(List<Block> blocks) {
-        List<Block> panels = blocks.stream()
+    static List<Block> inGrid(List<? extends Block> blocks) {
+        List<? extends Block> panels = blocks.stream()
                 .filter(block -> block instanceof Chart || block instanceof HeatMap)
                 .toList();
         if (panels.size() < 2) {
-            return blocks;
+            return List.copyOf(blocks);
         }
         List<Block> all = new ArrayList<>(List.of(new Multiples("", panels)));
         blocks.stream().filter(block -> !panels.contains(block)).forEach(all::add);
@@ -126,7 +129,7 @@ final class Report {
     }
 
     Report verdict(Verdict verdict) {
-        return textOnly(TextWriter.lines(verdict)).banner(verdict);
+        return textOnly(verdict).banner(verdict);
     }
 
     /** Sets the first block of the page. */
@@ -137,7 +140,24 @@ final class Report {
 
     /** Adds violations, undecided checks or warnings, which a page shows directly after the verdict. */
     Report findings(List<String> lines) {
-        lines.forEach(line -> overview(new Prose(line)));
+        lines.forEach(line -> opening.add(new Prose(line)));
+        return textOnly(lines);
+    }
+
+    Report findings(Facts facts) {
+        opening.add(facts);
+        return textOnly(facts);
+    }
+
+    /** Adds headline metrics or charts, which a page shows after the findings and before any table. */
+    Report highlights(Supplier<List<? extends Block>> blocks) {
+        highlights.add(blocks);
+        return this;
+    }
+
+    /** Adds remarks, which a page shows after the highlights. */
+    Report notes(List<String> lines) {
+        lines.forEach(line -> detail(new Prose(line)));
         return textOnly(lines);
     }
 
@@ -146,12 +166,12 @@ final class Report {
         List<String> lines = violation.stacks();
         return lines.isEmpty()
                 ? this
-                : overview(new Preformatted("", String.join("\n", lines))).textOnly(lines);
+                : detail(new Preformatted("", String.join("\n", lines))).textOnly(lines);
     }
 
-    /** Adds a block that a page shows before the content of its first section. */
-    Report overview(Block block) {
-        opening.add(block);
+    /** Adds a block that a page shows between the highlights and the content of its first section. */
+    private Report detail(Block block) {
+        details.add(block);
         return this;
     }
 
@@ -172,22 +192,28 @@ final class Report {
             }
         }
         if (!thresholds.areKept()) {
-            overview(new Verdict(Tone.BAD, "a threshold was crossed"));
+            // it fails the command, so the page must not open with "all checks held"
+            banner(new Verdict(
+                    Tone.BAD,
+                    thresholds.outcomes().stream()
+                            .filter(outcome -> !outcome.isKept())
+                            .map(ThresholdOutcome::threshold)
+                            .collect(Collectors.joining(", ", "a threshold was crossed: ", ""))));
         }
         if (!table.isEmpty()) {
-            overview(table.toTable());
+            detail(table.toTable());
         }
-        return breaches.isEmpty() ? this : overview(breaches.toTable());
+        return breaches.isEmpty() ? this : detail(breaches.toTable());
     }
 
     /**
      * Adds wall-clock and CPU times. They go in the last section, so that the others are identical for identical runs.
      */
-    Report cost(List<String> lines) {
-        if (!lines.isEmpty()) {
-            closing.add(new Preformatted("", String.join("\n", lines)));
+    Report cost(Facts facts) {
+        if (!facts.items().isEmpty()) {
+            closing.add(facts);
         }
-        return textOnly(lines);
+        return textOnly(facts);
     }
 
     /** Ends the page with the scenario, after a sentence that introduces it. */
@@ -205,11 +231,18 @@ final class Report {
         text.forEach(out::println);
     }
 
+    private List<Block> top() {
+        List<Block> blocks = new ArrayList<>(opening);
+        highlights.forEach(part -> blocks.addAll(part.get()));
+        blocks.addAll(details);
+        return blocks;
+    }
+
     /** Returns the page, for Markdown and HTML; {@code command} reproduces it. */
     Page page(String title, String subtitle, String command) {
         List<Section> all = new ArrayList<>();
         sections.forEach((heading, content) -> {
-            List<Block> blocks = new ArrayList<>(all.isEmpty() ? opening : List.of());
+            List<Block> blocks = new ArrayList<>(all.isEmpty() ? top() : List.of());
             content.forEach(part -> blocks.addAll(part.get()));
             if (all.isEmpty() || !blocks.isEmpty()) {
                 all.add(new Section(heading, blocks));

@@ -9,11 +9,11 @@ import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.LoadStep;
 import dev.lockstep.measure.PhaseLatency;
 import dev.lockstep.measure.SlowOperation;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
-import dev.lockstep.page.Prose;
+import dev.lockstep.page.Facts;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.FaultImpact;
-import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.NodeUse;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
@@ -35,6 +35,8 @@ public final class RunReport {
     private static final int SLOWEST = 3;
 
     private static final int MAX_ACTIONS = 30;
+
+    private static final String AVAILABILITY = "Availability";
 
     private RunReport() {}
 
@@ -60,12 +62,13 @@ public final class RunReport {
     }
 
     static Report content(RunResult result) {
-        return content(result, LagOverTime.NONE);
+        return content(result, LagOverTime.NONE, MetricRegistry.common());
     }
 
-    static Report content(RunResult result, LagOverTime lag) {
+    static Report content(RunResult result, LagOverTime lag, MetricRegistry metrics) {
         RunCharts charts = new RunCharts(result);
-        Report report = new Report(Report.RESULT, "Latency", "Over time");
+        Report report = new Report(Report.RESULT, Report.CHECKS, AVAILABILITY, "Latency");
+        report.highlights(() -> RunHeadlines.of(result, metrics)).highlights(() -> new TimeCharts(result).overview());
         if (result.operations().invoked() > 0) {
             addOperations(report, result, charts);
             addTimeline(report, result, lag);
@@ -77,15 +80,15 @@ public final class RunReport {
         if (!machines.hasMachines()) {
             report.section("Nodes").pageOnly(charts::nodes).table(utilization(result.nodes()));
         }
-        report.section("Metrics").table(measures(result));
+        addMetrics(report.section("Metrics"), result, new MetricLabels(metrics));
         report.section("Messages").charts(charts::messages).table(traffic(result));
-        report.section(Report.RESULT).gap().findings(FaultNotes.of(result.faults()));
+        report.section(Report.CHECKS).gap().notes(FaultNotes.of(result.faults()));
         report.checks(CheckSummary.of(result.checks()));
-        report.cost(RunSentences.cost(result)).textOnly(List.of("fingerprint  " + result.fingerprint()));
+        report.cost(RunSentences.cost(result));
         report.findings(result.violations().stream().map(Violation::text).toList());
         result.violations().forEach(report::stacks);
         if (result.held()) {
-            report.prose(RunSentences.safety(result));
+            report.add(Facts.of(RunSentences.safety(result)));
             report.findings(UndecidedText.lines(result.undecided()));
         }
         return report.verdict(Verdicts.of(result));
@@ -93,29 +96,25 @@ public final class RunReport {
 
     private static void addOperations(Report report, RunResult result, RunCharts charts) {
         report.section("Latency").charts(charts::latency).table(latency(result));
-        report.section(Report.RESULT).prose(RunSentences.operations(result));
-        RunSentences.availability(result).ifPresent(text -> report.textOnly(List.of("availability " + text)));
-        RunSentences.unserved(result).ifPresent(text -> report.textOnly(List.of("unserved     " + text)));
-        RunSentences.leases(result).ifPresent(text -> report.textOnly(List.of("leases       " + text)));
+        OperationStatistics.addTo(report.section("Operations"), result);
+        Facts service = RunSentences.service(result);
+        if (!service.items().isEmpty()) {
+            report.section(AVAILABILITY).add(service);
+        }
         if (!result.phases().isEmpty()) {
             report.section("Phases").pageOnly(charts::phases).table(phases(result));
         }
         report.section("Load steps").table(loadSteps(result));
         report.section("Operations").table(kinds(result));
         report.table(
-                slowest(result, SLOWEST), slowest(result, Integer.MAX_VALUE).toTable());
+                slowest(result, SLOWEST),
+                () -> slowest(result, Integer.MAX_VALUE).toTable());
     }
 
     private static void addTimeline(Report report, RunResult result, LagOverTime lag) {
-        report.section("Over time").charts(() -> new TimeCharts(result).throughputAndLatency());
-        report.charts(() -> new TimeCharts(result).replicaLag(lag));
+        report.section("Replication").charts(() -> new TimeCharts(result).replicaLag(lag));
         report.gap().textOnly(new Timeline(result.succeededPerSecond(), result.decisions()).lines(result.faults()));
-        report.table(faultImpacts(result));
-        int faults = FaultWindow.effective(result.faults()).size();
-        if (faults > Timeline.MAX_FAULTS) {
-            report.pageOnly(() -> new Prose("The charts mark the first " + Timeline.MAX_FAULTS + " of "
-                    + ReportNumbers.integer(faults) + " faults."));
-        }
+        report.section(AVAILABILITY).table(faultImpacts(result));
     }
 
     /** Returns the latency table, with a row per region and one for all clients. */
@@ -275,11 +274,15 @@ public final class RunReport {
         return impact.throughputLost() ? "not in this run" : ReportNumbers.NONE;
     }
 
-    /** Returns availability and the protocol's own metrics. */
-    private static TextTable measures(RunResult result) {
+    /** Adds availability and the protocol's own metrics. */
+    private static void addMetrics(Report report, RunResult result, MetricLabels labels) {
         TextTable table = new TextTable().text("metric").figures("value");
         result.measures().forEach((name, value) -> table.row(name, ReportNumbers.of(value)));
-        return table;
+        report.table(table, () -> {
+            TextTable labelled = new TextTable().text("metric").figures("value").text("name in options and files");
+            result.measures().forEach((name, value) -> labelled.row(labels.title(name), ReportNumbers.of(value), name));
+            return labelled.toTable();
+        });
     }
 
     /** Returns the traffic by message type, and the lost messages by cause. */

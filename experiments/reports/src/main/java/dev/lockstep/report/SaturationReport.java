@@ -3,6 +3,8 @@ package dev.lockstep.report;
 import dev.lockstep.page.Band;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
+import dev.lockstep.page.Fact;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Form;
 import dev.lockstep.page.Point;
 import dev.lockstep.page.Series;
@@ -46,8 +48,7 @@ public final class SaturationReport {
     }
 
     Report content() {
-        Report report =
-                new Report(Report.RESULT).table(table()).gap().findings(List.of(String.join("\n", sentences())));
+        Report report = new Report(Report.RESULT).table(table()).gap().findings(findings());
         if (!result.curve().isEmpty()) {
             report.section("Saturation").pageOnly(this::throughputChart).pageOnly(this::latencyChart);
             report.section("Utilization").pageOnly(this::useChart);
@@ -56,18 +57,20 @@ public final class SaturationReport {
     }
 
     /** Describes the saturation point, the peak throughput and the busiest resources. */
-    private List<String> sentences() {
-        List<String> lines = new ArrayList<>();
-        lines.add("bounds       " + String.join(", ", result.plan().bounds()));
-        addRate(lines);
+    private Facts findings() {
+        List<Fact> facts = new ArrayList<>();
+        facts.add(new Fact("bounds", String.join(", ", result.plan().bounds())));
+        addRate(facts);
         if (!result.curve().isEmpty()) {
-            addThroughput(lines);
-            lines.add(busiest());
+            addThroughput(facts);
+            facts.add(new Fact("", busiest()));
         }
-        lines.add("runs         " + runs() + " of " + seconds() + " virtual each, seeds "
-                + result.plan().seeds() + "; the saturation point is located to within "
-                + ChartStyle.percent(result.plan().precision()));
-        return lines;
+        facts.add(new Fact(
+                "runs",
+                runs() + " of " + seconds() + " virtual each, seeds "
+                        + result.plan().seeds() + "; the saturation point is located to within "
+                        + ChartStyle.percent(result.plan().precision())));
+        return new Facts(facts);
     }
 
     /** Returns the report as the fields of a JSON object. */
@@ -111,43 +114,55 @@ public final class SaturationReport {
         return table;
     }
 
-    private void addRate(List<String> lines) {
+    private void addRate(List<Fact> facts) {
         Estimate rate = result.rate();
         if (rate != null) {
-            lines.add("saturation   " + text(rate, 1, 1, "")
-                    + " operations/s: the highest offered load that meets the bounds");
+            facts.add(new Fact(
+                    "saturation",
+                    text(rate, 1, 1, "") + " operations/s: the highest offered load that meets the bounds"));
         }
         Map<String, Integer> reasons = new TreeMap<>();
         for (SeedSaturation seed : result.seeds()) {
             Double broken = seed.brokenRate();
             if (broken == null) {
-                lines.add("seed " + seed.seed() + ": the bounds are met up to "
-                        + rate(result.plan().mostRate()) + " operations/s, the upper limit of the search");
+                facts.add(new Fact(
+                        "",
+                        "seed " + seed.seed() + ": the bounds are met up to "
+                                + rate(result.plan().mostRate()) + " operations/s, the upper limit of the search"));
             } else if (seed.keptRate() == null) {
-                lines.add("seed " + seed.seed() + ": even " + rate(broken) + " operations/s violate "
-                        + String.join(", ", seed.crossed()));
+                facts.add(new Fact(
+                        "",
+                        "seed " + seed.seed() + ": even " + rate(broken) + " operations/s violate "
+                                + String.join(", ", seed.crossed())));
             }
             seed.crossed().forEach(bound -> reasons.merge(bound, 1, Integer::sum));
         }
-        reasons.forEach((bound, seeds) -> lines.add("limited by   " + bound + ", with " + seeds + " of "
-                + result.seeds().size() + " seeds"));
+        reasons.forEach((bound, seeds) -> facts.add(new Fact(
+                "limited by",
+                bound + ", with " + seeds + " of " + result.seeds().size() + " seeds")));
     }
 
-    private void addThroughput(List<String> lines) {
+    private void addThroughput(List<Fact> facts) {
         LoadPoint highest = highest();
         if (highest != null) {
-            lines.add("maximum      " + text(throughput(highest), 1, 1, "") + " operations/s at an offered load of "
-                    + rate(highest.rate()));
+            facts.add(new Fact(
+                    "maximum",
+                    text(throughput(highest), 1, 1, "") + " operations/s at an offered load of "
+                            + rate(highest.rate())));
         }
         LoadPoint optimal = optimal();
         if (optimal != null) {
-            lines.add("optimal      " + text(throughput(optimal), 1, 1, "") + " operations/s at an offered load of "
-                    + rate(optimal.rate()) + ": the highest throughput with at least 95 % success");
+            facts.add(new Fact(
+                    "optimal",
+                    text(throughput(optimal), 1, 1, "") + " operations/s at an offered load of " + rate(optimal.rate())
+                            + ": the highest throughput with at least 95 % success"));
         }
         if (optimal != null && sustained(optimal) != null) {
-            lines.add("sustainable  " + text(sustained(optimal), 1, 1, "")
-                    + " operations/s or more in 80 % of the seconds at that rate; variation "
-                    + text(optimal.measures().get(RunFigures.THROUGHPUT_VARIATION), 100, 1, " %"));
+            facts.add(new Fact(
+                    "sustainable",
+                    text(sustained(optimal), 1, 1, "")
+                            + " operations/s or more in 80 % of the seconds at that rate; variation "
+                            + text(optimal.measures().get(RunFigures.THROUGHPUT_VARIATION), 100, 1, " %")));
         }
     }
 

@@ -5,6 +5,8 @@ import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Chart;
+import dev.lockstep.page.Fact;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckStatus;
@@ -134,7 +136,7 @@ public final class ScorecardReport {
                 report.table(table);
             }
         }
-        report.section("Checks").checks(result.checks()).cost(List.of("fingerprint  " + result.fingerprint()));
+        report.section("Checks").checks(result.checks()).cost(Facts.of(new Fact("fingerprint", result.fingerprint())));
         for (Contender contender : plan.contenders()) {
             report.scenario(
                     "The scenario that the runs of " + contender.name() + " derive from:", contender.scenario());

@@ -2,9 +2,12 @@ package dev.lockstep.report;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
+import dev.lockstep.page.Fact;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Page;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
+import dev.lockstep.page.TextWriter;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckSummary;
@@ -53,18 +56,22 @@ public final class SweepLines {
      * @param wallSeconds the elapsed wall-clock time
      */
     public static List<String> cost(String task, SweepResult result, int workers, double wallSeconds) {
-        return List.of(
-                String.format(
-                        Locale.ROOT,
-                        "%-12s %,d of %,d runs in %.2f s wall-clock with %d %s, %.2f s of CPU",
-                        task,
-                        result.runs(),
-                        result.plan().runs(),
-                        wallSeconds,
-                        workers,
-                        workers == 1 ? "worker" : "workers",
-                        result.cpuSeconds()),
-                "fingerprint  " + result.fingerprint());
+        return TextWriter.lines(costFacts(task, result, workers, wallSeconds));
+    }
+
+    /** Returns the same as {@link #cost}, for a page. */
+    @Internal
+    public static Facts costFacts(String task, SweepResult result, int workers, double wallSeconds) {
+        String cost = String.format(
+                Locale.ROOT,
+                "%,d of %,d runs in %.2f s wall-clock with %d %s, %.2f s of CPU",
+                result.runs(),
+                result.plan().runs(),
+                wallSeconds,
+                workers,
+                workers == 1 ? "worker" : "workers",
+                result.cpuSeconds());
+        return Facts.of(new Fact(task, cost), new Fact("fingerprint", result.fingerprint()));
     }
 
     /** Prints the outcome of each check, the runs that failed or are undecided, and the verdict. */

@@ -24,6 +24,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -39,13 +40,23 @@ final class SweepParts {
     private static final int MAX_FINDINGS = 20;
 
     /** One analysis: a section of the report, and the value {@code json} of the JSON field {@code field}. */
-    record Part(
-            String field,
-            String heading,
-            TextTable table,
-            List<String> lines,
-            List<? extends Block> charts,
-            Object json) {}
+    record Part(String field, String heading, Consumer<Report> content, Object json) {
+
+        /** Creates a part with the same table and lines in text and on a page. */
+        Part(
+                String field,
+                String heading,
+                TextTable table,
+                List<String> lines,
+                List<? extends Block> charts,
+                Object json) {
+            this(
+                    field,
+                    heading,
+                    report -> report.charts(() -> charts).table(table).gap().prose(lines),
+                    json);
+        }
+    }
 
     private final SweepResult result;
     private final UnaryOperator<String> naming;
@@ -72,17 +83,21 @@ final class SweepParts {
 
     private Part control(ArmComparison comparison) {
         ComparisonReport report = new ComparisonReport(comparison.renamed(naming), "cell");
-        List<String> lines = new ArrayList<>(report.legend());
-        lines.add(report.barLegend());
-        lines.add("");
-        lines.addAll(report.warnings());
+        List<String> lines = new ArrayList<>(report.warnings());
         List<String> findings = report.findings();
         lines.addAll(findings.subList(0, Math.min(MAX_FINDINGS, findings.size())));
         if (findings.size() > MAX_FINDINGS) {
             lines.add("and " + ReportNumbers.integer(findings.size() - MAX_FINDINGS) + " more: see the table");
         }
-        return new Part(
-                "control", "Differences from the control cell", report.table(), lines, List.of(), report.toJson());
+        TextTable table = report.table();
+        Consumer<Report> content =
+                section -> section.table(table, () -> table.toTable().without(ComparisonReport.BARS))
+                        .gap()
+                        .prose(report.legend())
+                        .textOnly(List.of(report.barLegend()))
+                        .gap()
+                        .prose(lines);
+        return new Part("control", "Differences from the control cell", content, report.toJson());
     }
 
     private Part intervals(SweepAnalysis analysis) {

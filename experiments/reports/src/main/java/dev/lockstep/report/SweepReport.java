@@ -68,13 +68,9 @@ public final class SweepReport {
         Report report = new Report(Report.RESULT).charts(() -> new SweepCharts(result, labels()).of(measures));
         report.section("Values").table(table(naming)).gap().prose(legend()).prose(precision);
         for (SweepParts.Part part : parts(naming)) {
-            report.section(part.heading())
-                    .charts(part::charts)
-                    .table(part.table())
-                    .gap()
-                    .prose(part.lines());
+            part.content().accept(report.section(part.heading()));
         }
-        return report.gap().cost(SweepLines.cost("sweep", result, workers, wallSeconds));
+        return report.gap().cost(SweepLines.costFacts("sweep", result, workers, wallSeconds));
     }
 
     private MetricLabels labels() {

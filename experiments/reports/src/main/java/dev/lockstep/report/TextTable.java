@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.page.Cell;
 import dev.lockstep.page.Column;
 import dev.lockstep.page.Table;
@@ -67,14 +68,19 @@ public final class TextTable {
         return new Table(columns, rows);
     }
 
+    /** Like {@link #toTable}, but rows may differ in length: missing cells and headers are blank. */
+    @Internal
+    public Table toPaddedTable() {
+        int width = rows.stream().mapToInt(List::size).reduce(columns.size(), Math::max);
+        return new Table(
+                padded(columns, width, Column.figures("")),
+                rows.stream().map(row -> padded(row, width, Cell.of(""))).toList());
+    }
+
     /** Renders the table as text. Rows may differ in length: missing cells and headers are blank. */
     @Override
     public String toString() {
-        int width = rows.stream().mapToInt(List::size).reduce(columns.size(), Math::max);
-        Table table = new Table(
-                padded(columns, width, Column.figures("")),
-                rows.stream().map(row -> padded(row, width, Cell.of(""))).toList());
-        return columns.isEmpty() ? "" : TextWriter.write(table, maxWidths);
+        return columns.isEmpty() ? "" : TextWriter.write(toPaddedTable(), maxWidths);
     }
 
     private static <T> List<T> padded(List<T> items, int size, T blank) {

@@ -13,6 +13,7 @@ import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
 import dev.lockstep.page.Form;
 import dev.lockstep.page.Point;
+import dev.lockstep.page.Prose;
 import dev.lockstep.page.Series;
 import dev.lockstep.realtime.ResourceFigure;
 import dev.lockstep.realtime.ResourceSample;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Time-series charts of a run, with the windows of its first faults marked. */
@@ -98,8 +100,54 @@ final class TimeCharts {
         return chart(axis.name(), axis, steps("set", new ArrayList<>(points), result.virtualSeconds()));
     }
 
-    List<Chart> throughputAndLatency() {
-        return List.of(throughput(), latency());
+    /** Returns throughput and latency side by side. Without operations there is nothing to plot, so it lists the faults. */
+    List<Block> overview() {
+        return overview(0);
+    }
+
+    /** Returns the overview of a run whose warm-up was not measured. */
+    List<Block> overview(double measuredFromSeconds) {
+        List<Block> blocks = new ArrayList<>();
+        if (result.operations().invoked() > 0) {
+            Stream<Chart> charts =
+                    result.latency().count() == 0 ? Stream.of(throughput()) : Stream.of(throughput(), latency());
+            blocks.addAll(Report.inGrid(
+                    charts.map(chart -> afterWarmUp(chart, measuredFromSeconds)).toList()));
+        } else {
+            blocks.add(new Prose("There were no client operations, so throughput and latency were not measured."));
+            if (!bands.isEmpty()) {
+                TextTable table = new TextTable().text("fault");
+                bands.forEach(band -> table.row(band.label()));
+                blocks.add(table.toTable());
+            }
+        }
+        int faults = FaultWindow.effective(result.faults()).size();
+        if (faults > bands.size()) {
+            blocks.add(new Prose(
+                    "The first " + bands.size() + " of " + ReportNumbers.integer(faults) + " faults are shown."));
+        }
+        return blocks;
+    }
+
+    /** Shades the warm-up, and leaves a gap where it would appear as zero. */
+    private Chart afterWarmUp(Chart chart, double seconds) {
+        List<Series> series = new ArrayList<>();
+        for (Series one : chart.series()) {
+            List<Point> points = one.points().stream()
+                    .map(point ->
+                            point.x() < coordinate(seconds) && point.y() == 0 ? Point.of(point.x(), Double.NaN) : point)
+                    .toList();
+            series.add(new Series(one.name(), one.form(), points));
+        }
+        return new Chart(chart.title(), chart.x(), chart.y(), series, withWarmUp(seconds));
+    }
+
+    private List<Band> withWarmUp(double seconds) {
+        List<Band> marks = new ArrayList<>(bands);
+        if (seconds > 0) {
+            marks.add(new Band("warm-up", 0, coordinate(seconds)));
+        }
+        return marks;
     }
 
     /** Plots the highest lag in each interval; there is no chart if lag was not measured. */
@@ -172,7 +220,7 @@ final class TimeCharts {
                     .orElse(0);
             points.add(Point.of(from / secondsPerUnit, mean));
         }
-        return steps("ok", points, perSecond.size());
+        return rateSteps("ok", points, perSecond.size());
     }
 
     private Series rate(String name, LatencyOverTime overTime, ToDoubleFunction<LatencyInterval> count) {
@@ -181,7 +229,20 @@ final class TimeCharts {
         for (LatencyInterval interval : overTime.intervals()) {
             points.add(Point.of(points.size() * seconds / secondsPerUnit, count.applyAsDouble(interval) / seconds));
         }
-        return steps(name, points, points.size() * seconds);
+        return rateSteps(name, points, points.size() * seconds);
+    }
+
+    /** Extends a rate with zero to the end of the run, because the recorded intervals end with the last completion. */
+    private Series rateSteps(String name, List<Point> points, double recordedSeconds) {
+        // a stored result may lack its intervals
+        boolean isRecorded = !points.isEmpty() || result.operations().succeeded() == 0;
+        if (isRecorded
+                && result.virtualSeconds() - recordedSeconds
+                        >= result.latencyOverTime().intervalSeconds()) {
+            points.add(Point.of(coordinate(recordedSeconds), 0));
+            return steps(name, points, result.virtualSeconds());
+        }
+        return steps(name, points, recordedSeconds);
     }
 
     /** Returns a step series whose last step extends to the end. */
@@ -201,15 +262,16 @@ final class TimeCharts {
             double middle = (points.size() + 0.5) * seconds;
             points.add(Point.of(middle / secondsPerUnit, value == null ? Double.NaN : value));
         }
+        if (points.size() * seconds < result.virtualSeconds()) {
+            // a gap keeps the rest of the run on the axis
+            points.add(Point.of(coordinate(result.virtualSeconds()), Double.NaN));
+        }
         return new Series(name, Form.LINE, points);
     }
 
     /** Plots the resource usage of a run on real threads, with one chart per unit. */
     List<Block> resources(List<ResourceSample> samples, double measuredFromSeconds) {
-        List<Band> marks = new ArrayList<>(bands);
-        if (measuredFromSeconds > 0) {
-            marks.add(new Band("warm-up", 0, coordinate(measuredFromSeconds)));
-        }
+        List<Band> marks = withWarmUp(measuredFromSeconds);
         List<Block> blocks = new ArrayList<>();
         RESOURCE_TITLES.forEach((unit, title) -> {
             List<Series> series = new ArrayList<>();

@@ -5,9 +5,12 @@ import com.google.common.collect.Maps;
 import com.google.common.primitives.Doubles;
 import dev.lockstep.data.NameOrder;
 import dev.lockstep.measure.Availability;
+import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.ChartAxis;
+import dev.lockstep.page.Fact;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Form;
 import dev.lockstep.page.Point;
 import dev.lockstep.page.Series;
@@ -25,6 +28,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -167,13 +171,12 @@ public record TrialsReport(
                 CheckSummary.ofCounts(trials, Math.max(failedTrials, violations.size()), undecidedTrials));
     }
 
-    private static final String OPERATIONS = "operationsSucceeded";
+    static final String OPERATIONS = "operationsSucceeded";
     private static final String LATENCY_P50 = "latencyP50Millis";
     private static final String LATENCY_P99 = "latencyP99Millis";
 
     /** The client-visible metrics, which are listed before the protocol's internal ones. */
-    private static final List<String> CLIENT_METRICS =
-            List.of(Availability.FRACTION, OPERATIONS, LATENCY_P50, LATENCY_P99);
+    static final List<String> CLIENT_METRICS = List.of(Availability.FRACTION, OPERATIONS, LATENCY_P50, LATENCY_P99);
 
     /**
      * Aggregates one or more trials.
@@ -234,17 +237,24 @@ public record TrialsReport(
 
     /** Prints the report as text. */
     public void print(PrintStream out) {
-        content().print(out);
+        content(MetricRegistry.common()).print(out);
     }
 
-    Report content() {
-        Report report = new Report(Report.RESULT).table(table(clientMetricsFirst()));
+    Report content(MetricRegistry metrics) {
+        MetricLabels labels = new MetricLabels(metrics);
+        Report report =
+                new Report(Report.RESULT, Report.CHECKS, "Measured").highlights(() -> RunHeadlines.of(this, metrics));
+        report.section("Metrics")
+                .table(
+                        table(clientMetricsFirst()),
+                        () -> table(clientMetricsFirst(), labels::title).toTable());
         if (!measured.isEmpty()) {
-            report.section("Measured");
-            measured.forEach((name, spread) -> report.pageOnly(() -> chart(name, spread)));
-            report.table(percentileTable());
+            report.highlights(() -> Report.inGrid(measured.entrySet().stream()
+                    .map(metric -> chart(labels.title(metric.getKey()), metric.getValue()))
+                    .toList()));
+            report.section("Measured").table(percentileTable());
         }
-        report.section(Report.RESULT).gap().checks(checks).cost(cost());
+        report.section(Report.CHECKS).gap().checks(checks).cost(cost());
         return report.findings(failureLines()).findings(undecidedLines()).verdict(verdict());
     }
 
@@ -290,6 +300,10 @@ public record TrialsReport(
 
     /** Returns a table with the distribution of each metric over the trials. */
     TextTable table(List<Map.Entry<String, Spread>> metrics) {
+        return table(metrics, name -> name);
+    }
+
+    private TextTable table(List<Map.Entry<String, Spread>> metrics, UnaryOperator<String> naming) {
         TextTable table = new TextTable().text("over all trials").figures("mean", "min", "p50", "p99", "max");
         for (Map.Entry<String, Spread> metric : metrics) {
             Spread spread = metric.getValue();
@@ -297,7 +311,7 @@ public record TrialsReport(
                     ? " (in " + ReportNumbers.integer(spread.count()) + " trials)"
                     : "";
             table.row(
-                    metric.getKey() + coverage,
+                    naming.apply(metric.getKey()) + coverage,
                     ReportNumbers.of(spread.mean()),
                     ReportNumbers.of(spread.min()),
                     ReportNumbers.of(spread.p50()),
@@ -307,20 +321,22 @@ public record TrialsReport(
         return table;
     }
 
-    /** Returns the lines with the cost and fingerprint of the trials. */
-    private List<String> cost() {
-        return List.of(
-                String.format(
-                        Locale.ROOT,
-                        "trials       %,d, seeds %d to %d; %,.1f s virtual; %.2f s wall-clock and %.2f s of CPU in total",
-                        trials,
-                        seed,
-                        seed + trials - 1,
-                        virtualSeconds,
-                        wallSeconds,
-                        cpuSeconds),
-                String.format(Locale.ROOT, "events       %,d", events),
-                "fingerprint  " + fingerprint);
+    /** Returns the cost and fingerprint of the trials. */
+    private Facts cost() {
+        return Facts.of(
+                new Fact(
+                        "trials",
+                        String.format(
+                                Locale.ROOT,
+                                "%,d, seeds %d to %d; %,.1f s virtual; %.2f s wall-clock and %.2f s of CPU in total",
+                                trials,
+                                seed,
+                                seed + trials - 1,
+                                virtualSeconds,
+                                wallSeconds,
+                                cpuSeconds)),
+                new Fact("events", ReportNumbers.integer(events)),
+                new Fact("fingerprint", fingerprint));
     }
 
     /**

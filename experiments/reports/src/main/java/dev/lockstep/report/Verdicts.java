@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.page.Cell;
 import dev.lockstep.page.Table;
 import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
@@ -9,6 +10,7 @@ import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.sweep.SweepResult;
+import java.util.Comparator;
 import java.util.List;
 
 /** Converts check outcomes to report blocks. */
@@ -53,7 +55,18 @@ final class Verdicts {
     /** Returns a table with one row per check. */
     static Table table(CheckSummary summary) {
         TextTable table = new TextTable().text("check", "outcome", "examined", "reason");
-        CheckText.rows(summary).forEach(row -> table.row(row.check(), row.outcome(), row.examined(), row.reason()));
+        for (CheckText.Row row : CheckText.rows(summary)) {
+            CheckStatus status = summary.checks().stream()
+                    .filter(check -> check.name().equals(row.check()))
+                    .map(check -> check.runs().status())
+                    .min(Comparator.naturalOrder())
+                    .orElseThrow();
+            table.row(
+                    Cell.of(row.check()),
+                    new Cell(row.outcome(), tone(status)),
+                    Cell.of(row.examined()),
+                    Cell.of(row.reason()));
+        }
         return table.toTable();
     }
 

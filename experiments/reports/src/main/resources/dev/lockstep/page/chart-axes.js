@@ -1,6 +1,7 @@
 // Number formats and axes. Concatenated with the other chart scripts; see charts.js.
 
 const MIN_DECADES = 2;
+const MAX_INTERVAL_RATIO = 100;
 const CHAR_WIDTH = 7;
 const Y_AXIS_WIDTH = 80;
 
@@ -27,12 +28,32 @@ function fromCoordinate(place, axis) {
   return axis.scale === "PERCENTILE" ? 100 - 100 / place : place;
 }
 
+/** Returns whether a point's interval reaches 0 on a logarithmic axis, or comes so close that it would flatten the chart. */
+function isOpen(chart, point) {
+  return point.length > 2 && valueAxis(chart).scale === "LOGARITHMIC" && point[2] <= Math.max(0, valueOf(chart, point) / MAX_INTERVAL_RATIO);
+}
+
+/** Returns the lowest value of an interval that the axis must include. An open interval only needs room for its arrow. */
+function lowestShown(chart, point) {
+  return isOpen(chart, point) ? (valueOf(chart, point) > 0 ? valueOf(chart, point) : point[3]) / 2 : point[2];
+}
+
+/** Explains what a logarithmic axis cannot show; empty if it shows everything. */
+function axisNote(chart) {
+  const points = valueAxis(chart).scale === "LOGARITHMIC" ? chart.series.flatMap((series) => series.points) : [];
+  const hasArrows = points.some((point) => isOpen(chart, point) && point[3] > 0);
+  const hasZeros = points.some((point) => valueOf(chart, point) !== null && valueOf(chart, point) <= 0);
+  return [hasArrows && "An arrow marks an interval that continues towards zero.", hasZeros && "The logarithmic axis omits values of zero."]
+    .filter(Boolean)
+    .join(" ");
+}
+
 /** Returns the positive values plotted along an axis, including the ends of intervals. */
 function numbersOn(chart, axis) {
   const own = axis === chart.x ? 0 : 1;
   const isAlong = hasCategories(chart) || own === 1;
   const numbers = chart.series.flatMap((series) =>
-    series.points.flatMap((point) => [point[own]].concat(isAlong ? point.slice(2) : []))
+    series.points.flatMap((point) => [point[own]].concat(isAlong && point.length > 2 ? [lowestShown(chart, point), point[3]] : []))
   );
   return numbers.filter((value) => value !== null && value > 0);
 }

@@ -154,8 +154,11 @@ function parallelOption(chart, theme, width) {
 
 /** Returns the range of a chart's values, including their intervals. */
 function extent(chart) {
-  return chart.kind === "HEAT_MAP"
-    ? rangeOf(chart.values.flat())
+  if (chart.kind === "HEAT_MAP") {
+    return rangeOf(chart.values.flat());
+  }
+  return chart.y.scale === "LOGARITHMIC"
+    ? rangeOf(numbersOn(chart, chart.y))
     : rangeOf(chart.series.flatMap((series) => series.points.flatMap((point) => point.slice(1))));
 }
 

@@ -13,6 +13,15 @@ function hasCategories(chart) {
   return isHorizontal(chart) || chart.x.scale === "CATEGORIES";
 }
 
+/** Returns the axis along which values and their intervals are plotted. */
+function valueAxis(chart) {
+  return isHorizontal(chart) ? chart.x : chart.y;
+}
+
+function valueOf(chart, point) {
+  return point[isHorizontal(chart) ? 0 : 1];
+}
+
 function pointsOf(chart, series) {
   return series.points.map((point) => [toCoordinate(point[0], chart.x), toCoordinate(point[1], chart.y)]);
 }
@@ -51,7 +60,7 @@ function seriesOption(chart, series, index, theme) {
     option.symbolOffset = isHorizontal(chart) ? [0, dodge(chart, index)] : [dodge(chart, index), 0];
   } else {
     option.type = "line";
-    option.showSymbol = series.points.length <= MAX_SYMBOLS;
+    option.showSymbol = series.form !== "STEP" && series.points.length <= MAX_SYMBOLS;
     option.symbolSize = 5;
     option.lineStyle = { width: 1.8, type: dash };
     option.sampling = "lttb";
@@ -64,58 +73,55 @@ function seriesOption(chart, series, index, theme) {
 function intervalOption(chart, series, index, theme) {
   const bars = chart.series.filter((one) => one.form === "BARS").length;
   const horizontal = isHorizontal(chart);
-  const along = horizontal ? chart.x : chart.y;
   const data = series.points
-    .filter((point) => point.length > 2)
-    .map((point) => {
-      const [x, y] = [toCoordinate(point[0], chart.x), toCoordinate(point[1], chart.y)];
-      const [low, high] = [toCoordinate(point[2], along), toCoordinate(point[3], along)];
-      // on a logarithmic axis, an interval that reaches 0 is clipped instead of extending the axis
-      return [x, y, low === null ? Number.MIN_VALUE : low, high, low === null ? (horizontal ? x : y) : low];
-    })
-    .filter((point) => point.every((value) => value !== null));
+    .filter((point) => point.length > 2 && point[1] !== null && (series.form !== "BAND" || isOpen(chart, point)))
+    .map((point) => [
+      horizontal ? point[1] : toCoordinate(point[0], chart.x),
+      toCoordinate(lowestShown(chart, point), valueAxis(chart)),
+      toCoordinate(point[3], valueAxis(chart)),
+      Number(isOpen(chart, point)),
+    ])
+    .filter((item) => item.every((value) => value !== null));
   return {
     type: "custom",
     name: series.name,
     color: colorOf(series, index, theme),
     data: data,
-    encode: horizontal ? { x: [0, 3, 4], y: 1 } : { x: 0, y: [1, 3, 4] },
+    encode: horizontal ? { x: [1, 2], y: 0 } : { x: 0, y: [1, 2] },
     clip: true,
     silent: true,
     z: 4,
     renderItem: function (params, api) {
-      const at = horizontal ? api.value(1) : api.value(0);
-      const low = horizontal ? api.coord([api.value(2), at]) : api.coord([at, api.value(2)]);
-      const high = horizontal ? api.coord([api.value(3), at]) : api.coord([at, api.value(3)]);
-      let offset = dodge(chart, index);
-      if (series.form === "BARS") {
-        offset = api.barLayout({ barMaxWidth: 34, barGap: BAR_GAP, count: bars })[indexInForm(chart, index)].offsetCenter;
-      }
-      const cross = horizontal ? 1 : 0;
-      const style = { stroke: series.form === "BARS" ? theme.ink : api.visual("color"), lineWidth: 1.5, fill: "none" };
-      const end = (from, to) => ({ type: "line", shape: { x1: from[0], y1: from[1], x2: to[0], y2: to[1] }, style: style });
-      const moved = (point, by) => point.map((value, axis) => (axis === cross ? value + offset + by : value));
-      return {
-        type: "group",
-        children: [
-          end(moved(low, 0), moved(high, 0)),
-          end(moved(low, -4), moved(low, 4)),
-          end(moved(high, -4), moved(high, 4)),
-        ],
+      const offset = series.form === "BARS"
+        ? api.barLayout({ barMaxWidth: 34, barGap: BAR_GAP, count: bars })[indexInForm(chart, index)].offsetCenter
+        : dodge(chart, index);
+      // the pixel at a value, moved across the bar and towards its upper end
+      const at = (value, across, up) => {
+        const [x, y] = api.coord(horizontal ? [value, api.value(0)] : [api.value(0), value]);
+        return horizontal ? [x + up, y + offset + across] : [x + offset + across, y - up];
       };
+      const color = series.form === "BARS" ? theme.ink : api.visual("color");
+      return errorBar(at, api.value(1), api.value(2), api.value(3) === 1, color);
     },
   };
 }
 
-/** Draws the confidence band of a line, as one polygon per segment. */
+function errorBar(at, low, high, hasArrow, color) {
+  const line = (...points) => ({ type: "polyline", shape: { points }, style: { stroke: color, lineWidth: 1.5, fill: "none" } });
+  const cap = (value) => line(at(value, -4, 0), at(value, 4, 0));
+  const arrow = line(at(low, -4, 6), at(low, 0, 0), at(low, 4, 6));
+  return { type: "group", children: [line(at(low, 0, 0), at(high, 0, 0)), cap(high), hasArrow ? arrow : cap(low)] };
+}
+
+/** Draws the confidence band of a line, as one polygon per segment. At an open interval it ends at the arrow. */
 function bandOption(chart, series, index, theme) {
-  const points = series.points.filter((point) => point.length > 2);
-  const low = (point) => (chart.y.scale === "LOGARITHMIC" && point[2] <= 0 ? Number.MIN_VALUE : point[2]);
+  const points = series.points.filter((point) => point.length > 2 && toCoordinate(point[3], chart.y) !== null);
+  const low = (point) => lowestShown(chart, point);
   return {
     type: "custom",
     name: series.name,
     color: colorOf(series, index, theme),
-    data: points.map((point) => [toCoordinate(point[0], chart.x), point[3], Math.max(low(point), 0.1 * point[1]), low(point)]),
+    data: points.map((point) => [toCoordinate(point[0], chart.x), point[3], low(point)]),
     encode: { x: 0, y: [1, 2] },
     clip: true,
     silent: true,

@@ -82,6 +82,14 @@ function extraLegendHeight(chart, width) {
   return rows > MAX_LEGEND_ROWS ? 0 : 24 * (rows - 1);
 }
 
+function hasLines(chart) {
+  return chart.series.some((one) => ["LINE", "BAND", "STEP"].includes(one.form));
+}
+
+function isZoomable(chart) {
+  return hasLines(chart) && chart.x.scale === "LINEAR" && chart.series.some((one) => one.points.length > ZOOM_FROM);
+}
+
 function option(chart, width) {
   const theme = colors();
   if (chart.kind === "HEAT_MAP") {
@@ -93,7 +101,10 @@ function option(chart, width) {
   const series = chart.series.map((one, index) => seriesOption(chart, one, index, theme));
   chart.series.forEach((one, index) => {
     if (one.points.some((point) => point.length > 2)) {
-      series.push((one.form === "BAND" ? bandOption : intervalOption)(chart, one, index, theme));
+      series.push(intervalOption(chart, one, index, theme));
+      if (one.form === "BAND") {
+        series.push(bandOption(chart, one, index, theme));
+      }
     }
   });
   if (chart.bands.length > 0) {
@@ -102,9 +113,10 @@ function option(chart, width) {
   if (ticksOf(chart).length > 0) {
     series.push(ticksOption(chart, theme, width));
   }
-  const isLine = chart.series.some((one) => ["LINE", "BAND", "STEP"].includes(one.form));
-  const canZoom = isLine && chart.x.scale === "LINEAR" && chart.series.some((one) => one.points.length > ZOOM_FROM);
-  const hasLegend = chart.series.length > 1;
+  const isLine = hasLines(chart);
+  // panels with the same x axis get the same controls, so that their plots line up
+  const canZoom = (chart.peers || [chart]).some(isZoomable);
+  const hasLegend = (chart.peers || [chart]).some((one) => one.series.length > 1);
   return {
     animation: false,
     color: theme.palette,
@@ -123,7 +135,7 @@ function option(chart, width) {
       pageIconInactiveColor: theme.line,
     },
     grid: {
-      left: 4,
+      left: 12,
       right: 18,
       top: (hasLegend ? 34 + extraLegendHeight(chart, width) : 10) + (isHorizontal(chart) ? 0 : 24),
       bottom: canZoom ? 68 : 30,
@@ -169,6 +181,10 @@ function draw(place) {
   const instance = echarts.init(place, null, { renderer: "svg" });
   const show = () => instance.setOption(option(chart, place.clientWidth), true);
   show();
+  const note = chart.series ? axisNote(chart) : "";
+  if (note) {
+    place.after(Object.assign(document.createElement("p"), { className: "axis-note", textContent: note }));
+  }
   drawn.push({ place: place, instance: instance, show: show });
 }
 
@@ -184,6 +200,8 @@ document.querySelectorAll(".panels").forEach((panels) => {
   const metricOf = (chart) => (chart.kind === "HEAT_MAP" ? chart.measure : chart.y.title);
   const groups = Array.from(new Set(all.map(metricOf)), (metric) => all.filter((chart) => metricOf(chart) === metric));
   groups.filter((group) => group.length > 1).forEach(shareScale);
+  const plots = all.filter((chart) => chart.series);
+  plots.forEach((chart) => (chart.peers = plots.filter((other) => other.x.title === chart.x.title)));
 });
 document.querySelectorAll(".plot").forEach((place) => {
   try {

@@ -66,7 +66,10 @@ class PageProperties {
                 List.of(series),
                 List.of(new Band(text, 0, 1)));
         Table table = Table.of(List.of(Column.text("a"), Column.text("b")), List.of(List.of("a", text)));
-        return new Page(text, "s", List.of(Section.of("h", table, chart, new Preformatted("", text))));
+        Facts facts = Facts.of(new Fact(text, text));
+        Headlines headlines = new Headlines(List.of(new Headlines.Item(text, text, text)));
+        return new Page(
+                text, "s", List.of(Section.of("h", table, chart, facts, headlines, new Preformatted("", text))));
     }
 
     private static String between(String html, String before, String after) {

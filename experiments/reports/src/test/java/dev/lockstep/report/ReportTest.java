@@ -2,6 +2,8 @@ package dev.lockstep.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.page.Fact;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Preformatted;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
@@ -18,22 +20,23 @@ class ReportTest {
     void textEndsWithTheVerdictAndAPageOfTheSameContentBeginsWithIt() {
         TextTable table = new TextTable().text("name").row("a");
         Verdict verdict = Verdicts.failed("");
+        Facts cost = Facts.of(new Fact("time", "1 s"));
         Report report = new Report("Result")
                 .section("Names")
                 .table(table)
                 .section("Empty")
                 .table(new TextTable().text("nothing"))
-                .cost(List.of("1 s"))
+                .cost(cost)
                 .findings(List.of("stale read"))
                 .verdict(verdict);
 
-        assertThat(text(report)).containsExactly("", "name", "──────", "a", "1 s", "stale read", "A CHECK FAILED");
+        assertThat(text(report))
+                .containsExactly("", "name", "──────", "a", "time         1 s", "stale read", "A CHECK FAILED");
         assertThat(report.page("title", "", "lockstep run").sections())
                 .containsExactly(
                         Section.of("Result", verdict, new Prose("stale read")),
                         Section.of("Names", table.toTable()),
-                        Section.of(
-                                "Run it again", new Preformatted("sh", "lockstep run"), new Preformatted("", "1 s")));
+                        Section.of("Run it again", new Preformatted("sh", "lockstep run"), cost));
     }
 
     @Test

@@ -1,8 +1,10 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.page.Page;
+import com.google.common.base.Splitter;
+import dev.lockstep.page.Block;
 import dev.lockstep.page.Preformatted;
-import dev.lockstep.page.Section;
+import dev.lockstep.page.Prose;
+import dev.lockstep.report.TextTable;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -10,16 +12,40 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
-/** Captures an experiment's own output for inclusion in a report. */
+/** Captures an experiment's own output for a report: a printed {@link TextTable} as a table, and text as paragraphs. */
 final class OutputCapture {
 
     private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+    private final List<Block> blocks = new ArrayList<>();
     private final PrintStream out;
+
+    /** The length of the text that {@link #blocks} covers. */
+    private int converted;
 
     /** Creates a capture that forwards everything written to {@link #out} to the terminal. */
     OutputCapture(PrintStream terminal) {
-        this.out = new PrintStream(new Tee(terminal, printed), false, StandardCharsets.UTF_8);
+        this.out = new PrintStream(new Tee(terminal, printed), false, StandardCharsets.UTF_8) {
+            @Override
+            public void print(@Nullable Object value) {
+                if (value instanceof TextTable table) {
+                    convertText();
+                    super.print(table);
+                    blocks.add(table.toPaddedTable());
+                    converted = text().length();
+                } else {
+                    super.print(value);
+                }
+            }
+
+            @Override
+            public void println(@Nullable Object value) {
+                print(value);
+                println();
+            }
+        };
     }
 
     PrintStream out() {
@@ -32,17 +58,23 @@ final class OutputCapture {
         return printed.toString(StandardCharsets.UTF_8);
     }
 
-    /**
-     * Returns the page with the captured output inserted before its last section, which shows how to reproduce the run.
-     */
-    Page with(Page page) {
+    /** Returns the output captured so far as blocks of a page. */
+    List<Block> blocks() {
+        convertText();
+        return List.copyOf(blocks);
+    }
+
+    private void convertText() {
         String text = text();
-        if (text.isBlank()) {
-            return page;
+        for (String part : Splitter.onPattern("(\\r?\\n){2,}").split(text.substring(converted))) {
+            String paragraph = part.lines().dropWhile(String::isBlank).collect(Collectors.joining("\n"));
+            if (!paragraph.isEmpty()) {
+                // columns that an experiment aligned by itself need a fixed-width font
+                boolean isAligned = paragraph.contains("  ") || paragraph.contains("\t");
+                blocks.add(isAligned ? new Preformatted("", paragraph) : new Prose(paragraph));
+            }
         }
-        List<Section> sections = new ArrayList<>(page.sections());
-        sections.add(sections.size() - 1, Section.of("Experiment output", new Preformatted("", text.strip())));
-        return new Page(page.title(), page.subtitle(), sections);
+        converted = text.length();
     }
 
     private static final class Tee extends OutputStream {

@@ -9,12 +9,10 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.measure.LagOverTime;
 import dev.lockstep.page.Page;
-import dev.lockstep.page.Preformatted;
-import dev.lockstep.page.Section;
+import dev.lockstep.report.ExperimentPage;
 import dev.lockstep.report.FaultNotes;
 import dev.lockstep.report.RunPage;
 import dev.lockstep.report.RunReport;
-import dev.lockstep.report.ScenarioBlock;
 import dev.lockstep.report.TrialsPage;
 import dev.lockstep.report.TrialsReport;
 import dev.lockstep.scenario.CheckStatus;
@@ -71,6 +69,9 @@ final class TerminalSession implements ExperimentSession {
     private CheckSummary checks = CheckSummary.EMPTY;
     private @Nullable RunResult shown;
     private @Nullable TrialsReport shownTrials;
+
+    /** The trial that a page plots over time: the first that failed, or else the first. */
+    private @Nullable RunResult plottedTrial;
 
     /** The replica lag of the latest run, which its result does not contain, and that run's fingerprint. */
     private LagOverTime lag = LagOverTime.NONE;
@@ -341,6 +342,8 @@ final class TerminalSession implements ExperimentSession {
         TrialsReport report = TrialsReport.of(parameters, results, measured, counts);
         capture.out().flush();
         shownTrials = report;
+        plottedTrial =
+                results.stream().filter(result -> !result.held()).findFirst().orElse(results.get(0));
         if (json) {
             printJson(report);
         } else if (isSummary) {
@@ -366,15 +369,18 @@ final class TerminalSession implements ExperimentSession {
     Page page(String command) {
         if (shown != null) {
             LagOverTime ofShown = shown.fingerprint().equals(lagFingerprint) ? lag : LagOverTime.NONE;
-            return capture.with(RunPage.of(scenario, shown, ofShown, thresholds, command));
+            Page page = ExperimentPage.extend(
+                    RunPage.of(scenario, shown, ofShown, thresholds, command), capture.blocks(), checks, 1);
+            return checks.runs().total() > 1 ? FaultNotes.on(page, ineffectiveFaults) : page;
         }
-        if (shownTrials != null) {
-            return capture.with(
-                    FaultNotes.on(TrialsPage.of(scenario, shownTrials, thresholds, command), ineffectiveFaults));
-        }
-        Section again = Section.of("Run it again", new Preformatted("sh", command), ScenarioBlock.of(scenario));
-        String subtitle = (scenario.description() + "\nseed " + seed).strip();
-        return capture.with(new Page(scenario.name(), subtitle, List.of(again)));
+        Page page = shownTrials == null
+                ? ExperimentPage.of(scenario, seed, capture.blocks(), checks, thresholds, command)
+                : ExperimentPage.extend(
+                        TrialsPage.of(scenario, shownTrials, plottedTrial, thresholds, command),
+                        capture.blocks(),
+                        checks,
+                        shownTrials.trials());
+        return FaultNotes.on(page, ineffectiveFaults);
     }
 
     /** Returns the most recent capsule, which records a property violation if there was one. */
@@ -389,11 +395,11 @@ final class TerminalSession implements ExperimentSession {
         PrintStream stream = session.messages();
         long reported = shownTrials != null ? shownTrials.trials() : shown != null ? 1 : 0;
         if (checks.runs().total() > reported && shownTrials == null && !json) {
-            FaultNotes.of(ineffectiveFaults).forEach(capture.out()::println);
+            FaultNotes.of(ineffectiveFaults).forEach(session.out()::println);
         }
         if (checks.runs().total() > reported && !(json && checks.status() == CheckStatus.PASSED)) {
             // the experiment printed its own tables
-            PrintStream checksOut = json ? stream : capture.out();
+            PrintStream checksOut = json ? stream : session.out();
             CheckText.lines(checks).forEach(checksOut::println);
             checksOut.println(CheckText.verdict(checks, "runs"));
             checksOut.flush();

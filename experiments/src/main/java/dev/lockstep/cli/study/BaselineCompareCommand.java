@@ -12,6 +12,7 @@ import dev.lockstep.cli.Workers;
 import dev.lockstep.cost.CostComparison;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Page;
 import dev.lockstep.report.BaselinePage;
 import dev.lockstep.report.BaselineReport;
@@ -123,7 +124,7 @@ public final class BaselineCompareCommand extends Subcommand {
 
         @Override
         public Page page(SweepResult result, Thresholds thresholds, double wallSeconds, String command) {
-            List<String> cost = SweepLines.cost("baseline", result, execution.workers(), wallSeconds);
+            Facts cost = SweepLines.costFacts("baseline", result, execution.workers(), wallSeconds);
             return BaselinePage.of(report(), command, cost);
         }
 

@@ -7,7 +7,9 @@ import dev.lockstep.bench.Grade;
 import dev.lockstep.bench.LongRuns;
 import dev.lockstep.bench.Spawning;
 import dev.lockstep.cli.CommandLines;
+import dev.lockstep.page.Facts;
 import dev.lockstep.page.Page;
+import dev.lockstep.page.TextWriter;
 import dev.lockstep.report.Advice;
 import dev.lockstep.report.BenchPage;
 import dev.lockstep.report.BenchReport;
@@ -81,13 +83,13 @@ final class BenchOutput implements SweepOutput {
     @Override
     public void print(PrintStream out, SweepResult result, double wallSeconds) {
         report(result).print(out);
-        cost(result, wallSeconds).forEach(out::println);
+        TextWriter.lines(cost(result, wallSeconds)).forEach(out::println);
         Origin.lines().forEach(out::println);
         SweepLines.printFindings(result, out);
     }
 
-    private List<String> cost(SweepResult result, double wallSeconds) {
-        return SweepLines.cost("bench", result, execution.workers(), wallSeconds);
+    private Facts cost(SweepResult result, double wallSeconds) {
+        return SweepLines.costFacts("bench", result, execution.workers(), wallSeconds);
     }
 
     @Override

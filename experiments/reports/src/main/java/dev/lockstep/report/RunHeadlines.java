@@ -1,0 +1,126 @@
+package dev.lockstep.report;
+
+import dev.lockstep.data.NumberFormats;
+import dev.lockstep.measure.Availability;
+import dev.lockstep.measure.LatencySummary;
+import dev.lockstep.measure.OperationCounts;
+import dev.lockstep.metric.MetricLabel;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.page.Block;
+import dev.lockstep.page.Headlines;
+import dev.lockstep.protocol.Metric;
+import dev.lockstep.scenario.RunResult;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.DoubleFunction;
+import java.util.stream.Stream;
+
+/** Selects the headline metrics of a run or a series of trials: what clients saw, or else the protocol's own metrics. */
+final class RunHeadlines {
+
+    private static final int MAX_ITEMS = 5;
+    private static final int DIGITS = 3;
+
+    private RunHeadlines() {}
+
+    /** Returns the headlines of a run, or no block if it measured nothing. */
+    static List<Block> of(RunResult result, MetricRegistry metrics) {
+        if (result.operations().invoked() > 0) {
+            return block(ofClients(result));
+        }
+        return block(ofProtocol(metrics, result.measures().keySet()).map(name -> {
+            MetricLabel label = MetricLabel.of(metrics, name);
+            double value = Objects.requireNonNull(result.measures().get(name)).doubleValue();
+            return new Headlines.Item(label.title(), number(value), "");
+        }));
+    }
+
+    /** Returns the means over the trials, starting with the experiment's own metrics. */
+    static List<Block> of(TrialsReport trials, MetricRegistry metrics) {
+        Map<String, Spread> spreads = new LinkedHashMap<>(trials.measured());
+        Stream<String> names = trials.measures().containsKey(TrialsReport.OPERATIONS)
+                ? Stream.concat(TrialsReport.CLIENT_METRICS.stream(), Stream.of(Availability.DOWNTIME))
+                : ofProtocol(metrics, trials.measures().keySet());
+        names.forEach(name -> spreads.computeIfAbsent(name, trials.measures()::get));
+        return block(spreads.entrySet().stream().map(metric -> mean(metric.getKey(), metric.getValue(), metrics)));
+    }
+
+    private static Headlines.Item mean(String name, Spread spread, MetricRegistry metrics) {
+        boolean isPercent = name.equals(Availability.FRACTION);
+        DoubleFunction<String> format = isPercent ? RunHeadlines::percent : RunHeadlines::number;
+        MetricLabel label = MetricLabel.of(metrics, name);
+        String trials = ReportNumbers.counted(spread.count(), "trial");
+        String note = spread.min() == spread.max()
+                ? "in " + trials
+                : "mean of " + trials + "; range " + format.apply(spread.min()) + " to " + format.apply(spread.max());
+        return new Headlines.Item(isPercent ? label.text() : label.title(), format.apply(spread.mean()), note);
+    }
+
+    private static Stream<Headlines.Item> ofClients(RunResult result) {
+        OperationCounts counts = result.operations();
+        LatencySummary latency = result.latency();
+        List<Headlines.Item> items = new ArrayList<>();
+        items.add(new Headlines.Item(
+                "throughput",
+                number(result.operationsPerSecond()) + " op/s",
+                ReportNumbers.integer(counts.succeeded()) + " of " + ReportNumbers.integer(counts.invoked()) + " ok"));
+        if (latency.count() == 0) {
+            items.add(new Headlines.Item("latency", ReportNumbers.NONE, "not measured"));
+        } else {
+            items.add(new Headlines.Item(
+                    "p50 latency", millis(latency.p50Millis()), "mean " + millis(latency.meanMillis())));
+            items.add(new Headlines.Item(
+                    "p99 latency", millis(latency.p99Millis()), "max " + millis(latency.maxMillis())));
+        }
+        Number fraction = result.measures().get(Availability.FRACTION);
+        Number deadline = result.measures().get(Availability.DEADLINE);
+        if (fraction != null && deadline != null) {
+            items.add(new Headlines.Item(
+                    "availability", percent(fraction.doubleValue()), RunSentences.servedWithin(deadline)));
+        }
+        Number downtime = result.measures().get(Availability.DOWNTIME);
+        Number outages = result.measures().get(Availability.OUTAGES);
+        if (downtime != null && outages != null) {
+            items.add(new Headlines.Item(
+                    "downtime",
+                    number(downtime.doubleValue()) + " s",
+                    ReportNumbers.counted(outages.longValue(), "outage")));
+        }
+        return items.stream();
+    }
+
+    /** Returns the measured metrics in the order of their registration, those that can be better or worse first. */
+    private static Stream<String> ofProtocol(MetricRegistry metrics, Set<String> measured) {
+        return metrics.withReported(measured).specific().stream()
+                .sorted(Comparator.comparing(metric ->
+                        metric.direction() != Metric.Direction.HIGHER && metric.direction() != Metric.Direction.LOWER))
+                .map(Metric::name)
+                .filter(measured::contains);
+    }
+
+    private static List<Block> block(Stream<Headlines.Item> candidates) {
+        List<Headlines.Item> items = candidates.limit(MAX_ITEMS).toList();
+        return items.isEmpty() ? List.of() : List.of(new Headlines(items));
+    }
+
+    private static String percent(double fraction) {
+        return RunSentences.percent(fraction, DIGITS);
+    }
+
+    private static String millis(double millis) {
+        return number(millis) + " ms";
+    }
+
+    /** Formats a value with few digits. A fraction just below 1, such as a delivery ratio, is not rounded up to it. */
+    private static String number(double value) {
+        if (!Double.isFinite(value)) {
+            return ReportNumbers.of(value);
+        }
+        return NumberFormats.significant(value < 1 ? Math.min(value, 0.999) : value, DIGITS);
+    }
+}

@@ -1,0 +1,122 @@
+package dev.lockstep.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.page.Band;
+import dev.lockstep.page.Block;
+import dev.lockstep.page.Cell;
+import dev.lockstep.page.Chart;
+import dev.lockstep.page.Headlines;
+import dev.lockstep.page.Multiples;
+import dev.lockstep.page.Page;
+import dev.lockstep.page.Point;
+import dev.lockstep.page.Preformatted;
+import dev.lockstep.page.Prose;
+import dev.lockstep.page.Table;
+import dev.lockstep.page.Tone;
+import dev.lockstep.page.Verdict;
+import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.threshold.Thresholds;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class RunPageTest {
+
+    /** Loses its quorum for good after two of four seconds. */
+    private static final Scenario STALLED = Scenario.fromYaml("{protocol: raft, nodes: 2, clients: 1, duration: 4s,"
+            + " workload: {closedLoop: {thinkTime: 50ms}}, faults: [crash: {node: 1, at: 2s}]}");
+
+    private static final RunResult RESULT = Runner.run(STALLED, 1);
+
+    @Test
+    void theVerdictHeadlinesAndChartsPrecedeAllTables() {
+        Page page = page(Thresholds.none());
+
+        assertThat(opening(page).filter(block -> !(block instanceof Prose)))
+                .hasExactlyElementsOfTypes(Verdict.class, Headlines.class, Multiples.class);
+        assertThat(first(page, Headlines.class).items())
+                .extracting(Headlines.Item::label)
+                .containsExactly("throughput", "p50 latency", "p99 latency", "availability", "downtime");
+        assertThat(page.sections().stream()
+                        .flatMap(section -> section.blocks().stream())
+                        .filter(Preformatted.class::isInstance))
+                .extracting("language")
+                .containsExactly("sh", "yaml");
+    }
+
+    @Test
+    void theChartsShowAStallUntilTheEndOfTheRun() {
+        List<Chart> charts = first(page(Thresholds.none()), Multiples.class).panels().stream()
+                .map(Chart.class::cast)
+                .toList();
+
+        assertThat(charts.get(0).series().get(0).points()).endsWith(Point.of(4, 0));
+        assertThat(charts.get(1).series().get(0).points()).endsWith(Point.of(4, Double.NaN));
+        assertThat(charts).extracting(Chart::bands).containsOnly(List.of(new Band("crash node 1 at 2s", 2, 4)));
+    }
+
+    @Test
+    void aCrossedThresholdIsTheFirstVerdict() {
+        Thresholds thresholds =
+                Thresholds.parse("threshold", List.of("latency.p50<1us", "latency.p50<1h"), MetricRegistry.common());
+        thresholds.add(RESULT, "with seed 1");
+
+        assertThat(first(page(thresholds), Verdict.class))
+                .isEqualTo(new Verdict(Tone.BAD, "a threshold was crossed: latency.p50<1us"));
+    }
+
+    @Test
+    void aRunWithoutClientsOpensWithTheMetricsOfItsProtocolAndItsFaults() {
+        Scenario swim = Scenario.fromYaml(
+                "{protocol: swim, nodes: 4, clients: 0, duration: 30s, faults: [crash: {node: 1, at: 5s}]}");
+        Page page = RunPage.of(swim, Runner.run(swim, 1), Thresholds.none(), "");
+
+        assertThat(first(page, Headlines.class).items()).startsWith(new Headlines.Item("crashes detected", "1", ""));
+        assertThat(first(page, Table.class).rows()).containsExactly(List.of(Cell.of("crash node 1 at 5s")));
+    }
+
+    @Test
+    void trialsOpenWithTheirMeansAndTheChartsOfOneTrial() {
+        TrialsReport trials =
+                TrialsReport.of(null, List.of(RESULT, RESULT), new TreeMap<>(Map.of("rounds", new double[] {1, 4})));
+        Page page = TrialsPage.of(STALLED, trials, RESULT, Thresholds.none(), "");
+
+        assertThat(first(page, Headlines.class).items())
+                .startsWith(new Headlines.Item("rounds", "2.5", "mean of 2 trials; range 1 to 4"));
+        assertThat(first(page, Multiples.class)).isEqualTo(first(page(Thresholds.none()), Multiples.class));
+    }
+
+    @Test
+    void anExperimentOpensWithTheVerdictOnAllItsRuns() {
+        CheckSummary oneFailed = CheckSummary.ofCounts(3, 1, 0);
+
+        assertThat(Stream.of(
+                        ExperimentPage.of(STALLED, 1, List.of(), oneFailed, Thresholds.none(), ""),
+                        ExperimentPage.extend(page(Thresholds.none()), List.of(), oneFailed, 1)))
+                .extracting(page -> first(page, Verdict.class))
+                .containsOnly(new Verdict(Tone.BAD, "A CHECK FAILED in 1 of 3 runs"));
+    }
+
+    private static Page page(Thresholds thresholds) {
+        return RunPage.of(STALLED, RESULT, thresholds, "lockstep run");
+    }
+
+    private static Stream<Block> opening(Page page) {
+        return page.sections().get(0).blocks().stream();
+    }
+
+    private static <B extends Block> B first(Page page, Class<B> type) {
+        return opening(page)
+                .filter(type::isInstance)
+                .map(type::cast)
+                .findFirst()
+                .orElseThrow();
+    }
+}
