@@ -24,8 +24,9 @@ public final class PictureOption {
             names = "--picture",
             paramLabel = "FILE",
             converter = PicturePath.class,
-            description = "Write a space-time diagram as .html (self-contained, with the causal trace of a failure),"
-                    + " .json (Perfetto) or .shiviz (ShiViz), or the log of a hosted library as .log. Repeatable.")
+            description =
+                    "Write the run as .html (a self-contained page with its causal slice and the state of the nodes),"
+                            + " .json (Perfetto) or .shiviz (ShiViz), or the log of a hosted library as .log. Repeatable.")
     private List<Path> files = new ArrayList<>();
 
     @Option(

@@ -1,11 +1,11 @@
 package dev.lockstep.server;
 
-import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.byzantine.ForwardingContext;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.ProcessExit;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Timer;

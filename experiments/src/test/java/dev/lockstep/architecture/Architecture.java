@@ -60,7 +60,7 @@ final class Architecture {
             "instrument",
             "shrink",
             "state",
-"story",
+            "story",
             "debug",
             "probe",
             "doctor",

@@ -3,10 +3,6 @@ package dev.lockstep.page;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.cli.Lockstep;
-import dev.lockstep.scenario.ProgressListener;
-import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.TwoLiars;
-import dev.lockstep.story.Recording;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -1,5 +1,8 @@
 package dev.lockstep.page;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.page.ForgetfulLog.Ballast;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.story.Recording;
@@ -13,9 +16,6 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.lockstep.page.ForgetfulLog.Ballast;
 
 /** The explanation of a third-party protocol's failure. */
 @ExtendWith(ForgetfulLog.Registration.class)
@@ -54,7 +54,8 @@ class DataFlowTest {
 
     @Test
     void aStateThatChangesWhenItIsReadIsReportedAndDoesNotChangeTheExplanation() {
-        assertThat(explained(Ballast.FRAGILE, 1)).contains("origin of put k0 \"second\"", "reading its state changes it");
+        assertThat(explained(Ballast.FRAGILE, 1))
+                .contains("origin of put k0 \"second\"", "reading its state changes it");
     }
 
     @Test
@@ -69,7 +70,9 @@ class DataFlowTest {
               - crash: {node: 2, at: 120ms, restartAfter: 10ms}
             duration: 1s
             """);
-        assertThat(Recording.of(scenario, 1, null, 1_000, ProgressListener.NONE).story(16).text())
+        assertThat(Recording.of(scenario, 1, null, 1_000, ProgressListener.NONE)
+                        .story(16)
+                        .text())
                 .containsSubsequence("node 1 restarts\n", "node 2 crashes", "node 2 restarts\n");
     }
 
@@ -79,7 +82,9 @@ class DataFlowTest {
         Path page = directory.resolve("run.html");
         ForgetfulLog.record(Ballast.HUGE, 1).write(page, Recording.USUAL_EVENTS);
         assertThat(Files.size(page)).isLessThan(10_000_000);
-        assertThat(page).content(StandardCharsets.UTF_8).containsPattern("Left out: .*all but 64 elements.*the state at \\d+ of");
+        assertThat(page)
+                .content(StandardCharsets.UTF_8)
+                .containsPattern("Left out: .*all but 64 elements.*the state at \\d+ of");
     }
 
     private static String explained(Ballast ballast, int seconds) {

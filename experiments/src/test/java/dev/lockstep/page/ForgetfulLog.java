@@ -6,6 +6,8 @@ import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.RecordMessage;
+import dev.lockstep.replication.ClientMessage.Request;
+import dev.lockstep.replication.Command;
 import dev.lockstep.replication.GroupAction;
 import dev.lockstep.replication.LogApplier;
 import dev.lockstep.replication.ReplicationProtocol;
@@ -22,11 +24,9 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.extension.ExtensionContext;
-import dev.lockstep.replication.ClientMessage.Request;
-import dev.lockstep.replication.Command;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
 
 /** A replicated log whose leader, node 0, never syncs. After a power failure it uses a slot again. */
 public final class ForgetfulLog extends ReplicationProtocol<ForgetfulLog.Options> {
@@ -152,7 +152,12 @@ public final class ForgetfulLog extends ReplicationProtocol<ForgetfulLog.Options
             if (ballast == Ballast.HUGE) {
                 SplittableRandom random = new SplittableRandom(context.clockNanos());
                 extras.put("cycle", this);
-                extras.put("noise", Stream.generate(() -> new String(random.ints(300, 0x4e00, 0x9000).toArray(), 0, 300)).limit(150).toList());
+                extras.put(
+                        "noise",
+                        Stream.generate(() -> new String(
+                                        random.ints(300, 0x4e00, 0x9000).toArray(), 0, 300))
+                                .limit(150)
+                                .toList());
             }
         }
 

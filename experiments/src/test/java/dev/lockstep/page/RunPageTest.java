@@ -1,5 +1,8 @@
 package dev.lockstep.page;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.page.ForgetfulLog.Ballast;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.story.Recording;
@@ -13,9 +16,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
-import static org.assertj.core.api.Assertions.assertThat;
-
-import dev.lockstep.page.ForgetfulLog.Ballast;
 
 /** Clicks, scrubs and searches the page of a failure in a browser. */
 @Tag("browser")
@@ -111,14 +111,18 @@ class RunPageTest {
     @Test
     void aPassingRunHasTheSamePageAlsoOnAPhone() throws InterruptedException {
         Path passing = directory.resolve("raft.html");
-        Scenario scenario = Scenario.fromYaml("{protocol: raft, nodes: 3, workload: {openLoop: {rate: 5}}, duration: 4s}");
-        Recording.of(scenario, 1, null, Recording.USUAL_EVENTS, ProgressListener.NONE).write(passing, Recording.USUAL_EVENTS);
+        Scenario scenario =
+                Scenario.fromYaml("{protocol: raft, nodes: 3, workload: {openLoop: {rate: 5}}, duration: 4s}");
+        Recording.of(scenario, 1, null, Recording.USUAL_EVENTS, ProgressListener.NONE)
+                .write(passing, Recording.USUAL_EVENTS);
         open(passing, 360);
         assertThat(text(".step")).contains("becomes leader", "commits it");
         assertThat(text("#state")).contains("leader", "commitIndex");
-        assertThat(browser.evaluate("document.documentElement.scrollWidth").asInt()).isEqualTo(360);
+        assertThat(browser.evaluate("document.documentElement.scrollWidth").asInt())
+                .isEqualTo(360);
         browser.evaluate(element("[aria-controls=timeline]") + ".click()");
-        await("new Set(new Uint32Array(" + element("canvas") + ".getContext('2d').getImageData(0, 0, 300, 300).data.buffer)).size > 50");
+        await("new Set(new Uint32Array(" + element("canvas")
+                + ".getContext('2d').getImageData(0, 0, 300, 300).data.buffer)).size > 50");
     }
 
     private static void open(Path file, int width) throws InterruptedException {
@@ -134,11 +138,14 @@ class RunPageTest {
     }
 
     private static void await(String condition) throws InterruptedException {
-        browser.evaluate("new Promise(done => { const look = () => (" + condition + ") ? done() : requestAnimationFrame(look); look(); })");
+        browser.evaluate("new Promise(done => { const look = () => (" + condition
+                + ") ? done() : requestAnimationFrame(look); look(); })");
     }
 
     private static String text(String selector) throws InterruptedException {
-        return browser.evaluate("[...document.querySelectorAll(\"" + selector + "\")].map(one => one.textContent).join('|')").asText();
+        return browser.evaluate(
+                        "[...document.querySelectorAll(\"" + selector + "\")].map(one => one.textContent).join('|')")
+                .asText();
     }
 
     private static String logOf(int node) {

@@ -1,6 +1,5 @@
 package dev.lockstep.fault;
 
-import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.byzantine.ForwardingContext;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
@@ -8,6 +7,7 @@ import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
+import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.ProcessExit;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Storage;

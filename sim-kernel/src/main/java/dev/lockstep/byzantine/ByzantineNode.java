@@ -1,9 +1,9 @@
 package dev.lockstep.byzantine;
 
-import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.Storage;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.Cluster;

@@ -1,11 +1,11 @@
 package dev.lockstep.byzantine;
 
-import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.ContentHash;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
+import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Storage;
 import dev.lockstep.node.Timer;

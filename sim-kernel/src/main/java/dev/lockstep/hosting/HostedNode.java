@@ -1,10 +1,9 @@
 package dev.lockstep.hosting;
 
-import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.Damaged;
 import dev.lockstep.node.Message;
-import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.Timer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;

@@ -1,10 +1,5 @@
 package dev.lockstep.debug;
 
-import dev.lockstep.state.ContentText;
-import dev.lockstep.state.Digests;
-import dev.lockstep.state.FieldTree;
-import dev.lockstep.state.StorageState;
-import dev.lockstep.story.EventWords;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.node.Internal;
@@ -12,7 +7,12 @@ import dev.lockstep.node.Message;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
+import dev.lockstep.state.ContentText;
+import dev.lockstep.state.Digests;
+import dev.lockstep.state.FieldTree;
+import dev.lockstep.state.StorageState;
 import dev.lockstep.store.Capsule;
+import dev.lockstep.story.EventWords;
 import dev.lockstep.story.Futures;
 import dev.lockstep.story.Recording;
 import dev.lockstep.trace.Dispatch;

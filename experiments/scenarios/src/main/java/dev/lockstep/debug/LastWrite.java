@@ -46,13 +46,15 @@ public record LastWrite(String path, long event, List<String> changes) {
 
     private static String resolve(String name, FieldTree fields) {
         Set<String> paths = fields.values().keySet();
-        List<String> matches = paths.stream().filter(path -> path.endsWith("." + name)).toList();
+        List<String> matches =
+                paths.stream().filter(path -> path.endsWith("." + name)).toList();
         if (paths.isEmpty() || paths.contains(name)) {
             return name;
         } else if (matches.size() == 1) {
             return matches.get(0);
         } else if (matches.size() > 1) {
-            throw new InvalidInputException("field=" + name + " is ambiguous: " + String.join(", ", Iterables.limit(matches, MAX_LISTED)));
+            throw new InvalidInputException(
+                    "field=" + name + " is ambiguous: " + String.join(", ", Iterables.limit(matches, MAX_LISTED)));
         } else if (name.endsWith("]") && name.lastIndexOf('[') > 0) {
             // an element that has been removed
             return resolve(name.substring(0, name.lastIndexOf('[')), fields) + name.substring(name.lastIndexOf('['));
@@ -84,14 +86,20 @@ public record LastWrite(String path, long event, List<String> changes) {
             Object before = last.getAndSet(value);
             return Objects.equals(before, value)
                     ? List.of()
-                    : List.of(change(item, before == null ? null : debugger.text(before), value == null ? null : debugger.text(value)));
+                    : List.of(change(
+                            item,
+                            before == null ? null : debugger.text(before),
+                            value == null ? null : debugger.text(value)));
         });
     }
 
-    private static LastWrite search(RunExecution execution, long end, int node, String path, Supplier<List<String>> changes) {
+    private static LastWrite search(
+            RunExecution execution, long end, int node, String path, Supplier<List<String>> changes) {
         LastWrite last = new LastWrite(path, 0, List.of());
         while (execution.event() < end && execution.advance()) {
-            int handler = Objects.requireNonNull(execution.step(execution.event())).dispatch().node();
+            int handler = Objects.requireNonNull(execution.step(execution.event()))
+                    .dispatch()
+                    .node();
             List<String> found = handler == node || handler < 0 ? changes.get() : List.of();
             if (!found.isEmpty()) {
                 last = new LastWrite(path, execution.event(), List.copyOf(found));
@@ -101,6 +109,7 @@ public record LastWrite(String path, long event, List<String> changes) {
     }
 
     private static String change(String path, @Nullable String before, @Nullable String after) {
-        return path + ": " + Objects.requireNonNullElse(before, "(none)") + " → " + Objects.requireNonNullElse(after, "(none)");
+        return path + ": " + Objects.requireNonNullElse(before, "(none)") + " → "
+                + Objects.requireNonNullElse(after, "(none)");
     }
 }

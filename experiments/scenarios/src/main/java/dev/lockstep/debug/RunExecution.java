@@ -1,10 +1,7 @@
 package dev.lockstep.debug;
 
 import com.google.common.collect.Lists;
-import dev.lockstep.state.StateRecorder;
-import dev.lockstep.state.StorageState;
 import dev.lockstep.check.InvariantViolation;
-import dev.lockstep.fault.GroupedRoles;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
 import dev.lockstep.machine.SimulatedStorage;
@@ -15,6 +12,8 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.state.StateRecorder;
+import dev.lockstep.state.StorageState;
 import dev.lockstep.story.EventWords;
 import dev.lockstep.trace.Dispatch;
 import dev.lockstep.trace.DispatchListener;
@@ -160,7 +159,9 @@ final class RunExecution implements DispatchListener, Observer {
     /** Returns the contents of the cached events after the given one. */
     List<Object> contentsAfter(long event) {
         int count = (int) Math.max(0, Math.min(steps.size(), event() - event));
-        return Lists.transform(steps.subList(steps.size() - count, steps.size()), step -> step.dispatch().content());
+        return Lists.transform(
+                steps.subList(steps.size() - count, steps.size()),
+                step -> step.dispatch().content());
     }
 
     List<Debugger.Sent> sent() {

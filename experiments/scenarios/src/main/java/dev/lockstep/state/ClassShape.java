@@ -37,19 +37,32 @@ import org.jspecify.annotations.Nullable;
  * @param isInfrastructure whether it belongs to the host, or holds code rather than state
  */
 record ClassShape(
-        String name, List<Field> fields, boolean hasOwnText, boolean isValue, boolean isFinal, boolean isJdk, boolean isGuest, boolean isInfrastructure) {
+        String name,
+        List<Field> fields,
+        boolean hasOwnText,
+        boolean isValue,
+        boolean isFinal,
+        boolean isJdk,
+        boolean isGuest,
+        boolean isInfrastructure) {
 
     private static final String THREAD_RUNTIME = "dev.lockstep.threads.";
 
     /** The prefix of the JDK classes that are rewritten for guests. */
-private static final String JDK_COPIES = "simulated.";
+    private static final String JDK_COPIES = "simulated.";
 
-private static final List<Class<?>> INFRASTRUCTURE =
+    private static final List<Class<?>> INFRASTRUCTURE =
             List.of(NodeContext.class, Storage.class, Thread.class, ClassLoader.class, Executor.class);
 
     /** Prefixes of class names. The built-in replicas share one execution of their state machine, which no node owns. */
-    private static final List<String> INFRASTRUCTURE_NAMES = List.of("dev.lockstep.statemachine.SharedExecution", 
-            THREAD_RUNTIME, "dev.lockstep.hosting.", "org.slf4j.", "java.util.concurrent.locks.", JDK_COPIES + "java.util.concurrent.locks.", "java.lang.reflect.");
+    private static final List<String> INFRASTRUCTURE_NAMES = List.of(
+            "dev.lockstep.statemachine.SharedExecution",
+            THREAD_RUNTIME,
+            "dev.lockstep.hosting.",
+            "org.slf4j.",
+            "java.util.concurrent.locks.",
+            JDK_COPIES + "java.util.concurrent.locks.",
+            "java.lang.reflect.");
 
     private static final ClassValue<ClassShape> SHAPES = new ClassValue<>() {
         @Override
@@ -57,7 +70,15 @@ private static final List<Class<?>> INFRASTRUCTURE =
             try {
                 return inspect(type);
             } catch (LinkageError | NoSuchMethodException missingDependency) {
-                return new ClassShape(type.getName() + " " + ContentText.UNREADABLE, List.of(), false, false, false, false, false, false);
+                return new ClassShape(
+                        type.getName() + " " + ContentText.UNREADABLE,
+                        List.of(),
+                        false,
+                        false,
+                        false,
+                        false,
+                        false,
+                        false);
             }
         }
     };
@@ -120,7 +141,8 @@ private static final List<Class<?>> INFRASTRUCTURE =
         List<Field> fields = new ArrayList<>();
         for (Class<?> owner = type; owner != null && !isJdk(owner); owner = owner.getSuperclass()) {
             for (Field field : owner.getDeclaredFields()) {
-                boolean isAdded = field.getName().startsWith("this$") || field.getName().startsWith("$");
+                boolean isAdded =
+                        field.getName().startsWith("this$") || field.getName().startsWith("$");
                 if (!Modifier.isStatic(field.getModifiers()) && !isAdded && field.trySetAccessible()) {
                     fields.add(field);
                 }
@@ -131,7 +153,14 @@ private static final List<Class<?>> INFRASTRUCTURE =
         boolean hasOwnText = toString.getDeclaringClass() != Object.class && !isGenerated;
         boolean hasEquals = type.getMethod("equals", Object.class).getDeclaringClass() != Object.class;
         return new ClassShape(
-                nameOf(type), List.copyOf(fields), hasOwnText, hasOwnText && hasEquals, fields.stream().allMatch(field -> Modifier.isFinal(field.getModifiers())), isJdk(type), isGuest(type), isInfrastructure(type));
+                nameOf(type),
+                List.copyOf(fields),
+                hasOwnText,
+                hasOwnText && hasEquals,
+                fields.stream().allMatch(field -> Modifier.isFinal(field.getModifiers())),
+                isJdk(type),
+                isGuest(type),
+                isInfrastructure(type));
     }
 
     private static String nameOf(Class<?> type) {
@@ -146,11 +175,16 @@ private static final List<Class<?>> INFRASTRUCTURE =
     }
 
     private static boolean isGuest(Class<?> type) {
-        return !isJdk(type) && !type.isArray() && type.getClassLoader().getClass().getName().equals(THREAD_RUNTIME + "loader.GuestLoader") && !(type.getName().startsWith(JDK_COPIES) && (Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type)));
+        return !isJdk(type)
+                && !type.isArray()
+                && type.getClassLoader().getClass().getName().equals(THREAD_RUNTIME + "loader.GuestLoader")
+                && !(type.getName().startsWith(JDK_COPIES)
+                        && (Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type)));
     }
 
     private static boolean isInfrastructure(Class<?> type) {
-        return (type.isHidden() && isGuest(type)) || INFRASTRUCTURE.stream().anyMatch(supertype -> supertype.isAssignableFrom(type))
+        return (type.isHidden() && isGuest(type))
+                || INFRASTRUCTURE.stream().anyMatch(supertype -> supertype.isAssignableFrom(type))
                 || (INFRASTRUCTURE_NAMES.stream().anyMatch(type.getName()::startsWith)
                         && Stream.of(Message.class, Record.class, Enum.class, Map.class, Collection.class)
                                 .noneMatch(data -> data.isAssignableFrom(type)));

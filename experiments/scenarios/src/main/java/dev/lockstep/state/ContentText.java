@@ -1,8 +1,5 @@
 package dev.lockstep.state;
 
-import java.util.Objects;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import com.google.common.collect.Sets;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.hosting.EncodedMessage;
@@ -18,9 +15,12 @@ import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,25 +36,26 @@ public final class ContentText {
     public static final int MAX_LENGTH = 400;
 
     /** The maximum length in files for other tools. */
- public static final int MAX_EXPORTED_LENGTH = 100_000;
+    public static final int MAX_EXPORTED_LENGTH = 100_000;
 
-private static final Pattern IDENTITY_STRING = Pattern.compile("(?<![\\w.$])(?:\\w++\\.)*+([A-Z][\\w$]*+)@[0-9a-f]{1,16}\\b");
+    private static final Pattern IDENTITY_STRING =
+            Pattern.compile("(?<![\\w.$])(?:\\w++\\.)*+([A-Z][\\w$]*+)@[0-9a-f]{1,16}\\b");
     private static final int MAX_DEPTH = 8;
     private static final int MAX_BYTES = 16;
     private static final int MAX_VALUE_LENGTH = 40;
     private static final int MAX_UNABRIDGED = 3;
-private static final int MAX_SEARCHED = 1_000;
-private static final int MAX_SUBSTITUTIONS = 50;
+    private static final int MAX_SEARCHED = 1_000;
+    private static final int MAX_SUBSTITUTIONS = 50;
 
     private final StringBuilder text = new StringBuilder();
     private final Set<Object> enclosing = Sets.newIdentityHashSet();
     private final Predicate<Object> isRelevant;
-private final int maxLength;
+    private final int maxLength;
     private final @Nullable Digests digests;
 
     private ContentText(int maxLength, @Nullable Digests digests, Predicate<Object> isRelevant) {
- this.isRelevant = isRelevant;
- this.maxLength = maxLength;
+        this.isRelevant = isRelevant;
+        this.maxLength = maxLength;
         this.digests = digests;
     }
 
@@ -74,7 +75,12 @@ private final int maxLength;
     }
 
     /** Formats the value of a field. A long list with relevant elements is reduced to those. */
-    public static String of(String field, @Nullable Object content, int maxLength, @Nullable Digests digests, Predicate<Object> isRelevant) {
+    public static String of(
+            String field,
+            @Nullable Object content,
+            int maxLength,
+            @Nullable Digests digests,
+            Predicate<Object> isRelevant) {
         ContentText printer = new ContentText(maxLength, digests, isRelevant);
         printer.append(field, content);
         return truncated(printer.text.toString(), maxLength);
@@ -98,14 +104,15 @@ private final int maxLength;
         } else if (value instanceof KeyValueOperation operation) {
             text.append(OperationText.of(operation));
         } else if (value instanceof Duration duration && !duration.isNegative()) {
-            text.append(duration.toDays() > 100_000 ? duration.toString() : DurationText.formatNanos(duration.toNanos()));
+            text.append(
+                    duration.toDays() > 100_000 ? duration.toString() : DurationText.formatNanos(duration.toNanos()));
         } else if (value instanceof byte[] bytes) {
             text.append(CommandText.decode(bytes).orElseGet(() -> bytes(ByteBuffer.wrap(bytes))));
         } else if (value instanceof ByteBuffer buffer) {
             text.append(bytes(buffer.duplicate()));
         } else if (value instanceof Enum<?> constant) {
- text.append(constant.name());
-} else if (value == null || ClassShape.isScalar(value)) {
+            text.append(constant.name());
+        } else if (value == null || ClassShape.isScalar(value)) {
             text.append(truncated(String.valueOf(value), maxLength + 1));
         } else if (enclosing.size() == MAX_DEPTH || !enclosing.add(value)) {
             text.append(ClassShape.of(value).name()).append('…');
@@ -123,9 +130,9 @@ private final int maxLength;
         ClassShape shape = ClassShape.of(value);
         Iterable<?> elements = ClassShape.elementsOf(value);
         Map<?, ?> map = ClassShape.asMap(value);
-if (elements != null) {
+        if (elements != null) {
             Iterable<?> shown = elements instanceof List<?> list ? abridged(list) : elements;
-appendAll('[', shown, ']', element -> append(field, element));
+            appendAll('[', shown, ']', element -> append(field, element));
         } else if (map != null) {
             appendAll('{', map.entrySet(), '}', entry -> {
                 append(field, entry.getKey());
@@ -151,7 +158,11 @@ appendAll('[', shown, ']', element -> append(field, element));
         if (list.size() <= MAX_UNABRIDGED) {
             return list;
         }
-        List<Object> relevant = list.stream().limit(MAX_SEARCHED).filter(Objects::nonNull).filter(isRelevant).collect(Collectors.toCollection(ArrayList::new));
+        List<Object> relevant = list.stream()
+                .limit(MAX_SEARCHED)
+                .filter(Objects::nonNull)
+                .filter(isRelevant)
+                .collect(Collectors.toCollection(ArrayList::new));
         if (relevant.isEmpty() || relevant.size() == list.size()) {
             return list;
         }
@@ -159,7 +170,8 @@ appendAll('[', shown, ']', element -> append(field, element));
         return relevant;
     }
 
-    private <T extends @Nullable Object> void appendAll(char open, Iterable<T> items, char close, Consumer<T> appender) {
+    private <T extends @Nullable Object> void appendAll(
+            char open, Iterable<T> items, char close, Consumer<T> appender) {
         text.append(open);
         for (Iterator<T> rest = items.iterator(); rest.hasNext() && text.length() <= maxLength; ) {
             appender.accept(rest.next());

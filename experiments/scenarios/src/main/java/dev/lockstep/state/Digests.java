@@ -27,16 +27,16 @@ public final class Digests {
     private static final int MAX_COMMANDS = 2;
 
     /** A type is not read further if this many of its first messages have no digest. */
-private static final int MAX_MISSES = 5_000;
+    private static final int MAX_MISSES = 5_000;
 
-private final Supplier<? extends Iterable<?>> newMessages;
+    private final Supplier<? extends Iterable<?>> newMessages;
     private final Map<Long, Integer> numbers = new HashMap<>();
     private final Map<Long, List<Operation>> contents = new HashMap<>();
 
     /** The number of messages read of each type, or -1 once one had a digest. */
-private final Map<Class<?>, Integer> missesByType = new HashMap<>();
+    private final Map<Class<?>, Integer> missesByType = new HashMap<>();
 
-/**
+    /**
      * Creates a dictionary that reads messages only when a digest is looked up.
      *
      * @param newMessages returns the messages of the run that it has not returned before
@@ -87,7 +87,8 @@ private final Map<Class<?>, Integer> missesByType = new HashMap<>();
         Parts.visit(message, (unused, part) -> {
             if (!ClassShape.isScalar(part)) {
                 Parts.fields(part, (field, value) -> {
-                    if ((field.equals("digest") || (field.equals("hash") && part instanceof Record)) && isDigest(field, value)) {
+                    if ((field.equals("digest") || (field.equals("hash") && part instanceof Record))
+                            && isDigest(field, value)) {
                         holders.add(Map.entry((Long) value, part));
                     }
                 });
@@ -95,9 +96,10 @@ private final Map<Class<?>, Integer> missesByType = new HashMap<>();
             return !(part instanceof Operation);
         });
         missesByType.put(message.getClass(), holders.isEmpty() && misses >= 0 ? misses + 1 : -1);
-for (Map.Entry<Long, Object> holder : Lists.reverse(holders)) {
+        for (Map.Entry<Long, Object> holder : Lists.reverse(holders)) {
             // a Byzantine node can pair a digest with other content, so trust the digest that the content itself has
-            boolean isClaim = holder.getValue() instanceof Record && holder.getValue() instanceof Message && holders.size() > 1;
+            boolean isClaim =
+                    holder.getValue() instanceof Record && holder.getValue() instanceof Message && holders.size() > 1;
             if (!isClaim && !contents.containsKey(holder.getKey())) {
                 List<Operation> commands = commandsIn(holder.getValue());
                 if (!commands.isEmpty()) {

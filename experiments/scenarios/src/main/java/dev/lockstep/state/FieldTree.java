@@ -2,6 +2,7 @@ package dev.lockstep.state;
 
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
+import com.google.common.graph.Traverser;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.protocol.Operation;
@@ -23,7 +24,6 @@ import java.util.RandomAccess;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import com.google.common.graph.Traverser;
 
 /**
  * The object graph of a node as values with paths, such as {@code server.log.entries[3]}. Each update reports the
@@ -56,7 +56,11 @@ public final class FieldTree {
 
         /** Returns limits for reading only one value and its parts. */
         public static Limits along(String target) {
-            return new Limits(GENEROUS.values, GENEROUS.elements, List.of(), path -> isWithin(path, target) || isWithin(target, path));
+            return new Limits(
+                    GENEROUS.values,
+                    GENEROUS.elements,
+                    List.of(),
+                    path -> isWithin(path, target) || isWithin(target, path));
         }
     }
 
@@ -89,7 +93,7 @@ public final class FieldTree {
         private boolean isTruncated;
         private boolean hasShrunk;
         private int duplicateKeys;
-private int size;
+        private int size;
         private long update;
 
         private Slot(@Nullable Slot parent, Object key, String path, String field) {
@@ -126,7 +130,8 @@ private int size;
 
         /** Returns whether the value is, or is part of, the element with this index or key. */
         public boolean isAt(long index) {
-            return (key instanceof Number number && number.longValue() == index) || (parent != null && parent.isAt(index));
+            return (key instanceof Number number && number.longValue() == index)
+                    || (parent != null && parent.isAt(index));
         }
 
         private boolean isBelow(Predicate<Slot> condition) {
@@ -160,7 +165,8 @@ private int size;
 
     /** Returns whether a path is another one, or that of one of its parts. */
     public static boolean isWithin(String path, String outer) {
-        return path.startsWith(outer) && (path.length() == outer.length() || ".[".indexOf(path.charAt(outer.length())) >= 0);
+        return path.startsWith(outer)
+                && (path.length() == outer.length() || ".[".indexOf(path.charAt(outer.length())) >= 0);
     }
 
     /** Reads the node again. A node that is down is null, and has no values. */
@@ -182,7 +188,10 @@ private int size;
             if (slot.update != update) {
                 Objects.requireNonNull(slot.parent).children.remove(slot.key);
                 slot.text = null;
-                listener.changed(slot, null, !slot.isBelow(owner -> owner.isTruncated && (owner.update == update || owner.parent == null)));
+                listener.changed(
+                        slot,
+                        null,
+                        !slot.isBelow(owner -> owner.isTruncated && (owner.update == update || owner.parent == null)));
             }
         }
     }
@@ -190,7 +199,8 @@ private int size;
     /** Returns the current values by path, each object followed by its parts. */
     public Map<String, Slot> values() {
         Map<String, Slot> values = new LinkedHashMap<>();
-        for (Slot slot : Traverser.<Slot>forTree(owner -> owner.children.values()).depthFirstPreOrder(root.children.values())) {
+        for (Slot slot :
+                Traverser.<Slot>forTree(owner -> owner.children.values()).depthFirstPreOrder(root.children.values())) {
             values.put(slot.path, slot);
         }
         return values;
@@ -219,7 +229,7 @@ private int size;
             return;
         }
         slot.duplicateKeys = 0;
-List<Map.Entry<Object, Object>> elements = new ArrayList<>();
+        List<Map.Entry<Object, Object>> elements = new ArrayList<>();
         try {
             int size = select(value, elements);
             slot.hasShrunk = slot.isTruncated && size < slot.size;
@@ -259,7 +269,9 @@ List<Map.Entry<Object, Object>> elements = new ArrayList<>();
         }
         int firstKept = scanned.size() - limits.elements();
         for (int i = 0; i < scanned.size(); i++) {
-            if (i >= firstKept || (scanned.get(i).getKey() instanceof Number key && limits.indexes().contains(key.longValue()))) {
+            if (i >= firstKept
+                    || (scanned.get(i).getKey() instanceof Number key
+                            && limits.indexes().contains(key.longValue()))) {
                 selected.add(scanned.get(i));
             }
         }
@@ -279,7 +291,8 @@ List<Map.Entry<Object, Object>> elements = new ArrayList<>();
             return;
         } else if (slots.size() >= limits.values() || parent.depth == MAX_DEPTH) {
             parent.isTruncated = true;
-            omissions.add("fields beyond " + limits.values() + " values per node or " + MAX_DEPTH + " levels of nesting");
+            omissions.add(
+                    "fields beyond " + limits.values() + " values per node or " + MAX_DEPTH + " levels of nesting");
             return;
         }
         Slot slot = child(parent, ClassShape.isScalar(key) ? key : ContentText.of(key, MAX_KEY_LENGTH));
@@ -327,7 +340,8 @@ List<Map.Entry<Object, Object>> elements = new ArrayList<>();
         String name = ContentText.of(parent.field, key, MAX_KEY_LENGTH, digests);
         slot = parent.isContainer
                 ? new Slot(parent, key, parent.path + "[" + name + "]", parent.field)
-                : new Slot(parent, key, (parent.path.isEmpty() ? "" : parent.path + ".") + name.replace("val$", ""), name);
+                : new Slot(
+                        parent, key, (parent.path.isEmpty() ? "" : parent.path + ".") + name.replace("val$", ""), name);
         if (!limits.paths().test(slot.path)) {
             return null;
         }
@@ -337,8 +351,8 @@ List<Map.Entry<Object, Object>> elements = new ArrayList<>();
 
     private void set(Slot slot, String text, @Nullable Object leaf) {
         if (!text.equals(slot.text)) {
-            boolean mayHaveExisted = slot.text == null
-                    && slot.isBelow(owner -> owner.isContainer ? owner.hasShrunk : owner.isTruncated);
+            boolean mayHaveExisted =
+                    slot.text == null && slot.isBelow(owner -> owner.isContainer ? owner.hasShrunk : owner.isTruncated);
             slot.text = text;
             if (text.endsWith(ContentText.UNREADABLE)) {
                 omissions.add("values whose methods throw, marked " + ContentText.UNREADABLE);
@@ -356,24 +370,33 @@ List<Map.Entry<Object, Object>> elements = new ArrayList<>();
     private static boolean isInline(Object value) {
         Class<?> component = value.getClass().getComponentType();
         if (component != null) {
-            return component == byte.class || (component.isPrimitive() && Array.getLength(value) <= MAX_INLINE_ELEMENTS);
+            return component == byte.class
+                    || (component.isPrimitive() && Array.getLength(value) <= MAX_INLINE_ELEMENTS);
         }
         ClassShape shape = ClassShape.of(value);
         return ClassShape.isContainer(value) ? value instanceof Set : shape.isJdk() || shape.isValue();
-}
+    }
 
     /** Messages and operations are immutable by contract. Nested byte arrays and the value objects of guests are assumed to be. */
     private static boolean isImmutable(@Nullable Object value) {
-        if (value == null || ClassShape.isScalar(value) || (ClassShape.of(value).isGuest() && isInline(value) && !(value instanceof Collection || value instanceof Map))) { return true;
+        if (value == null
+                || ClassShape.isScalar(value)
+                || (ClassShape.of(value).isGuest()
+                        && isInline(value)
+                        && !(value instanceof Collection || value instanceof Map))) {
+            return true;
         }
         int[] budget = {value instanceof byte[] ? -1 : MAX_IMMUTABLE_PARTS};
         Parts.visit(value, (field, part) -> {
-            if (ClassShape.isScalar(part) || part instanceof Message || part instanceof Operation || part instanceof byte[]) {
+            if (ClassShape.isScalar(part)
+                    || part instanceof Message
+                    || part instanceof Operation
+                    || part instanceof byte[]) {
                 return false;
             }
             ClassShape shape = ClassShape.of(part);
             boolean isMutable = shape.isJdk() || !shape.isFinal() || ClassShape.isContainer(part);
-budget[0] = isMutable ? -1 : budget[0] - 1;
+            budget[0] = isMutable ? -1 : budget[0] - 1;
             return budget[0] >= 0;
         });
         return budget[0] >= 0;

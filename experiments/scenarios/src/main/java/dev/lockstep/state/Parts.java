@@ -52,7 +52,9 @@ public final class Parts {
     /** Like {@link #fields}, but replaces nested records and short lists by their parts. */
     public static void leaves(Object value, BiConsumer<String, Object> reader) {
         visit(value, (field, part) -> {
-            boolean isComposite = field.isEmpty() || part instanceof Record || (part instanceof List<?> list && list.size() <= MAX_LIST_SIZE);
+            boolean isComposite = field.isEmpty()
+                    || part instanceof Record
+                    || (part instanceof List<?> list && list.size() <= MAX_LIST_SIZE);
             if (!isComposite) {
                 reader.accept(field, part);
             }
@@ -80,7 +82,7 @@ public final class Parts {
 
     private void descend(String name, Object part, int depth) {
         Map<?, ?> map = ClassShape.asMap(part);
-Iterable<?> elements = map != null ? map.values() : ClassShape.elementsOf(part);
+        Iterable<?> elements = map != null ? map.values() : ClassShape.elementsOf(part);
         if (elements != null) {
             for (Iterator<?> items = elements.iterator(); remaining > 0 && items.hasNext(); ) {
                 visit(name, items.next(), depth);

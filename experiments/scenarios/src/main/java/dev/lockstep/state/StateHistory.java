@@ -92,7 +92,8 @@ public final class StateHistory {
      * @param isExact whether this event made the change, rather than an earlier one that was not recorded
      * @param tags a bit for each traced value that the new value contains
      */
-    public record Write(Variable variable, long event, @Nullable String text, boolean isExact, int tags) {}
+    public record Write(
+            Variable variable, long event, @Nullable String text, boolean isExact, int tags) {}
 
     private record Key(int node, Section section, String path) {}
 
@@ -163,7 +164,9 @@ public final class StateHistory {
     void add(int node, Section section, String path, @Nullable String text, boolean isExact, int tags) {
         Key key = new Key(node, section, path);
         Variable variable = variables.get(key);
-        if (Objects.equals(text, variable == null ? null : Iterables.getLast(variable.writes).text())) {
+        if (Objects.equals(
+                text,
+                variable == null ? null : Iterables.getLast(variable.writes).text())) {
             return;
         } else if (variable == null) {
             variable = new Variable(node, section, interned(path));

@@ -9,6 +9,7 @@ import dev.lockstep.node.Node;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.scenario.Run;
+import dev.lockstep.state.StateHistory.Section;
 import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -20,7 +21,6 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.state.StateHistory.Section;
 
 /** Reads the state of some nodes between the events of a run, and adds the differences to a history. */
 public final class StateRecorder {
@@ -88,8 +88,9 @@ public final class StateRecorder {
     }
 
     /** Returns the fraction of its budget of time or memory that the history has used, whichever is larger. */
-public double usage() {
-long total = work + readers.stream().mapToLong(reader -> reader.fields.work()).sum();
+    public double usage() {
+        long total = work
+                + readers.stream().mapToLong(reader -> reader.fields.work()).sum();
         return Math.max((double) total / MAX_WORK, (double) history.size() / MAX_SIZE);
     }
 
@@ -111,7 +112,9 @@ long total = work + readers.stream().mapToLong(reader -> reader.fields.work()).s
         NodeReader(int node) {
             this.node = node;
             this.fields = new FieldTree(
-                    new FieldTree.Limits(MAX_VALUES, MAX_ELEMENTS, tagger.indexes(), path -> true), digests, this::changed);
+                    new FieldTree.Limits(MAX_VALUES, MAX_ELEMENTS, tagger.indexes(), path -> true),
+                    digests,
+                    this::changed);
         }
 
         @SuppressWarnings("ReferenceEquality") // each start creates a new object
@@ -120,7 +123,13 @@ long total = work + readers.stream().mapToLong(reader -> reader.fields.work()).s
             boolean mayHaveChanged = !isExact || event.node() == node || current != incarnation;
             incarnation = current;
             String roles = String.join(", ", rolesOf(run, node));
-            history.add(node, Section.STATUS, "role", current == null ? "down" : roles.isEmpty() ? "up" : roles, isExact, 0);
+            history.add(
+                    node,
+                    Section.STATUS,
+                    "role",
+                    current == null ? "down" : roles.isEmpty() ? "up" : roles,
+                    isExact,
+                    0);
             if (mayHaveChanged) {
                 fields.update(current);
                 readTimers(next);
@@ -132,7 +141,9 @@ long total = work + readers.stream().mapToLong(reader -> reader.fields.work()).s
         }
 
         private void changed(FieldTree.Slot slot, @Nullable Object leaf, boolean isCertain) {
-            int tags = leaf == null ? 0 : tagger.tags(slot.path(), leaf, tagger.indexes().stream().anyMatch(slot::isAt));
+            int tags = leaf == null
+                    ? 0
+                    : tagger.tags(slot.path(), leaf, tagger.indexes().stream().anyMatch(slot::isAt));
             boolean isSize = slot.isContainer();
             history.add(node, Section.FIELD, slot.path(), isSize ? null : slot.text(), isExact && isCertain, tags);
             history.add(node, Section.SIZE, slot.path(), isSize ? slot.text() : null, isExact && isCertain, 0);
@@ -167,7 +178,8 @@ long total = work + readers.stream().mapToLong(reader -> reader.fields.work()).s
                 work += (storage.endPosition() - storage.firstPosition()) / 16;
             }
             long lower = Math.min(from, firstPosition);
-            Set<String> scrolled = LongStream.range(lower, Math.min(Math.max(from, firstPosition), lower + MAX_ELEMENTS))
+            Set<String> scrolled = LongStream.range(
+                            lower, Math.min(Math.max(from, firstPosition), lower + MAX_ELEMENTS))
                     .mapToObj(StorageState::recordName)
                     .collect(Collectors.toSet());
             compare(Section.STORAGE, stored, state.written(), scrolled);
@@ -180,7 +192,8 @@ long total = work + readers.stream().mapToLong(reader -> reader.fields.work()).s
 
         /** Adds the differences. Those of {@code scrolled} items, which entered or left the recorded range, are no writes. */
         @SuppressWarnings("ReferenceEquality") // stored values are immutable
-        private void compare(Section section, Map<String, Object> before, Map<String, Object> after, Set<String> scrolled) {
+        private void compare(
+                Section section, Map<String, Object> before, Map<String, Object> after, Set<String> scrolled) {
             for (String name : Sets.union(after.keySet(), before.keySet())) {
                 Object value = after.get(name);
                 if (value != before.get(name)) {

@@ -11,8 +11,6 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-
-
 /**
  * A copy of a node's storage. Items are named {@code cell NAME} and {@code log[POSITION]}, cells first.
  *
@@ -49,7 +47,9 @@ public record StorageState(Map<String, Object> written, Map<String, Object> sync
 
     /** Reads one item by its name, in which {@code cell} is optional. Returns null if there is none. */
     public static @Nullable Object item(Storage storage, String name) {
-        Long position = name.startsWith("log[") && name.endsWith("]") ? Longs.tryParse(name.substring("log[".length(), name.length() - 1)) : null;
+        Long position = name.startsWith("log[") && name.endsWith("]")
+                ? Longs.tryParse(name.substring("log[".length(), name.length() - 1))
+                : null;
         if (position == null) {
             return storage.get(name.replaceFirst("^cell ", ""), Object.class);
         }
@@ -60,7 +60,8 @@ public record StorageState(Map<String, Object> written, Map<String, Object> sync
         return "log[" + position + "]";
     }
 
-    private static Map<String, Object> items(Storage storage, Storage log, long fromPosition, LongPredicate isIncluded) {
+    private static Map<String, Object> items(
+            Storage storage, Storage log, long fromPosition, LongPredicate isIncluded) {
         Map<String, Object> items = new LinkedHashMap<>();
         for (String cell : storage.cells()) {
             Object value = storage.get(cell, Object.class);

@@ -7,6 +7,9 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Telling;
 import dev.lockstep.state.Parts;
 import dev.lockstep.state.StateHistory;
+import dev.lockstep.state.StateHistory.Section;
+import dev.lockstep.state.StateHistory.Variable;
+import dev.lockstep.state.StateHistory.Write;
 import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -22,9 +25,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.state.StateHistory.Section;
-import dev.lockstep.state.StateHistory.Variable;
-import dev.lockstep.state.StateHistory.Write;
 
 /**
  * Selects the events that a violation depends on, most relevant first. Nearly every event is in its causal past, so this
@@ -75,12 +75,18 @@ final class CausalSlice {
         this.end = recording.focusEvent();
     }
 
-    static List<Dispatch> of(Recording recording, TracedValues values, List<ValueOrigins.Origin> origins, StateHistory state, KeyFields keyFields) {
+    static List<Dispatch> of(
+            Recording recording,
+            TracedValues values,
+            List<ValueOrigins.Origin> origins,
+            StateHistory state,
+            KeyFields keyFields) {
         CausalSlice slice = new CausalSlice(recording, state, keyFields);
         if (recording.violation() != null) {
             slice.start(slice.end, -1);
         }
-        origins.forEach(origin -> origin.hops().forEach(hop -> slice.start(hop.event(), slice.isOnClient(hop) ? IN_TRACE : 0)));
+        origins.forEach(origin ->
+                origin.hops().forEach(hop -> slice.start(hop.event(), slice.isOnClient(hop) ? IN_TRACE : 0)));
         slice.startFromProtocolEvents();
         slice.startFromWrites(values);
         recording.trace().sentences().forEach(sentence -> slice.start(sentence.event(), IN_TRACE));
@@ -100,20 +106,29 @@ final class CausalSlice {
             if (event.event() > end) {
                 break;
             } else if (EventRecorder.isCrashOrRestart(payload)) {
-                crashesAndRestarts.computeIfAbsent(event.node(), first -> new TreeSet<>()).add(event.event());
+                crashesAndRestarts
+                        .computeIfAbsent(event.node(), first -> new TreeSet<>())
+                        .add(event.event());
                 significant.add(event.event());
             } else if (payload instanceof FaultEvent) {
                 faults.add(event);
             } else if (recording.isMajor(event)) {
-                majorEvents.computeIfAbsent(event.node(), first -> new TreeSet<>()).add(event.event());
+                majorEvents
+                        .computeIfAbsent(event.node(), first -> new TreeSet<>())
+                        .add(event.event());
                 significant.add(event.event());
             }
-            boolean isRelated = scope.indexes().isEmpty() ? scope.sharedWith(payload) > 0 : recording.indexEvents().contains(event);
+            boolean isRelated = scope.indexes().isEmpty()
+                    ? scope.sharedWith(payload) > 0
+                    : recording.indexEvents().contains(event);
             if (isRelated && recording.formatter().describe(event).weight() != Telling.Weight.DETAIL) {
-                related.computeIfAbsent(event.node() + " " + payload.getClass().getName(), first -> new ArrayList<>()).add(event);
+                related.computeIfAbsent(event.node() + " " + payload.getClass().getName(), first -> new ArrayList<>())
+                        .add(event);
             }
         }
-        related.values().forEach(events -> ends(events).forEach(event -> start(event.event(), HANDLED_VALUE + penalty(event.node()))));
+        related.values()
+                .forEach(events ->
+                        ends(events).forEach(event -> start(event.event(), HANDLED_VALUE + penalty(event.node()))));
         faults.removeIf(fault -> !recording.isMajor(fault));
         for (int age = 0; age < faults.size(); age++) {
             start(faults.get(faults.size() - 1 - age).event(), FAULT * (1 + age));
@@ -126,22 +141,34 @@ final class CausalSlice {
         for (Variable variable : state.variables()) {
             int before = 0;
             for (Write write : variable.writes()) {
-                if (write.isExact() && write.event() <= end && recording.cluster().isReplica(variable.node())) {
+                if (write.isExact()
+                        && write.event() <= end
+                        && recording.cluster().isReplica(variable.node())) {
                     boolean isRemoved = variable.section() == Section.STORAGE && (before & ~write.tags()) != 0;
-                    if (isReplaced(before, write) || (isRemoved && significant.contains(write.event())) || values.commits(write)) {
+                    if (isReplaced(before, write)
+                            || (isRemoved && significant.contains(write.event()))
+                            || values.commits(write)) {
                         start(write.event(), DECISIVE + penalty(variable.node()));
                     } else if (isRemoved) {
                         start(write.event(), IN_TRACE);
-                    } else if (write.tags() > TracedValues.INDEX || (write.tags() != 0 && variable.section() == Section.STORAGE)) {
-                        String collection = variable.node() + " " + variable.path().replaceAll("\\[.*", "");
-                        stores.computeIfAbsent(collection, first -> new ArrayList<>()).add(write.event());
+                    } else if (write.tags() > TracedValues.INDEX
+                            || (write.tags() != 0 && variable.section() == Section.STORAGE)) {
+                        String collection =
+                                variable.node() + " " + variable.path().replaceAll("\\[.*", "");
+                        stores.computeIfAbsent(collection, first -> new ArrayList<>())
+                                .add(write.event());
                     }
                 }
                 before = write.tags();
             }
         }
         for (List<Long> events : stores.values()) {
-            ends(events.stream().distinct().sorted().map(graph::event).filter(Objects::nonNull).toList())
+            ends(events.stream()
+                            .distinct()
+                            .sorted()
+                            .map(graph::event)
+                            .filter(Objects::nonNull)
+                            .toList())
                     .forEach(event -> start(event.event(), HANDLED_VALUE + penalty(event.node())));
         }
     }
@@ -157,8 +184,8 @@ final class CausalSlice {
     }
 
     private int penalty(int node) {
- return recording.scope().names(node) ? 0 : UNINVOLVED_NODE;
-}
+        return recording.scope().names(node) ? 0 : UNINVOLVED_NODE;
+    }
 
     private void start(long event, int distance) {
         significant.add(event);
@@ -185,13 +212,16 @@ final class CausalSlice {
     }
 
     private void followMessages(Dispatch event, int distance) {
-        Dispatch sending = event.kind() == Dispatch.Kind.MESSAGE && event.from() >= 0 ? graph.event(event.cause()) : null;
+        Dispatch sending =
+                event.kind() == Dispatch.Kind.MESSAGE && event.from() >= 0 ? graph.event(event.cause()) : null;
         if (sending == null) {
             return;
         }
         Dispatch request = request(event, sending);
         // a sync completion only releases a response that an earlier event decided on
-        offer(request.event(), distance + TRIGGER + (isRoutine(request) ? ROUTINE : 0) + (isOnClient(request) ? IN_TRACE : 0));
+        offer(
+                request.event(),
+                distance + TRIGGER + (isRoutine(request) ? ROUTINE : 0) + (isOnClient(request) ? IN_TRACE : 0));
         offer(sending.event(), distance + TRIGGER + 2 * ROUTINE + (isOnClient(sending) ? IN_TRACE : 0));
         if (significant.contains(event.event())) {
             quorum(event).forEach(other -> offer(other.event(), distance + QUORUM));
@@ -205,10 +235,12 @@ final class CausalSlice {
         }
         return graph.backFrom(sending.node(), sending.event()).stream()
                 .limit(MAX_SEARCHED)
-                .filter(event -> event.kind() == Dispatch.Kind.MESSAGE && event.from() == delivery.node() && !graph.isSyncCompletion(event))
+                .filter(event -> event.kind() == Dispatch.Kind.MESSAGE
+                        && event.from() == delivery.node()
+                        && !graph.isSyncCompletion(event))
                 .filter(event -> event.event() <= sending.cause() && isSameInstance(event, delivery))
-.findFirst()
-.orElse(sending);
+                .findFirst()
+                .orElse(sending);
     }
 
     /** Returns the latest message of the same type and instance from each other replica, ignoring redundant copies. */
@@ -225,7 +257,10 @@ final class CausalSlice {
                     && isSameInstance(event, last)
                     && (event.from() != last.from() || event.contentHash() == last.contentHash())
                     && !graph.isSyncCompletion(event)) {
-                bySender.merge(event.from(), event, (later, earlier) -> changesFields(later) || !changesFields(earlier) ? later : earlier);
+                bySender.merge(
+                        event.from(),
+                        event,
+                        (later, earlier) -> changesFields(later) || !changesFields(earlier) ? later : earlier);
             }
         }
         return bySender.values();
@@ -246,25 +281,33 @@ final class CausalSlice {
     }
 
     private void followState(Dispatch event, int distance) {
-        offer(latest(crashesAndRestarts, event.node(), event.event()), distance + (event.kind() == Dispatch.Kind.START ? 1 : RESTART));
+        offer(
+                latest(crashesAndRestarts, event.node(), event.event()),
+                distance + (event.kind() == Dispatch.Kind.START ? 1 : RESTART));
         offer(latest(majorEvents, event.node(), event.event()), distance + CONTROL_STATE);
         for (Variable field : keyFields.of(event.node())) {
             Write write = field.at(event.event() - 1);
             // what a node had before its crash shows what it has forgotten
             write = write != null && write.text() == null ? field.at(write.event() - 1) : write;
-            if (write != null && write.isExact() && KeyFields.isControlState(field.path()) && !write.equals(field.writes().get(0))) {
+            if (write != null
+                    && write.isExact()
+                    && KeyFields.isControlState(field.path())
+                    && !write.equals(field.writes().get(0))) {
                 offer(write.event(), distance + CONTROL_STATE);
             }
         }
     }
 
     private boolean changesFields(Dispatch event) {
-        return state.writesOf(event.event()).stream().anyMatch(write -> write.variable().section() == Section.FIELD);
+        return state.writesOf(event.event()).stream()
+                .anyMatch(write -> write.variable().section() == Section.FIELD);
     }
 
     private boolean isRoutine(Dispatch event) {
         return !significant.contains(event.event())
-                && state.writesOf(event.event()).stream().noneMatch(write -> KeyFields.isControlState(write.variable().path()));
+                && state.writesOf(event.event()).stream()
+                        .noneMatch(write ->
+                                KeyFields.isControlState(write.variable().path()));
     }
 
     private static long latest(Map<Integer, TreeSet<Long>> events, int node, long before) {

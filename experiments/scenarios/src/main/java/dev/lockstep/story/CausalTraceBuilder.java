@@ -1,7 +1,5 @@
 package dev.lockstep.story;
 
-import dev.lockstep.node.Message;
-import dev.lockstep.node.SocketMessage;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.trace.Dispatch;
@@ -11,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the selected events into the sentences of a causal trace. Each names the node, its action, and the message or
@@ -112,7 +109,8 @@ final class CausalTraceBuilder {
             EventSelector.Candidate candidate, List<EventSelector.Candidate> remaining, int merged) {
         EventSelector.Candidate next = remaining.get(0);
         // the times of conflicting operations matter, so each has its own line
-        return merged < MAX_MERGED_CLAUSES && candidate.period() == next.period()
+        return merged < MAX_MERGED_CLAUSES
+                && candidate.period() == next.period()
                 && !(recording.conflict().isPresent() && next.observed().payload() instanceof ClientEvent)
                 && candidate.description().needsSubject()
                 && next.description().needsSubject()
@@ -135,7 +133,9 @@ final class CausalTraceBuilder {
             text.append(reason(observed));
         }
         if (!others.isEmpty()) {
-            text.append(", and so ").append(others.stream().distinct().count() == 1 ? "does " : "do ").append(names(others));
+            text.append(", and so ")
+                    .append(others.stream().distinct().count() == 1 ? "does " : "do ")
+                    .append(names(others));
         }
         long event = observed.event();
         for (int i = 0; i < next.size(); i++) {
@@ -167,10 +167,14 @@ final class CausalTraceBuilder {
     /** Returns a clause that names the message or timer that triggered the event, or an empty string. */
     private String reason(ObservedEvent observed) {
         Dispatch dispatch = recording.graph().event(observed.event());
-        if (dispatch == null || dispatch.node() != observed.node() || dispatch.from() < 0 || dispatch.kind() == Dispatch.Kind.START) {
+        if (dispatch == null
+                || dispatch.node() != observed.node()
+                || dispatch.from() < 0
+                || dispatch.kind() == Dispatch.Kind.START) {
             return "";
         }
-        return ", on " + formatter.trigger(dispatch) + (dispatch.kind() == Dispatch.Kind.TIMER ? silence.before(dispatch) : "");
+        return ", on " + formatter.trigger(dispatch)
+                + (dispatch.kind() == Dispatch.Kind.TIMER ? silence.before(dispatch) : "");
     }
 
     private String names(List<Integer> nodes) {

@@ -1,10 +1,10 @@
 package dev.lockstep.story;
 
-import dev.lockstep.protocol.OperationText;
 import dev.lockstep.check.Contradiction;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Operation;
+import dev.lockstep.protocol.OperationText;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
 import java.util.ArrayList;

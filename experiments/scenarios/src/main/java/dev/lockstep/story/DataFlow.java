@@ -10,7 +10,11 @@ import java.util.List;
  * @param slice the events that the violation depends on, most relevant first
  */
 record DataFlow(
-        TracedValues values, List<ValueOrigins.Origin> origins, List<Dispatch> slice, StateHistory state, KeyFields keyFields) {
+        TracedValues values,
+        List<ValueOrigins.Origin> origins,
+        List<Dispatch> slice,
+        StateHistory state,
+        KeyFields keyFields) {
 
     /** The number of events around the violation whose state is recorded, in addition to the slice. */
     static final int STATE_EVENTS = 20_000;
@@ -25,6 +29,7 @@ record DataFlow(
     private static DataFlow of(Recording recording, TracedValues values, StateHistory state) {
         KeyFields keyFields = new KeyFields(state, recording.cluster());
         List<ValueOrigins.Origin> origins = ValueOrigins.of(recording, values, state);
-        return new DataFlow(values, origins, CausalSlice.of(recording, values, origins, state, keyFields), state, keyFields);
+        return new DataFlow(
+                values, origins, CausalSlice.of(recording, values, origins, state, keyFields), state, keyFields);
     }
 }

@@ -1,12 +1,15 @@
 package dev.lockstep.story;
 
 import com.google.common.base.Strings;
-import java.util.concurrent.TimeUnit;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.Telling;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.state.ContentText;
+import dev.lockstep.state.StateHistory.Section;
+import dev.lockstep.state.StateHistory.Variable;
+import dev.lockstep.state.StateHistory.Write;
+import dev.lockstep.story.EventGraph.Transmission;
 import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,12 +19,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import dev.lockstep.state.StateHistory.Section;
-import dev.lockstep.state.StateHistory.Variable;
-import dev.lockstep.state.StateHistory.Write;
-import dev.lockstep.story.EventGraph.Transmission;
 
 /** Prints the origin of each value of a violation, and the steps of its causal slice with their effects. */
 final class DataFlowText {
@@ -55,8 +55,12 @@ final class DataFlowText {
             origin.hops().forEach(hop -> lines.add("  " + stamp(hop) + hop(origin, hop)));
             lines.add("");
         }
-        List<Dispatch> shown = flow.slice().stream().limit(steps).sorted(Comparator.comparingLong(Dispatch::event)).toList();
-        lines.add("causal slice, " + (shown.size() < flow.slice().size() ? "the " + shown.size() + " most relevant of " : "")
+        List<Dispatch> shown = flow.slice().stream()
+                .limit(steps)
+                .sorted(Comparator.comparingLong(Dispatch::event))
+                .toList();
+        lines.add("causal slice, "
+                + (shown.size() < flow.slice().size() ? "the " + shown.size() + " most relevant of " : "")
                 + flow.slice().size() + " steps:");
         shown.forEach(event -> lines.addAll(step(event, shown)));
         if (!flow.state().omissions().isEmpty()) {
@@ -68,7 +72,8 @@ final class DataFlowText {
     /** Describes the part of one event in the path of a value. */
     String hop(ValueOrigins.Origin origin, Dispatch event) {
         if (event.content() instanceof Invoke invoke && (flow.values().tags(invoke) & origin.bit()) != 0) {
-            return formatter.name(event.node()) + " invokes it" + forwarded(origin, event).map(sent -> ", and " + sent).orElse("");
+            return formatter.name(event.node()) + " invokes it"
+                    + forwarded(origin, event).map(sent -> ", and " + sent).orElse("");
         }
         List<String> clauses = new ArrayList<>();
         graph.emittedBy(event.event()).stream()
@@ -89,9 +94,12 @@ final class DataFlowText {
 
     private Optional<String> forwarded(ValueOrigins.Origin origin, Dispatch event) {
         return origin.hops().stream()
-                .filter(next -> next.cause() == event.event() && next.kind() == Dispatch.Kind.MESSAGE && !graph.isSyncCompletion(next))
+                .filter(next -> next.cause() == event.event()
+                        && next.kind() == Dispatch.Kind.MESSAGE
+                        && !graph.isSyncCompletion(next))
                 .findFirst()
-                .map(next -> "sends " + ((Message) next.content()).kindName() + " to " + receiver(event.node(), next.node()));
+                .map(next -> "sends " + ((Message) next.content()).kindName() + " to "
+                        + receiver(event.node(), next.node()));
     }
 
     private static String stamp(Dispatch event) {
@@ -100,7 +108,9 @@ final class DataFlowText {
 
     private List<String> step(Dispatch event, List<Dispatch> shown) {
         List<String> details = new ArrayList<>(emitted(event));
-        String title = event.node() < 0 && !details.isEmpty() ? details.remove(0) : formatter.dispatch(event, flow.values().text(event.content(), ContentText.MAX_LENGTH));
+        String title = event.node() < 0 && !details.isEmpty()
+                ? details.remove(0)
+                : formatter.dispatch(event, flow.values().text(event.content(), ContentText.MAX_LENGTH));
         if (EventGraph.isRemote(event) && event.cause() > 0) {
             title += ", sent at #" + event.cause();
         }
@@ -112,21 +122,26 @@ final class DataFlowText {
         details.addAll(sent(event, shown));
         Violation violation = recording.violation();
         if (violation != null && event.event() == recording.focusEvent()) {
-            details.add("✗ " + (recording.stall().isPresent() ? "progress stops" : violation.invariant() + " is violated"));
+            details.add(
+                    "✗ " + (recording.stall().isPresent() ? "progress stops" : violation.invariant() + " is violated"));
         }
-        return Stream.concat(Stream.of("  " + stamp(event) + title), details.stream().map(line -> INDENT + line))
+        return Stream.concat(
+                        Stream.of("  " + stamp(event) + title), details.stream().map(line -> INDENT + line))
                 .map(line -> line.replaceAll("\\s*\\R\\s*", " "))
                 .toList();
     }
 
     /** Describes the protocol events of an event, preferring the major ones and those about the traced values. */
     List<String> emitted(Dispatch event) {
-        List<ObservedEvent> described = graph.emittedBy(event.event()).stream().filter(emitted -> clause(emitted).isPresent()).toList();
+        List<ObservedEvent> described = graph.emittedBy(event.event()).stream()
+                .filter(emitted -> clause(emitted).isPresent())
+                .toList();
         List<String> clauses = described.stream()
                 .sorted(Comparator.comparing(emitted -> !recording.isMajor(emitted) && !isRelated(emitted, -1)))
                 .limit(MAX_EMITTED)
                 .sorted(Comparator.comparingLong(ObservedEvent::number))
-                .map(emitted -> emitted.node() == event.node() ? clause(emitted).orElseThrow() : formatter.sentence(emitted))
+                .map(emitted ->
+                        emitted.node() == event.node() ? clause(emitted).orElseThrow() : formatter.sentence(emitted))
                 .toList();
         return withRest(clauses, described.size(), "event");
     }
@@ -142,7 +157,8 @@ final class DataFlowText {
 
     /** Shows what a node knew, and how the event changed it: {@code state: term 2 → 3, role Follower}. */
     private Optional<String> keyFields(Dispatch event) {
-        if (!flow.state().events().contains(event.event()) || !flow.state().events().contains(event.event() - 1)) {
+        if (!flow.state().events().contains(event.event())
+                || !flow.state().events().contains(event.event() - 1)) {
             return Optional.empty();
         }
         List<String> fields = new ArrayList<>();
@@ -150,10 +166,14 @@ final class DataFlowText {
             Write last = field.at(event.event() - 1);
             String before = last == null ? null : last.text();
             String after = field.textAt(event.event());
-            String beforeCrash = last != null && event.kind() == Dispatch.Kind.START ? field.textAt(last.event() - 1) : null;
+            String beforeCrash =
+                    last != null && event.kind() == Dispatch.Kind.START ? field.textAt(last.event() - 1) : null;
             if (after != null) {
-                fields.add(KeyFields.name(field.path()) + " " + (before == null || before.equals(after) ? "" : before + " → ") + after
-                        + (beforeCrash == null || beforeCrash.equals(after) ? "" : " (" + beforeCrash + " before the crash)"));
+                fields.add(KeyFields.name(field.path()) + " "
+                        + (before == null || before.equals(after) ? "" : before + " → ") + after
+                        + (beforeCrash == null || beforeCrash.equals(after)
+                                ? ""
+                                : " (" + beforeCrash + " before the crash)"));
             }
         }
         return fields.isEmpty() ? Optional.empty() : Optional.of("state: " + String.join(", ", fields));
@@ -165,24 +185,41 @@ final class DataFlowText {
         List<Write> writes = flow.state().writesOf(event.event()).stream()
                 .filter(write -> switch (write.variable().section()) {
                     case STORAGE -> true;
-                    case FIELD -> !keyFields.contains(write.variable()) && !write.variable().isReference() && !(event.from() < 0 && isCallback && recording.cluster().isClient(event.node()))
-                            && (write.tags() > TracedValues.INDEX || (isCallback && (write.text() != null || previousTags(write) > TracedValues.INDEX)));
+                    case FIELD ->
+                        !keyFields.contains(write.variable())
+                                && !write.variable().isReference()
+                                && !(event.from() < 0
+                                        && isCallback
+                                        && recording.cluster().isClient(event.node()))
+                                && (write.tags() > TracedValues.INDEX
+                                        || (isCallback
+                                                && (write.text() != null || previousTags(write) > TracedValues.INDEX)));
                     default -> false;
                 })
                 .sorted(Comparator.comparingInt(this::rank))
                 .toList();
-        return withRest(writes.stream().limit(MAX_CHANGES).map(write -> change(write, event)).toList(), writes.size(), "change");
+        return withRest(
+                writes.stream()
+                        .limit(MAX_CHANGES)
+                        .map(write -> change(write, event))
+                        .toList(),
+                writes.size(),
+                "change");
     }
 
     private int rank(Write write) {
- if (flow.values().commits(write)) {
- return -1;
-}
+        if (flow.values().commits(write)) {
+            return -1;
+        }
         boolean isTraced = (write.tags() | previousTags(write)) != 0;
         if (write.variable().section() == Section.STORAGE) {
             return isTraced ? 0 : write.variable().path().startsWith("cell") ? 1 : 4;
         }
-        return isTraced ? 2 : KeyFields.isBookkeeping(write.variable().path()) ? 6 : write.variable().textAt(write.event() - 1) != null ? 3 : 5;
+        return isTraced
+                ? 2
+                : KeyFields.isBookkeeping(write.variable().path())
+                        ? 6
+                        : write.variable().textAt(write.event() - 1) != null ? 3 : 5;
     }
 
     private static int previousTags(Write write) {
@@ -194,12 +231,18 @@ final class DataFlowText {
         Variable variable = write.variable();
         String before = variable.textAt(write.event() - 1);
         String after = write.text();
-        int skipped = before == null || after == null ? 0 : Strings.commonPrefix(before, after).length() - MAX_VALUE_LENGTH / 4;
-        if (before != null && after != null && skipped > 0 && Math.max(before.length(), after.length()) > MAX_VALUE_LENGTH) {
+        int skipped = before == null || after == null
+                ? 0
+                : Strings.commonPrefix(before, after).length() - MAX_VALUE_LENGTH / 4;
+        if (before != null
+                && after != null
+                && skipped > 0
+                && Math.max(before.length(), after.length()) > MAX_VALUE_LENGTH) {
             before = "…" + before.substring(skipped);
             after = "…" + after.substring(skipped);
         }
-        return (variable.node() == event.node() ? "" : formatter.name(variable.node()) + ": ") + name(variable)
+        return (variable.node() == event.node() ? "" : formatter.name(variable.node()) + ": ")
+                + name(variable)
                 + (before == null ? " = " : ": " + ContentText.truncated(before, MAX_VALUE_LENGTH) + " → ")
                 + (after == null ? "nothing" : ContentText.truncated(after, MAX_VALUE_LENGTH))
                 + (flow.state().isUnsynced(variable, write.event()) ? " (unsynced)" : "");
@@ -212,11 +255,14 @@ final class DataFlowText {
     /** Lists the messages of an event, preferring those that later steps receive and those about the traced values. */
     private List<String> sent(Dispatch event, List<Dispatch> shown) {
         Map<Long, List<Transmission>> byContent = graph.sentBy(event.event()).stream()
-                .collect(Collectors.groupingBy(sent -> sent.message().contentHash(), LinkedHashMap::new, Collectors.toList()));
+                .collect(Collectors.groupingBy(
+                        sent -> sent.message().contentHash(), LinkedHashMap::new, Collectors.toList()));
         Set<Long> steps = shown.stream().map(Dispatch::event).collect(Collectors.toSet());
         List<String> lines = byContent.values().stream()
-                .sorted(Comparator.comparing((List<Transmission> copies) -> copies.stream().noneMatch(copy -> steps.contains(copy.delivery())))
-                        .thenComparing(copies -> flow.values().tags(copies.get(0).message()) == 0))
+                .sorted(Comparator.comparing((List<Transmission> copies) ->
+                                copies.stream().noneMatch(copy -> steps.contains(copy.delivery())))
+                        .thenComparing(
+                                copies -> flow.values().tags(copies.get(0).message()) == 0))
                 .limit(MAX_MESSAGES)
                 .map(copies -> copies(event, copies))
                 .toList();
@@ -230,7 +276,10 @@ final class DataFlowText {
         }
         Map<String, Long> counts = copies.stream()
                 .sorted(Comparator.comparingInt(Transmission::to))
-                .collect(Collectors.groupingBy(copy -> receiver(copy.from(), copy.to()) + remark(sending, copy), LinkedHashMap::new, Collectors.counting()));
+                .collect(Collectors.groupingBy(
+                        copy -> receiver(copy.from(), copy.to()) + remark(sending, copy),
+                        LinkedHashMap::new,
+                        Collectors.counting()));
         List<String> receivers = counts.entrySet().stream()
                 .limit(MAX_RECEIVERS)
                 .map(count -> count.getKey() + (count.getValue() == 1 ? "" : " (" + count.getValue() + " times)"))

@@ -1,14 +1,12 @@
 package dev.lockstep.story;
 
-import dev.lockstep.state.ContentText;
-import java.util.TreeMap;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.state.ContentText;
 import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.TreeSet;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
@@ -38,18 +36,24 @@ record DiagramData(String json, List<Dispatch> window, List<String> omissions) {
         return of(recording, recording.latest(events), flow, state, maxBytes);
     }
 
-    private static DiagramData of(Recording recording, List<Dispatch> window, DataFlow flow, String state, long maxBytes) {
+    private static DiagramData of(
+            Recording recording, List<Dispatch> window, DataFlow flow, String state, long maxBytes) {
         TreeMap<Long, String> required = new TreeMap<>();
         Stream.concat(flow.slice().stream(), flow.origins().stream().flatMap(origin -> origin.hops().stream()))
                 .flatMap(event -> Stream.concat(Stream.of(event), recording.event(event.cause()).stream()))
-                .forEach(event -> required.put(event.event(), flow.values().text(event.content(), ContentText.MAX_LENGTH)));
+                .forEach(event ->
+                        required.put(event.event(), flow.values().text(event.content(), ContentText.MAX_LENGTH)));
         List<Dispatch> all = new ArrayList<>();
-        required.navigableKeySet().headSet(window.isEmpty() ? 0 : window.get(0).event()).forEach(number -> recording.event(number).ifPresent(all::add));
+        required.navigableKeySet()
+                .headSet(window.isEmpty() ? 0 : window.get(0).event())
+                .forEach(number -> recording.event(number).ifPresent(all::add));
         all.addAll(window);
         DiagramEvents events = new DiagramEvents(all, recording.formatter());
         List<String> columns = events.columns();
         String head = packed(DiagramHeader.of(recording, window, all.size() - window.size(), events.kinds()));
-        long size = state.length() + head.length() + columns.stream().mapToLong(String::length).sum();
+        long size = state.length()
+                + head.length()
+                + columns.stream().mapToLong(String::length).sum();
         if (size > maxBytes * 9 / 10 && window.size() > 1) {
             return of(recording, recording.latest(window.size() / 2), flow, state, maxBytes);
         }
@@ -63,7 +67,8 @@ record DiagramData(String json, List<Dispatch> window, List<String> omissions) {
             omissions.add(String.format(Locale.ROOT, "the content of the first %,d events shown", contents.omitted()));
         }
         omissions.addAll(flow.state().omissions());
-        return new DiagramData(LockstepMapper.json().write(new Packed(head, state, columns, contents.blocks())), window, omissions);
+        return new DiagramData(
+                LockstepMapper.json().write(new Packed(head, state, columns, contents.blocks())), window, omissions);
     }
 
     private static String packed(Object value) {

@@ -9,8 +9,6 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.LongPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -59,7 +57,9 @@ final class DiagramEvents {
     }
 
     List<String> columns() {
-        return Stream.of(gaps, nodes, senders, kindsOfEvents, causes, numbers).map(PackedColumns::packed).toList();
+        return Stream.of(gaps, nodes, senders, kindsOfEvents, causes, numbers)
+                .map(PackedColumns::packed)
+                .toList();
     }
 
     /** Returns the {@code required} contents, and those of as many of the latest events as fit in about this size. */
@@ -72,7 +72,9 @@ final class DiagramEvents {
             remaining -= block.length();
             if (remaining < 0) {
                 block = block(events, required, false);
-                omitted += (int) events.stream().filter(event -> !required.containsKey(event.event())).count();
+                omitted += (int) events.stream()
+                        .filter(event -> !required.containsKey(event.event()))
+                        .count();
             }
             blocks.add(block);
         }
@@ -83,8 +85,9 @@ final class DiagramEvents {
         // the receivers of a broadcast share one message object
         IdentityHashMap<Object, String> texts = new IdentityHashMap<>();
         return PackedColumns.packed(events.stream()
-                .map(event -> required.getOrDefault(event.event(), includesOthers ? texts.computeIfAbsent(event.content(), this::text) : ""))
-.map(text -> text.replace('\0', ' '))
+                .map(event -> required.getOrDefault(
+                        event.event(), includesOthers ? texts.computeIfAbsent(event.content(), this::text) : ""))
+                .map(text -> text.replace('\0', ' '))
                 .collect(Collectors.joining("\0")));
     }
 

@@ -28,7 +28,10 @@ import org.jspecify.annotations.Nullable;
  * @param conflict the operations that cannot be linearized; empty for other violations
  */
 record DiagramHeader(
-        int earlier, int count, int block, int replicas,
+        int earlier,
+        int count,
+        int block,
+        int replicas,
         long startTime,
         long endTime,
         List<String> nodes,
@@ -67,7 +70,8 @@ record DiagramHeader(
     /** The time and name of the failed check. */
     record End(long time, String name) {}
 
-    static DiagramHeader of(Recording recording, List<Dispatch> dispatches, int earlier, List<DiagramEvents.Kind> kinds) {
+    static DiagramHeader of(
+            Recording recording, List<Dispatch> dispatches, int earlier, List<DiagramEvents.Kind> kinds) {
         long first = dispatches.isEmpty() ? 0 : dispatches.get(0).event();
         long start = first <= 1 ? 0 : dispatches.get(0).timeNanos();
         long end = SpaceTimeDiagram.endsEarly(recording, dispatches)
@@ -80,7 +84,10 @@ record DiagramHeader(
         }
         Violation violation = recording.violation();
         return new DiagramHeader(
-                earlier, earlier + dispatches.size(), DiagramEvents.BLOCK, recording.cluster().replicas(),
+                earlier,
+                earlier + dispatches.size(),
+                DiagramEvents.BLOCK,
+                recording.cluster().replicas(),
                 start,
                 end,
                 nodes,
@@ -199,7 +206,9 @@ record DiagramHeader(
             addMark(marks, recording, observed, first, count, formatter, 2);
         }
         List<ObservedEvent> observedEvents = recording.recorder().observedEvents();
-        for (int i = observedEvents.size() - 1; i >= 0 && marks.size() < MAX_MARKS && observedEvents.get(i).event() >= first; i--) {
+        for (int i = observedEvents.size() - 1;
+                i >= 0 && marks.size() < MAX_MARKS && observedEvents.get(i).event() >= first;
+                i--) {
             addMark(marks, recording, observedEvents.get(i), first, count, formatter, 1);
         }
         // where marks overlap, the latest is shown: "becomes leader" rather than "starts an election"

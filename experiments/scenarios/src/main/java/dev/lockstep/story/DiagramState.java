@@ -42,7 +42,8 @@ record DiagramState(
     record Hop(long event, String text) {}
 
     /** A message that no event handled. It was in flight until {@code until}. */
-    record Undelivered(long cause, int from, int to, long until, String name, String text, boolean isLost, String outcome) {}
+    record Undelivered(
+            long cause, int from, int to, long until, String name, String text, boolean isLost, String outcome) {}
 
     /**
      * One value of one node.
@@ -58,12 +59,18 @@ record DiagramState(
         List<Long> slice = flow.slice().stream().map(Dispatch::event).toList();
         Set<Long> described = Sets.union(state.events(), new TreeSet<>(slice));
         Map<String, Integer> strings = new LinkedHashMap<>();
-        List<Variable> variables = state.variables().stream().map(variable -> variable(variable, strings)).toList();
+        List<Variable> variables = state.variables().stream()
+                .map(variable -> variable(variable, strings))
+                .toList();
         return new DiagramState(
                 recording.violation() == null && !slice.isEmpty() ? slice.get(0) : recording.focusEvent(),
                 slice,
                 flow.origins().stream()
-                        .map(origin -> new Origin(origin.value(), origin.hops().stream().map(hop -> new Hop(hop.event(), text.hop(origin, hop))).toList()))
+                        .map(origin -> new Origin(
+                                origin.value(),
+                                origin.hops().stream()
+                                        .map(hop -> new Hop(hop.event(), text.hop(origin, hop)))
+                                        .toList()))
                         .toList(),
                 state.nodes(),
                 List.copyOf(state.events()),
@@ -74,7 +81,8 @@ record DiagramState(
                 variables);
     }
 
-    private static Map<Long, List<String>> notes(Recording recording, Set<Long> events, DataFlowText text, StateHistory state) {
+    private static Map<Long, List<String>> notes(
+            Recording recording, Set<Long> events, DataFlowText text, StateHistory state) {
         Map<Long, List<String>> notes = new TreeMap<>();
         for (long number : events) {
             Dispatch event = recording.graph().event(number);
@@ -92,8 +100,15 @@ record DiagramState(
     private static List<Undelivered> undelivered(Recording recording, Set<Long> senders) {
         return recording.graph().undelivered().stream()
                 .filter(sent -> senders.contains(sent.cause()))
-                .map(sent -> new Undelivered(sent.cause(), sent.from(), sent.to(), sent.endNanos(), sent.message().kindName(),
-                        recording.formatter().content(sent.message(), MAX_MESSAGE_LENGTH), sent.loss() != null, sent.outcome()))
+                .map(sent -> new Undelivered(
+                        sent.cause(),
+                        sent.from(),
+                        sent.to(),
+                        sent.endNanos(),
+                        sent.message().kindName(),
+                        recording.formatter().content(sent.message(), MAX_MESSAGE_LENGTH),
+                        sent.loss() != null,
+                        sent.outcome()))
                 .toList();
     }
 

@@ -1,12 +1,5 @@
 package dev.lockstep.story;
 
-import dev.lockstep.node.Message;
-import dev.lockstep.node.SocketMessage;
-import dev.lockstep.protocol.OperationText;
-import dev.lockstep.state.ContentText;
-import dev.lockstep.state.Digests;
-import dev.lockstep.state.Parts;
-import dev.lockstep.trace.Dispatch;
 import dev.lockstep.control.Decision;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
@@ -15,17 +8,21 @@ import dev.lockstep.fault.Trigger;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.hosting.LogLine;
+import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.SocketMessage;
 import dev.lockstep.protocol.AdministrationEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
-import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Narrator;
-import dev.lockstep.protocol.Operation;
+import dev.lockstep.protocol.OperationText;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Telling;
 import dev.lockstep.protocol.Telling.Weight;
-import dev.lockstep.protocol.Value;
+import dev.lockstep.state.ContentText;
+import dev.lockstep.state.Digests;
+import dev.lockstep.state.Parts;
+import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -77,7 +74,8 @@ final class EventFormatter {
     record Description(@Nullable Weight weight, String clause, boolean needsSubject) {
 
         static Description of(Telling narration) {
-            return new Description(narration.weight(), ContentText.truncated(narration.clause(), ContentText.MAX_LENGTH), true);
+            return new Description(
+                    narration.weight(), ContentText.truncated(narration.clause(), ContentText.MAX_LENGTH), true);
         }
     }
 

@@ -1,34 +1,34 @@
 package dev.lockstep.story;
 
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Iterables;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.HashSet;
+import com.google.common.collect.ListMultimap;
 import com.google.common.collect.Lists;
+import com.google.common.collect.MultimapBuilder;
+import com.google.common.collect.Multimaps;
+import com.google.common.collect.Multiset;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.node.Message;
 import dev.lockstep.trace.Dispatch;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Multiset;
-import com.google.common.collect.ListMultimap;
-import com.google.common.collect.Multimaps;
-import com.google.common.collect.MultimapBuilder;
 
 /** Indexes the retained events of a recording by number, node and cause. */
 final class EventGraph {
 
     private final List<Dispatch> dispatches;
     private final List<ObservedEvent> observed;
-    
+
     private final ListMultimap<Integer, Dispatch> byNode;
     private final ListMultimap<Long, Transmission> undelivered;
 
@@ -46,7 +46,14 @@ final class EventGraph {
      * @param delivery the event that handled it, or 0
      * @param loss why it was lost, or null
      */
-    record Transmission(long cause, int from, int to, Message message, long endNanos, long delivery, @Nullable DropReason loss) {
+    record Transmission(
+            long cause,
+            int from,
+            int to,
+            Message message,
+            long endNanos,
+            long delivery,
+            @Nullable DropReason loss) {
 
         /** The end of a message that awaits retransmission until the run ends. */
         static final long HELD = Long.MAX_VALUE;
@@ -63,7 +70,7 @@ final class EventGraph {
     EventGraph(EventRecorder recorder) {
         dispatches = recorder.dispatches();
         observed = recorder.observedEvents();
-        
+
         byNode = Multimaps.index(dispatches, Dispatch::node);
         byCause = dispatches.stream()
                 .filter(dispatch -> dispatch.kind() == Dispatch.Kind.MESSAGE && dispatch.from() >= 0)
@@ -71,11 +78,16 @@ final class EventGraph {
                 .toList();
         List<Long> syncs = recorder.syncs();
         byCause.stream()
-                .filter(one -> isRemote(one) || (one.cause() >= dispatches.get(0).event() && Collections.binarySearch(syncs, one.cause()) < 0))
+                .filter(one -> isRemote(one)
+                        || (one.cause() >= dispatches.get(0).event()
+                                && Collections.binarySearch(syncs, one.cause()) < 0))
                 .forEach(one -> sentTypes.add(one.content().getClass()));
         undelivered = MultimapBuilder.treeKeys().arrayListValues().build();
         for (EventRecorder.Loss loss : recorder.losses()) {
-            undelivered.put(loss.cause(), new Transmission(loss.cause(), loss.from(), loss.to(), loss.message(), loss.sentNanos(), 0, loss.reason()));
+            undelivered.put(
+                    loss.cause(),
+                    new Transmission(
+                            loss.cause(), loss.from(), loss.to(), loss.message(), loss.sentNanos(), 0, loss.reason()));
         }
         Multimaps.index(recorder.departures(), Transmission::cause).asMap().forEach(this::addPending);
         addHeld(recorder.held());
@@ -85,10 +97,17 @@ final class EventGraph {
     private void addHeld(List<EventRecorder.Held> held) {
         Map<Long, Set<String>> known = new HashMap<>();
         for (EventRecorder.Held one : held) {
-            Dispatch sending = Iterables.getFirst(backFrom(one.from(), Math.min(one.event(), lastEventAt(one.sentNanos()))), null);
+            Dispatch sending =
+                    Iterables.getFirst(backFrom(one.from(), Math.min(one.event(), lastEventAt(one.sentNanos()))), null);
             if (sending != null) {
-                Transmission sent = new Transmission(sending.event(), one.from(), one.to(), one.message(), Transmission.HELD, 0, null);
-                if (known.computeIfAbsent(sent.cause(), cause -> sentBy(cause).stream().map(EventGraph::identity).collect(Collectors.toCollection(HashSet::new))).add(identity(sent))) {
+                Transmission sent = new Transmission(
+                        sending.event(), one.from(), one.to(), one.message(), Transmission.HELD, 0, null);
+                if (known.computeIfAbsent(
+                                sent.cause(),
+                                cause -> sentBy(cause).stream()
+                                        .map(EventGraph::identity)
+                                        .collect(Collectors.toCollection(HashSet::new)))
+                        .add(identity(sent))) {
                     undelivered.put(sent.cause(), sent);
                 }
             }
@@ -118,7 +137,9 @@ final class EventGraph {
 
     /** Returns whether an event handles the message with which storage reports a sync.  */
     boolean isSyncCompletion(Dispatch event) {
-        return event.kind() == Dispatch.Kind.MESSAGE && event.from() == event.node() && !sentTypes.contains(event.content().getClass());
+        return event.kind() == Dispatch.Kind.MESSAGE
+                && event.from() == event.node()
+                && !sentTypes.contains(event.content().getClass());
     }
 
     List<Dispatch> dispatches() {
@@ -157,7 +178,14 @@ final class EventGraph {
     List<Transmission> sentBy(long event) {
         return Stream.concat(
                         withKey(byCause, Dispatch::cause, event).stream()
-                                .map(one -> new Transmission(event, one.from(), one.node(), (Message) one.content(), one.timeNanos(), one.event(), null)),
+                                .map(one -> new Transmission(
+                                        event,
+                                        one.from(),
+                                        one.node(),
+                                        (Message) one.content(),
+                                        one.timeNanos(),
+                                        one.event(),
+                                        null)),
                         undelivered.get(event).stream())
                 .toList();
     }
@@ -172,6 +200,8 @@ final class EventGraph {
     }
 
     private static <T> int countBelow(List<T> sorted, ToLongFunction<T> key, long limit) {
-        return -1 - Collections.binarySearch(Lists.transform(sorted, key::applyAsLong), limit, (one, other) -> one < other ? -1 : 1);
+        return -1
+                - Collections.binarySearch(
+                        Lists.transform(sorted, key::applyAsLong), limit, (one, other) -> one < other ? -1 : 1);
     }
 }

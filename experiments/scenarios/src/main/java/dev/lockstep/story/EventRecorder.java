@@ -1,19 +1,16 @@
 package dev.lockstep.story;
 
-import dev.lockstep.host.NodeLifecycle;
-import dev.lockstep.host.TriggerListener;
-import dev.lockstep.host.TriggerPoint;
-import dev.lockstep.scenario.Run;
-import java.util.HashSet;
-import java.util.Set;
-import java.util.TreeSet;
 import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.host.DropReason;
+import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
+import dev.lockstep.host.TriggerListener;
+import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Roles;
+import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.trace.Dispatch;
 import dev.lockstep.trace.DispatchListener;
@@ -21,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,7 +83,7 @@ final class EventRecorder implements DispatchListener, Observer, TriggerListener
         this.dispatches = new RingBuffer<>(capacity);
         this.observedEvents = new RingBuffer<>(capacity);
         this.syncs = new RingBuffer<>(capacity);
-this.log = new LibraryLog(capacity);
+        this.log = new LibraryLog(capacity);
         this.notables = notables;
     }
 
@@ -130,8 +128,8 @@ this.log = new LibraryLog(capacity);
             return;
         }
         // the kernel announces a start just before it counts that event
-long number = payload instanceof NodeLifecycle.Started ? event + 1 : event;
-ObservedEvent observed = new ObservedEvent(++observedCount, number, timeNanos, node, payload);
+        long number = payload instanceof NodeLifecycle.Started ? event + 1 : event;
+        ObservedEvent observed = new ObservedEvent(++observedCount, number, timeNanos, node, payload);
         waits.add(observed);
         if (operations != null) {
             operations.add(observed);
@@ -181,12 +179,13 @@ ObservedEvent observed = new ObservedEvent(++observedCount, number, timeNanos, n
     @Override
     public void reached(TriggerPoint point, String type, Object subject, int node, int peer, long timeNanos) {
         if (point == TriggerPoint.SYNC && type.equals("sync") && !isStopped) {
- syncs.add(event);
+            syncs.add(event);
         }
     }
 
     static boolean isCrashOrRestart(ProtocolEvent event) {
-        return event instanceof NodeLifecycle.Crashed || (event instanceof NodeLifecycle.Started started && started.restart());
+        return event instanceof NodeLifecycle.Crashed
+                || (event instanceof NodeLifecycle.Started started && started.restart());
     }
 
     /** Returns a number that two events have in common only if no node crashed or restarted between them. */

@@ -1,9 +1,8 @@
 package dev.lockstep.story;
 
-import dev.lockstep.protocol.ReplicaProgress;
 import dev.lockstep.fault.FaultEvent;
-import dev.lockstep.groups.GroupIds;
 import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.ReplicaProgress;
 import dev.lockstep.protocol.Telling.Weight;
 import dev.lockstep.scenario.Violation;
 import java.util.ArrayList;
@@ -48,7 +47,7 @@ final class EventSelector {
     private final EventFormatter formatter;
     private final ViolationScope scope;
     private final CausalPast past;
-    
+
     private final @Nullable Violation violation;
 
     EventSelector(Recording recording, EventFormatter formatter, ViolationScope scope, CausalPast past) {
@@ -56,7 +55,7 @@ final class EventSelector {
         this.formatter = formatter;
         this.scope = scope;
         this.past = past;
-        
+
         this.violation = recording.violation();
     }
 
@@ -66,11 +65,16 @@ final class EventSelector {
      * @param period equal for events that no crash or restart separates; the violating event has its own
      */
     record Candidate(
-            ObservedEvent observed, EventFormatter.Description description, double score, double repetitionPenalty, long period) {
+            ObservedEvent observed,
+            EventFormatter.Description description,
+            double score,
+            double repetitionPenalty,
+            long period) {
 
         /** Returns whether another node does the same at about the same time, so that one sentence covers both. */
         boolean canMergeWith(Candidate other) {
-            return period == other.period && description.needsSubject()
+            return period == other.period
+                    && description.needsSubject()
                     && other.description.needsSubject()
                     && description.clause().equals(other.description.clause())
                     && observed.node() != other.observed.node()
@@ -89,28 +93,28 @@ final class EventSelector {
         long endNanos =
                 recording.conflict().map(found -> found.last().timeNanos()).orElse(scope.latestNanos());
         List<ObservedEvent> notables = recording.relevantEvents().stream()
-                .filter(observed -> observed.timeNanos() <= endNanos )
+                .filter(observed -> observed.timeNanos() <= endNanos)
                 .toList();
         // in order, because a narrator may learn from earlier events
-List<EventFormatter.Description> descriptions = notables.stream().map(formatter::describe).toList();
-double laterFaults = 0;
-double laterMajorEvents = 0;
+        List<EventFormatter.Description> descriptions =
+                notables.stream().map(formatter::describe).toList();
+        double laterFaults = 0;
+        double laterMajorEvents = 0;
         for (int i = notables.size() - 1; i >= 0; i--) {
             ObservedEvent observed = notables.get(i);
             EventFormatter.Description description = descriptions.get(i);
-            if (description.weight() == Weight.DETAIL ) {
+            if (description.weight() == Weight.DETAIL) {
                 continue;
             }
             boolean isFault = observed.payload() instanceof FaultEvent.Began;
-// a fault is not outdated by the elections that it causes
-double age = isFault ? laterFaults++ : isDecision(observed) ? 0 : laterMajorEvents;
-double score = score(observed, description) - Math.min(MAX_AGE_PENALTY, AGE_PENALTY * age);
+            // a fault is not outdated by the elections that it causes
+            double age = isFault ? laterFaults++ : isDecision(observed) ? 0 : laterMajorEvents;
+            double score = score(observed, description) - Math.min(MAX_AGE_PENALTY, AGE_PENALTY * age);
             if (score >= MIN_SCORE) {
                 // two related events of one node may be the contradiction itself, so repetition costs less
-                double repetitionPenalty =
-                        sharedValues(observed) > 0 ? REPETITION_PENALTY / 3 : REPETITION_PENALTY;
+                double repetitionPenalty = sharedValues(observed) > 0 ? REPETITION_PENALTY / 3 : REPETITION_PENALTY;
                 long period = isViolating(observed) ? -1 : recording.recorder().periodOf(observed);
-candidates.add(new Candidate(observed, description, score, repetitionPenalty, period));
+                candidates.add(new Candidate(observed, description, score, repetitionPenalty, period));
             }
             laterMajorEvents += description.weight() == Weight.TURN ? 1 : 0;
         }
@@ -152,7 +156,9 @@ candidates.add(new Candidate(observed, description, score, repetitionPenalty, pe
 
     /** Returns whether a node of the violation applies its log index, or passes it. */
     private boolean isDecision(ObservedEvent observed) {
-        return observed.payload() instanceof ReplicaProgress && scope.names(observed.node()) && recording.indexEvents().contains(observed);
+        return observed.payload() instanceof ReplicaProgress
+                && scope.names(observed.node())
+                && recording.indexEvents().contains(observed);
     }
 
     private boolean isViolating(ObservedEvent observed) {

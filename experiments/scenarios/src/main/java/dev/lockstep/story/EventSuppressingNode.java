@@ -1,9 +1,9 @@
 package dev.lockstep.story;
 
-import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.Timer;
 
 /** A node wrapper that suppresses one message delivery or timeout, identified by its event number. */

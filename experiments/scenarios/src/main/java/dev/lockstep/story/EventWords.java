@@ -1,13 +1,13 @@
 package dev.lockstep.story;
 
-import dev.lockstep.state.ContentText;
 import dev.lockstep.node.Internal;
-import dev.lockstep.state.Digests;
-import dev.lockstep.trace.Dispatch;
-import java.util.List;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.state.ContentText;
+import dev.lockstep.state.Digests;
+import dev.lockstep.trace.Dispatch;
+import java.util.List;
 
 /** Describes individual events of a scenario in English. */
 public final class EventWords {
@@ -26,7 +26,8 @@ public final class EventWords {
     /** Like {@link #of(Scenario)}, with the digests of a run. */
     @Internal
     public static EventWords of(Scenario scenario, Digests digests) {
-        return new EventWords(new EventFormatter(Protocols.named(scenario.protocol()).narrator(), scenario.cluster(), digests));
+        return new EventWords(
+                new EventFormatter(Protocols.named(scenario.protocol()).narrator(), scenario.cluster(), digests));
     }
 
     /** Describes a dispatched event with its content. */

@@ -1,10 +1,9 @@
 package dev.lockstep.story;
 
-import dev.lockstep.state.ContentText;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.host.NodeLifecycle;
-import dev.lockstep.protocol.Telling.Weight;
 import dev.lockstep.scenario.RunResult;
+import dev.lockstep.state.ContentText;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -75,7 +74,7 @@ public record Futures(long partNanos, Future asItWas, Future instead) {
         for (int i = from + 1; i < events.size() && turns.size() < MAX_MAJOR_EVENTS; i++) {
             EventFormatter.Description description = formatter.describe(events.get(i));
             if (recording.isMajor(events.get(i))) {
-turns.add(sentence(formatter, events.get(i), description));
+                turns.add(sentence(formatter, events.get(i), description));
             }
         }
         Sentence first = from >= events.size()

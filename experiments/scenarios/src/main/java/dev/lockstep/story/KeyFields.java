@@ -2,6 +2,8 @@ package dev.lockstep.story;
 
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.state.StateHistory;
+import dev.lockstep.state.StateHistory.Section;
+import dev.lockstep.state.StateHistory.Variable;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,8 +15,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import dev.lockstep.state.StateHistory.Section;
-import dev.lockstep.state.StateHistory.Variable;
 
 /**
  * Selects the few scalar fields that best summarize a replica. They change, but rarely, are near the root of
@@ -22,9 +22,10 @@ import dev.lockstep.state.StateHistory.Variable;
  */
 final class KeyFields {
 
-    private static final Pattern CONTROL_STATE =
-            Pattern.compile("(?i)(current|highest)?(term|view(Number)?|ballot|epoch|role|status|promised?\\w*|votedFor)");
-    private static final Pattern POSITION = Pattern.compile("(?i).*(commit|appl|execut|leader|primary|config|members|lastIndex|lastTerm|slot).*");
+    private static final Pattern CONTROL_STATE = Pattern.compile(
+            "(?i)(current|highest)?(term|view(Number)?|ballot|epoch|role|status|promised?\\w*|votedFor)");
+    private static final Pattern POSITION =
+            Pattern.compile("(?i).*(commit|appl|execut|leader|primary|config|members|lastIndex|lastTerm|slot).*");
     private static final Pattern BOOKKEEPING = Pattern.compile(".*(Nanos|Millis|Ms|Time|[dD]eadline|[mM]etrics.*)");
     private static final int MAX_PER_NODE = 5;
     private static final int MAX_VALUE_LENGTH = 40;
@@ -38,27 +39,36 @@ final class KeyFields {
                 .filter(variable -> variable.path().indexOf('[') < 0)
                 .toList();
         Map<String, Double> scores = new LinkedHashMap<>();
-for (Variable variable : scalars) {
-            Set<String> values = variable.writes().stream().map(StateHistory.Write::text).filter(Objects::nonNull).collect(Collectors.toSet());
+        for (Variable variable : scalars) {
+            Set<String> values = variable.writes().stream()
+                    .map(StateHistory.Write::text)
+                    .filter(Objects::nonNull)
+                    .collect(Collectors.toSet());
             boolean isShort = values.stream().allMatch(value -> value.length() <= MAX_VALUE_LENGTH);
             if (isShort && ((values.size() > 1 && !variable.isReference()) || isControlState(variable.path()))) {
                 scores.merge(variable.path(), score(variable.path(), values.size()), Math::max);
             }
         }
         Set<String> names = new HashSet<>();
-        best = scores.entrySet().stream().sorted(Map.Entry.<String, Double>comparingByValue().reversed()).map(Map.Entry::getKey).filter(path -> names.add(name(path))).limit(MAX_PER_NODE).toList();
+        best = scores.entrySet().stream()
+                .sorted(Map.Entry.<String, Double>comparingByValue().reversed())
+                .map(Map.Entry::getKey)
+                .filter(path -> names.add(name(path)))
+                .limit(MAX_PER_NODE)
+                .toList();
         scalars.stream()
                 .filter(variable -> best.contains(variable.path()))
                 .sorted(Comparator.comparingInt(variable -> best.indexOf(variable.path())))
-                .forEach(variable -> byNode.computeIfAbsent(variable.node(), first -> new ArrayList<>()).add(variable));
+                .forEach(variable -> byNode.computeIfAbsent(variable.node(), first -> new ArrayList<>())
+                        .add(variable));
     }
 
     /** Returns the paths of the key fields, best first. */
-List<String> paths() {
- return best;
-}
+    List<String> paths() {
+        return best;
+    }
 
-/** Returns the key fields of a node. */
+    /** Returns the key fields of a node. */
     List<Variable> of(int node) {
         return byNode.getOrDefault(node, List.of());
     }
@@ -79,7 +89,11 @@ List<String> paths() {
 
     private static double score(String path, int values) {
         String name = name(path);
-        double forName = isBookkeeping(path) ? -8 : isControlState(path) ? 10 : POSITION.matcher(name).matches() ? 5 : 0;
-        return forName - path.chars().filter(letter -> letter == '.').count() - (values == 1 ? 4 : StrictMath.log10(values));
+        double forName = isBookkeeping(path)
+                ? -8
+                : isControlState(path) ? 10 : POSITION.matcher(name).matches() ? 5 : 0;
+        return forName
+                - path.chars().filter(letter -> letter == '.').count()
+                - (values == 1 ? 4 : StrictMath.log10(values));
     }
 }

@@ -1,18 +1,15 @@
 package dev.lockstep.story;
 
+import com.google.common.base.Suppliers;
 import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import dev.lockstep.fault.FaultEvent;
-import dev.lockstep.groups.GroupIds;
-import dev.lockstep.protocol.Telling;
-import dev.lockstep.state.Digests;
-import java.util.Map;
-import java.util.TreeMap;
-import com.google.common.base.Suppliers;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.groups.GroupIds;
 import dev.lockstep.measure.LinearizableClients;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Telling;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Run;
@@ -20,13 +17,16 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
+import dev.lockstep.state.Digests;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.trace.Dispatch;
 import dev.lockstep.trace.DispatchListener;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -61,13 +61,19 @@ public final class Recording {
     private final Supplier<ViolationScope> scope = Suppliers.memoize(this::findScope);
     private final Supplier<EventGraph> graph = Suppliers.memoize(() -> new EventGraph(recorder()));
     private final Supplier<IndexEvents> indexEvents = Suppliers.memoize(() -> new IndexEvents(this, scope().indexes()));
-    private final Supplier<Story> trace = Suppliers.memoize(() -> CausalTraceBuilder.of(this).build(Story.USUAL_SENTENCES));
+    private final Supplier<Story> trace =
+            Suppliers.memoize(() -> CausalTraceBuilder.of(this).build(Story.USUAL_SENTENCES));
     private final Supplier<DataFlow> dataFlow = Suppliers.memoize(() -> DataFlow.of(this, DataFlow.STATE_EVENTS));
     private final Digests digests = Digests.of(() -> Lists.transform(graph().dispatches(), Dispatch::content));
     private final EventFormatter formatter;
     private int diagramLogLines = DIAGRAM_LOG_LINES;
 
-    Recording(Run run, RunResult result, EventRecorder recorder, @Nullable Violation violation, @Nullable ProgressListener progress) {
+    Recording(
+            Run run,
+            RunResult result,
+            EventRecorder recorder,
+            @Nullable Violation violation,
+            @Nullable ProgressListener progress) {
         this.run = run;
         this.result = result;
         this.recorder = recorder;
@@ -75,7 +81,8 @@ public final class Recording {
         this.progress = progress;
         this.cluster = run.scenario().cluster();
         this.groups = GroupIds.of(run.scenario().groups(), cluster);
-        this.formatter = new EventFormatter(Protocols.named(run.scenario().protocol()).narrator(), cluster, digests);
+        this.formatter =
+                new EventFormatter(Protocols.named(run.scenario().protocol()).narrator(), cluster, digests);
     }
 
     /**
@@ -163,7 +170,11 @@ public final class Recording {
     }
 
     private static Recording record(
-            Run run, EventRecorder recorder, DispatchListener listener, ProgressListener progress, boolean isRepeatable) {
+            Run run,
+            EventRecorder recorder,
+            DispatchListener listener,
+            ProgressListener progress,
+            boolean isRepeatable) {
         recorder.follow(run);
         run.simulation().listen(listener);
         RunResult result = run.execute(progress);
@@ -172,7 +183,7 @@ public final class Recording {
                 result,
                 recorder,
                 result.held() ? null : result.violations().get(0),
- isRepeatable ? progress : null);
+                isRepeatable ? progress : null);
     }
 
     /**
@@ -363,8 +374,10 @@ public final class Recording {
     /** Returns the protocol events that an explanation may use, in chronological order. */
     List<ObservedEvent> relevantEvents() {
         Map<Long, ObservedEvent> all = new TreeMap<>();
-        for (ObservedEvent observed : Iterables.concat(recorder.notables().inOrder(), indexEvents().all())) {
-            boolean hadNoEffect = observed.payload() instanceof FaultEvent fault && !result.faults().get(fault.index()).hadEffect();
+        for (ObservedEvent observed :
+                Iterables.concat(recorder.notables().inOrder(), indexEvents().all())) {
+            boolean hadNoEffect = observed.payload() instanceof FaultEvent fault
+                    && !result.faults().get(fault.index()).hadEffect();
             if (!hadNoEffect && isInFailedGroup(observed.node())) {
                 all.put(observed.number(), observed);
             }

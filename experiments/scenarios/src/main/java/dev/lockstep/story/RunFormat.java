@@ -13,7 +13,7 @@ public enum RunFormat {
         @Override
         String text(Recording recording, int events) {
             return SpaceTimeDiagram.html(recording, events);
-}
+        }
     },
     /** Chrome's trace event format, for Perfetto. */
     TRACE(".json") {

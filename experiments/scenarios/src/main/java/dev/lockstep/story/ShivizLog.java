@@ -68,6 +68,7 @@ final class ShivizLog {
     }
 
     private static String line(Dispatch dispatch) {
-        return ContentText.of(dispatch.content(), ContentText.MAX_EXPORTED_LENGTH).replaceAll("\\R", " ");
+        return ContentText.of(dispatch.content(), ContentText.MAX_EXPORTED_LENGTH)
+                .replaceAll("\\R", " ");
     }
 }

@@ -1,14 +1,13 @@
 package dev.lockstep.story;
 
-import dev.lockstep.state.ContentText;
 import com.google.common.hash.Hashing;
 import com.google.common.html.HtmlEscapers;
 import com.google.common.io.Resources;
-import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.scenario.results.CheckText;
+import dev.lockstep.state.ContentText;
 import dev.lockstep.trace.Dispatch;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -25,8 +24,15 @@ import java.util.stream.Collectors;
 final class SpaceTimeDiagram {
 
     private static final String RESOURCES = "dev/lockstep/story/";
-    private static final List<String> SCRIPTS =
-            List.of("picture-data.js", "picture-events.js", "picture-view.js", "picture-timeline.js", "picture-slice.js", "picture-state.js", "picture-panel.js", "picture.js");
+    private static final List<String> SCRIPTS = List.of(
+            "picture-data.js",
+            "picture-events.js",
+            "picture-view.js",
+            "picture-timeline.js",
+            "picture-slice.js",
+            "picture-state.js",
+            "picture-panel.js",
+            "picture.js");
 
     /** The size of a page's text and data. Its code and the contents of the slice fit in the rest of 10 MB. */
     private static final long MAX_BYTES = 9_300_000;
@@ -41,7 +47,8 @@ final class SpaceTimeDiagram {
         String details = details(recording.details());
         String log = log(recording.diagramLog());
         String story = story(recording.trace(), recording.violation() != null);
-        DiagramData data = DiagramData.of(recording, events, MAX_BYTES - (details + log + story).getBytes(StandardCharsets.UTF_8).length);
+        DiagramData data = DiagramData.of(
+                recording, events, MAX_BYTES - (details + log + story).getBytes(StandardCharsets.UTF_8).length);
         String script = SCRIPTS.stream()
                 .map(SpaceTimeDiagram::resource)
                 .collect(Collectors.joining("\n", "(function () {\n\"use strict\";\n\n", "})();\n"));
@@ -61,7 +68,9 @@ final class SpaceTimeDiagram {
     }
 
     private static String omissions(List<String> omissions) {
-        return omissions.isEmpty() ? "" : "<p id=\"omissions\">Left out: " + escaped(String.join("; ", omissions)) + ".</p>\n";
+        return omissions.isEmpty()
+                ? ""
+                : "<p id=\"omissions\">Left out: " + escaped(String.join("; ", omissions)) + ".</p>\n";
     }
 
     private static String subtitle(Recording recording, List<Dispatch> dispatches) {
@@ -92,7 +101,8 @@ final class SpaceTimeDiagram {
     private static String details(List<String> lines) {
         return lines.isEmpty()
                 ? ""
-                : "<pre id=\"conflict\" tabindex=\"0\">" + escaped(ContentText.truncated(String.join("\n", lines), MAX_DETAILS_LENGTH)) + "</pre>\n";
+                : "<pre id=\"conflict\" tabindex=\"0\">"
+                        + escaped(ContentText.truncated(String.join("\n", lines), MAX_DETAILS_LENGTH)) + "</pre>\n";
     }
 
     private static String log(List<String> lines) {

@@ -1,8 +1,7 @@
 package dev.lockstep.story;
 
-import java.util.Set;
-import java.util.stream.Collectors;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Streams;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.ProgressListener;
@@ -13,12 +12,11 @@ import dev.lockstep.trace.Dispatch;
 import dev.lockstep.trace.DispatchListener;
 import java.util.List;
 import java.util.Locale;
-import java.util.NavigableSet;
-import java.util.TreeSet;
+import java.util.Set;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import com.google.common.collect.Streams;
 
 /**
  * Repeats a recorded run and reads the nodes' state around chosen events. Reading calls methods of the protocol, so it
@@ -28,7 +26,7 @@ final class StateReplay implements DispatchListener {
 
     private static final int MAX_REPLICAS = 9;
     private static final int MAX_CLIENTS = 5;
-private static final int SAMPLE_EVENTS = 250;
+    private static final int SAMPLE_EVENTS = 250;
 
     private final EventGraph graph;
     private final Run run;
@@ -62,13 +60,14 @@ private static final int SAMPLE_EVENTS = 250;
         List<Integer> nodes = nodes(recording, slice);
         List<Dispatch> all = recording.graph().dispatches();
         Run run = all.isEmpty() || limit == 0 ? null : recording.repetition();
-        StateRecorder recorder = new StateRecorder(run == null ? recording.run() : run, nodes, recording.digests(), values);
+        StateRecorder recorder =
+                new StateRecorder(run == null ? recording.run() : run, nodes, recording.digests(), values);
         if (run != null) {
             StateReplay replay = new StateReplay(recording, run, recorder, slice, limit);
-replay.execute(recording.cancellation());
-int done = recorder.history().events().size();
+            replay.execute(recording.cancellation());
+            int done = recorder.history().events().size();
             if (recorder.usage() > 1 && !recorder.history().events().contains(replay.last)) {
-                
+
                 return record(recording, values, slice, Math.min(done, limit) / 3);
             }
         } else if (!all.isEmpty() && limit > 0 && !SpaceTimeDiagram.endsEarly(recording, all)) {
@@ -81,10 +80,20 @@ int done = recorder.history().events().size();
         long events = recording.result().events();
         int nodes = recording.cluster().size();
         if (history.events().size() < events) {
-            history.omissions().add(String.format(Locale.ROOT, "the state at %,d of %,d events", events - history.events().size(), events));
+            history.omissions()
+                    .add(String.format(
+                            Locale.ROOT,
+                            "the state at %,d of %,d events",
+                            events - history.events().size(),
+                            events));
         }
         if (history.nodes().size() < nodes) {
-            history.omissions().add(String.format(Locale.ROOT, "the state of %,d of %,d replicas and clients", nodes - history.nodes().size(), nodes));
+            history.omissions()
+                    .add(String.format(
+                            Locale.ROOT,
+                            "the state of %,d of %,d replicas and clients",
+                            nodes - history.nodes().size(),
+                            nodes));
         }
         return history;
     }
@@ -92,9 +101,9 @@ int done = recorder.history().events().size();
     private static List<Integer> nodes(Recording recording, List<Dispatch> slice) {
         Cluster cluster = recording.cluster();
         Supplier<IntStream> byRelevance = () -> Streams.concat(
-                        recording.scope().nodes().stream(),
-                        slice.stream().mapToInt(Dispatch::node),
-                        IntStream.range(0, cluster.size()).filter(recording::isInFailedGroup));
+                recording.scope().nodes().stream(),
+                slice.stream().mapToInt(Dispatch::node),
+                IntStream.range(0, cluster.size()).filter(recording::isInFailedGroup));
         return IntStream.concat(
                         byRelevance.get().filter(cluster::isReplica).distinct().limit(MAX_REPLICAS),
                         byRelevance.get().filter(cluster::isClient).distinct().limit(MAX_CLIENTS))
@@ -119,8 +128,11 @@ int done = recorder.history().events().size();
         finishEvent(next);
         Dispatch recorded = graph.event(next.event());
         if (!hasStopped && recorded != null && !recorded.isSameAs(next)) {
-            recorder.history().omissions().add("the state from event " + next.event()
-                    + " on, where a repetition of the run differs: the protocol is not deterministic, or reading its state changes it");
+            recorder.history()
+                    .omissions()
+                    .add(
+                            "the state from event " + next.event()
+                                    + " on, where a repetition of the run differs: the protocol is not deterministic, or reading its state changes it");
             stop();
         } else if (next.event() > last) {
             stop();

@@ -1,9 +1,10 @@
 package dev.lockstep.story;
 
-import com.google.common.primitives.Longs;
-import dev.lockstep.state.StateHistory;
-import java.util.regex.Pattern;
+import com.google.common.collect.HashMultiset;
 import com.google.common.collect.Lists;
+import com.google.common.collect.Multiset;
+import com.google.common.primitives.Bytes;
+import com.google.common.primitives.Longs;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.KeyValueOperation;
@@ -14,6 +15,7 @@ import dev.lockstep.replication.CommandText;
 import dev.lockstep.state.ContentText;
 import dev.lockstep.state.Digests;
 import dev.lockstep.state.Parts;
+import dev.lockstep.state.StateHistory;
 import dev.lockstep.state.StateRecorder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -24,10 +26,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import com.google.common.collect.HashMultiset;
-import com.google.common.collect.Multiset;
-import com.google.common.primitives.Bytes;
 
 /**
  * The log indexes and client commands that an explanation follows: those of the violation, or the first completed write
@@ -38,8 +38,9 @@ final class TracedValues implements StateRecorder.Tagger {
     /** The bit for an index of the violation. */
     static final int INDEX = 1;
 
-    private static final Pattern COMMIT_INDEX = Pattern.compile("(?i)^[\\w.]*commit(ted)?(Index|Number|Slot)?(\\.(index|value))?$");
-private static final int MAX_COMMANDS = 4;
+    private static final Pattern COMMIT_INDEX =
+            Pattern.compile("(?i)^[\\w.]*commit(ted)?(Index|Number|Slot)?(\\.(index|value))?$");
+    private static final int MAX_COMMANDS = 4;
 
     /** A shorter value could occur in unrelated bytes. */
     private static final int MIN_SEARCHED_LENGTH = 4;
@@ -78,20 +79,26 @@ private static final int MAX_COMMANDS = 4;
             if (invocation != null && commands.size() < MAX_COMMANDS) {
                 String written = written(operationOf(invocation));
                 commands.add(new Command(
-                        2 << commands.size(), id, operationOf(invocation), invocation, values.count(written) == 1 ? written : ""));
+                        2 << commands.size(),
+                        id,
+                        operationOf(invocation),
+                        invocation,
+                        values.count(written) == 1 ? written : ""));
             }
         }
     }
 
     private static Set<Long> involved(Recording recording, IdentityHashMap<Object, Long> ids) {
         Set<Long> involved = new LinkedHashSet<>();
-        recording.conflict().ifPresent(conflict -> Lists.reverse(conflict.shown()).forEach(shown -> involved.add(shown.id())));
+        recording
+                .conflict()
+                .ifPresent(conflict -> Lists.reverse(conflict.shown()).forEach(shown -> involved.add(shown.id())));
         involved.addAll(recording.scope().operations());
         if (!involved.isEmpty() && recording.scope().indexes().size() > 1) {
-// the other indexes are only bounds, such as those of a stale read
-return involved;
-}
-for (ObservedEvent event : recording.indexEvents().all()) {
+            // the other indexes are only bounds, such as those of a stale read
+            return involved;
+        }
+        for (ObservedEvent event : recording.indexEvents().all()) {
             List<Long> inEntry = new ArrayList<>();
             Parts.visit(recording.indexEvents().entryOf(event), (field, part) -> {
                 Long id = part instanceof Operation ? ids.get(part) : operationId(field, part);
@@ -146,7 +153,10 @@ for (ObservedEvent event : recording.indexEvents().all()) {
     public int tags(String path, Object value, boolean isAtIndex) {
         int tags = tags(value);
         // a map that is keyed by node also has small integer keys
-        boolean isEntry = isAtIndex && !(value instanceof Number) && !(value instanceof Boolean) && (tags != 0 || !(value instanceof Message));
+        boolean isEntry = isAtIndex
+                && !(value instanceof Number)
+                && !(value instanceof Boolean)
+                && (tags != 0 || !(value instanceof Message));
         return isEntry ? tags | INDEX : tags;
     }
 
@@ -171,7 +181,8 @@ for (ObservedEvent event : recording.indexEvents().all()) {
         int[] tags = {0};
         Parts.visit(value, (field, part) -> {
             Long entry = indexes.isEmpty() ? null : ViolationScope.entryOf(part);
-            if ((entry != null && !indexes.contains(entry)) || (part instanceof Long && ignoredDigests.contains(part))) {
+            if ((entry != null && !indexes.contains(entry))
+                    || (part instanceof Long && ignoredDigests.contains(part))) {
                 // a retried command may also be at another index
                 return false;
             }
@@ -214,7 +225,8 @@ for (ObservedEvent event : recording.indexEvents().all()) {
         } else if (part instanceof Value value) {
             return value.text().endsWith(written);
         } else if (part instanceof byte[] bytes) {
-            return written.length() >= MIN_SEARCHED_LENGTH && Bytes.indexOf(bytes, written.getBytes(StandardCharsets.UTF_8)) >= 0;
+            return written.length() >= MIN_SEARCHED_LENGTH
+                    && Bytes.indexOf(bytes, written.getBytes(StandardCharsets.UTF_8)) >= 0;
         }
         return part instanceof String text && text.endsWith(written);
     }

@@ -1,10 +1,7 @@
 package dev.lockstep.story;
 
-import com.google.common.collect.Lists;
-import java.util.HashSet;
-import java.util.Optional;
-import java.util.Set;
 import com.google.common.collect.Iterables;
+import com.google.common.collect.Lists;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.ReplicaProgress;
 import dev.lockstep.replication.ReplicaEvent;
@@ -13,8 +10,11 @@ import dev.lockstep.state.StateHistory;
 import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +62,8 @@ final class ValueOrigins {
             for (long use : uses(command)) {
                 List<Dispatch> path = path(use, tags -> (tags & command.bit()) != 0);
                 // the same command has two origins only if it was proposed twice
-                if (origins.stream().noneMatch(other -> other.bit() == command.bit() && meetOnReplica(other.hops(), path))) {
+                if (origins.stream()
+                        .noneMatch(other -> other.bit() == command.bit() && meetOnReplica(other.hops(), path))) {
                     origins.add(new Origin(command.text(), command.bit(), path));
                 }
             }
@@ -70,12 +71,16 @@ final class ValueOrigins {
         // an entry that no client proposed, such as a no-op, is known only by its index
         Map<Integer, ObservedEvent> lastEntries = new TreeMap<>();
         for (ObservedEvent event : recording.indexEvents().all()) {
-            if (event.event() <= end && event.payload() instanceof ReplicaProgress && recording.indexEvents().entryOf(event) != null) {
+            if (event.event() <= end
+                    && event.payload() instanceof ReplicaProgress
+                    && recording.indexEvents().entryOf(event) != null) {
                 lastEntries.put(event.node(), event);
             }
         }
         lastEntries.forEach((node, event) -> {
-            if (values.indexes().size() == 1 && recording.scope().names(node) && entryTags(event) == TracedValues.INDEX) {
+            if (values.indexes().size() == 1
+                    && recording.scope().names(node)
+                    && entryTags(event) == TracedValues.INDEX) {
                 origins.add(new Origin(
                         "the entry that " + recording.formatter().name(node) + " applied",
                         TracedValues.INDEX,
@@ -126,8 +131,10 @@ final class ValueOrigins {
             return end;
         }
         return Lists.reverse(graph.observed()).stream()
-                .filter(event -> event.event() <= end && event.payload() instanceof ClientEvent.Succeeded done
-                        && isTraced(done) && (values.tags(done) & command.bit()) != 0)
+                .filter(event -> event.event() <= end
+                        && event.payload() instanceof ClientEvent.Succeeded done
+                        && isTraced(done)
+                        && (values.tags(done) & command.bit()) != 0)
                 .findFirst()
                 .orElse(command.invocation())
                 .event();
@@ -159,7 +166,8 @@ final class ValueOrigins {
     /** Returns the event that gave a value its index, which may be after the value arrived. */
     private Optional<Dispatch> logging(Dispatch arrival, Dispatch use, IntPredicate isValue) {
         return recording.indexEvents().all().stream()
-                .filter(event -> event.node() == use.node() && event.event() >= arrival.event() && event.event() < use.event())
+                .filter(event ->
+                        event.node() == use.node() && event.event() >= arrival.event() && event.event() < use.event())
                 .filter(event -> isValue.test(entryTags(event)))
                 .findFirst()
                 .map(event -> graph.event(event.event()));
@@ -191,12 +199,14 @@ final class ValueOrigins {
                 delivery = event;
             }
         }
-        boolean isCreated = delivery == null || (strongest == Use.NONE && creation != null && creation.event() < delivery.event());
+        boolean isCreated =
+                delivery == null || (strongest == Use.NONE && creation != null && creation.event() < delivery.event());
         return isCreated ? creation : delivery;
     }
 
     private boolean carries(Dispatch event, IntPredicate isValue) {
-        return event.kind() == Dispatch.Kind.MESSAGE && isValue.test(values.carriedBy(event.content()) | appended(event));
+        return event.kind() == Dispatch.Kind.MESSAGE
+                && isValue.test(values.carriedBy(event.content()) | appended(event));
     }
 
     /** Returns the traced values of the entry that an event logged, if its message contains that very entry. */
@@ -215,15 +225,19 @@ final class ValueOrigins {
     }
 
     /** Ignores copies of the value that the node discarded before the event {@code until}. */
-private Use use(Dispatch event, long until, IntPredicate isValue) {
-for (ObservedEvent emitted : graph.emittedBy(event.event())) {
+    private Use use(Dispatch event, long until, IntPredicate isValue) {
+        for (ObservedEvent emitted : graph.emittedBy(event.event())) {
             Object entry = recording.indexEvents().entryOf(emitted);
-            if (entry != null && !(emitted.payload() instanceof ReplicaProgress) && isValue.test(values.tags(entry) | TracedValues.INDEX)) {
+            if (entry != null
+                    && !(emitted.payload() instanceof ReplicaProgress)
+                    && isValue.test(values.tags(entry) | TracedValues.INDEX)) {
                 return Use.REPORTED_AT_INDEX;
             }
         }
         return state.writesOf(event.event()).stream()
-                .filter(write -> isValue.test(write.tags()) && (write.event() == until || write.equals(write.variable().at(until - 1))))
+                .filter(write -> isValue.test(write.tags())
+                        && (write.event() == until
+                                || write.equals(write.variable().at(until - 1))))
                 .map(write -> (write.tags() & TracedValues.INDEX) == 0 ? Use.STORED : Use.STORED_AT_INDEX)
                 .max(Comparator.naturalOrder())
                 .orElse(Use.NONE);

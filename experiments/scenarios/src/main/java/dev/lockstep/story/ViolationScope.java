@@ -1,18 +1,18 @@
 package dev.lockstep.story;
 
 import com.google.common.collect.Iterables;
-import java.util.HashSet;
-import java.util.Map;
-import java.util.TreeMap;
-import dev.lockstep.state.Parts;
 import dev.lockstep.check.ViolationFacts;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.scenario.Violation;
+import dev.lockstep.state.Parts;
 import java.util.BitSet;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +35,6 @@ final class ViolationScope {
     private final ViolationFacts facts;
     private final BitSet nodes = new BitSet();
     private final Set<Subject> subjects = new LinkedHashSet<>();
-    
 
     private ViolationScope(ViolationFacts facts) {
         this.facts = facts;
@@ -89,12 +88,16 @@ final class ViolationScope {
     }
 
     private List<Long> valuesOf(String kind) {
-        return subjects.stream().filter(subject -> subject.kind().equals(kind)).map(subject -> (Long) subject.value()).toList();
+        return subjects.stream()
+                .filter(subject -> subject.kind().equals(kind))
+                .map(subject -> (Long) subject.value())
+                .toList();
     }
 
     /** Returns whether a field holds a position in a log. */
     static boolean isIndex(String field, Object value) {
-        return (value instanceof Long || value instanceof Integer) && kindOf(field).equals(INDEX);
+        return (value instanceof Long || value instanceof Integer)
+                && kindOf(field).equals(INDEX);
     }
 
     /** Returns the log entry that an object is about, or null. A sequence number without a term may be a client's. */

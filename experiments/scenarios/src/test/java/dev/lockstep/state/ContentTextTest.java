@@ -1,5 +1,7 @@
 package dev.lockstep.state;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.Value;
@@ -10,7 +12,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class ContentTextTest {
 
@@ -38,7 +39,8 @@ class ContentTextTest {
 
     @Test
     void arraysShowTheirContent() {
-        assertThat(ContentText.of(new Append(7, new byte[] {'s', 'e', 't'}))).isEqualTo("Append[index=7, command=\"set\"]");
+        assertThat(ContentText.of(new Append(7, new byte[] {'s', 'e', 't'})))
+                .isEqualTo("Append[index=7, command=\"set\"]");
         assertThat(ContentText.of(new byte[] {0, -1})).isEqualTo("0x00ff");
         assertThat(ContentText.of(new byte[4096])).endsWith("… (4096 bytes)");
         assertThat(ContentText.of(List.of(new long[][] {{1, 2}, {3}}))).isEqualTo("[[1, 2], [3]]");
@@ -62,7 +64,8 @@ class ContentTextTest {
     @Test
     void aLongListIsReducedToItsRelevantElements() {
         List<Integer> slots = IntStream.range(0, 500).boxed().toList();
-        assertThat(ContentText.of("", slots, 100, null, slot -> slot.equals(400))).isEqualTo("[400, and 499 more]");
+        assertThat(ContentText.of("", slots, 100, null, slot -> slot.equals(400)))
+                .isEqualTo("[400, and 499 more]");
     }
 
     @Test
@@ -73,7 +76,8 @@ class ContentTextTest {
         recursive.content = recursive;
         assertThat(ContentText.of(cycle)).isEqualTo("[Append[index=1, command=ArrayList…]]");
         assertThat(ContentText.of(recursive)).isEqualTo("Described (unreadable)");
-        assertThat(ContentText.of(Collections.nCopies(Integer.MAX_VALUE, "a"), 8)).isEqualTo("[a, a, …");
+        assertThat(ContentText.of(Collections.nCopies(Integer.MAX_VALUE, "a"), 8))
+                .isEqualTo("[a, a, …");
         assertThat(ContentText.of("a😀😀", 3)).isEqualTo("a…");
     }
 }

@@ -1,5 +1,7 @@
 package dev.lockstep.state;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.util.AbstractList;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -8,7 +10,6 @@ import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 class FieldTreeTest {
 

@@ -66,8 +66,9 @@ class StallTest {
     void theDiagramMarksWhereProgressStopped() {
         Recording recording = stalled("{isolate: {node: 0, at: 2s}}", "watchdog: 5s");
 
-        DiagramHeader.End mark = Objects.requireNonNull(
-                DiagramHeader.of(recording, recording.latest(1_000), 0, List.of()).violation());
+        DiagramHeader.End mark =
+                Objects.requireNonNull(DiagramHeader.of(recording, recording.latest(1_000), 0, List.of())
+                        .violation());
 
         assertThat(mark.time()).isBetween(1_900_000_000L, 2_200_000_000L);
         assertThat(recording.result().virtualSeconds()).isGreaterThan(6.9);

@@ -1,35 +1,50 @@
 package dev.lockstep.cli.failure;
 
-import dev.lockstep.debug.LastWrite;
-import dev.lockstep.state.FieldTree;
-import dev.lockstep.trace.Dispatch;
-import java.util.ArrayDeque;
-import java.util.Comparator;
-import java.util.Deque;
-import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.debug.Debugger;
+import dev.lockstep.debug.LastWrite;
 import dev.lockstep.debug.RunState;
 import dev.lockstep.debug.Step;
 import dev.lockstep.scenario.Violation;
+import dev.lockstep.state.FieldTree;
 import dev.lockstep.story.Futures;
 import dev.lockstep.story.Sentence;
+import dev.lockstep.trace.Dispatch;
 import java.io.PrintStream;
+import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Interprets the commands of {@code lockstep debug}. An invalid command prints an error and has no effect. */
 final class DebugConsole {
 
     private static final List<String> COMMANDS = List.of(
-            "step", "back", "event", "time", "node", "end", "state", "show", "storage", "changes", "filter", "list", "last-write", "faults", "without",
-            "help", "quit");
+            "step",
+            "back",
+            "event",
+            "time",
+            "node",
+            "end",
+            "state",
+            "show",
+            "storage",
+            "changes",
+            "filter",
+            "list",
+            "last-write",
+            "faults",
+            "without",
+            "help",
+            "quit");
 
     private static final int MAX_MESSAGES = 20;
     private static final int MAX_FIELDS = 100;
@@ -88,7 +103,8 @@ final class DebugConsole {
             }
             case "state" -> printState();
             case "show" -> printNode(node(words, 1), rest(words, 2));
-            case "storage" -> StorageText.lines(debugger, debugger.storage(node(words, 1))).forEach(line -> out.println("  " + line));
+            case "storage" ->
+                StorageText.lines(debugger, debugger.storage(node(words, 1))).forEach(line -> out.println("  " + line));
             case "filter", "f" -> setFilter(words);
             case "list", "l" -> printList(words.length > 1 ? number(words, 1) : MAX_MESSAGES);
             case "last-write" -> toLastWrite(words);
@@ -134,8 +150,10 @@ final class DebugConsole {
 
     private void setFilter(String[] words) {
         boolean namesNode = words.length > 1 && List.of("node", "client").contains(words[1]);
-        filter = EventFilter.of(namesNode ? node(words, 2) : -1, List.of(words).subList(namesNode ? 3 : 1, words.length));
-        out.println("step, back and list use " + (words.length == 1 ? "all events" : "only events that match: " + rest(words, 1)));
+        filter = EventFilter.of(
+                namesNode ? node(words, 2) : -1, List.of(words).subList(namesNode ? 3 : 1, words.length));
+        out.println("step, back and list use "
+                + (words.length == 1 ? "all events" : "only events that match: " + rest(words, 1)));
     }
 
     /** Prints the last matching events up to the current one; at the beginning, those of the whole run. */
@@ -202,8 +220,8 @@ final class DebugConsole {
 
     private void print(Step here) {
         Dispatch event = here.dispatch();
-        out.println("#" + event.event() + " at " + DurationText.formatNanos(event.timeNanos()) + ": " + debugger.describe(event)
-                + (event.cause() > 0 ? " (caused by #" + event.cause() + ")" : ""));
+        out.println("#" + event.event() + " at " + DurationText.formatNanos(event.timeNanos()) + ": "
+                + debugger.describe(event) + (event.cause() > 0 ? " (caused by #" + event.cause() + ")" : ""));
         here.told().forEach(told -> out.println("    " + told));
         if (here.dispatch().event() == failure.event()) {
             out.println("  ✗ " + failure.invariant() + ": " + failure.detail());
@@ -226,9 +244,10 @@ final class DebugConsole {
         out.println("messages in flight: " + state.underWay().size());
         state.underWay().stream()
                 .limit(MAX_MESSAGES)
-                .forEach(message -> out.println("  " + debugger.name(message.from()) + " → " + debugger.name(message.to()) + " in "
-                        + DurationText.formatNanos(message.arrivesNanos() - state.timeNanos()) + "  "
-                        + debugger.text(message.message())));
+                .forEach(message ->
+                        out.println("  " + debugger.name(message.from()) + " → " + debugger.name(message.to()) + " in "
+                                + DurationText.formatNanos(message.arrivesNanos() - state.timeNanos()) + "  "
+                                + debugger.text(message.message())));
     }
 
     private void printChanges() {
@@ -255,16 +274,22 @@ final class DebugConsole {
             return;
         }
         FieldTree fields = debugger.fields(node);
-        List<FieldTree.Slot> all = fields.values().values().stream().filter(slot -> slot.path().contains(wanted)).toList();
+        List<FieldTree.Slot> all = fields.values().values().stream()
+                .filter(slot -> slot.path().contains(wanted))
+                .toList();
         Set<FieldTree.Slot> shown = all.stream()
-                .sorted(Comparator.comparing((FieldTree.Slot slot) -> slot.path().contains("[")).thenComparingInt(FieldTree.Slot::depth))
+                .sorted(Comparator.comparing(
+                                (FieldTree.Slot slot) -> slot.path().contains("["))
+                        .thenComparingInt(FieldTree.Slot::depth))
                 .limit(MAX_FIELDS)
                 .collect(Collectors.toSet());
         all.stream().filter(shown::contains).forEach(slot -> out.println("  " + slot.path() + " = " + slot.text()));
         if (all.isEmpty()) {
-            out.println(debugger.name(node) + " has no field" + (wanted.isEmpty() ? "s" : " whose path contains " + wanted));
+            out.println(debugger.name(node) + " has no field"
+                    + (wanted.isEmpty() ? "s" : " whose path contains " + wanted));
         } else if (all.size() > shown.size()) {
-            out.println("  and " + (all.size() - shown.size()) + " more: 'show " + node + " TEXT' selects the paths that contain TEXT");
+            out.println("  and " + (all.size() - shown.size()) + " more: 'show " + node
+                    + " TEXT' selects the paths that contain TEXT");
         }
         fields.omissions().forEach(omission -> out.println("  not read: " + omission));
     }

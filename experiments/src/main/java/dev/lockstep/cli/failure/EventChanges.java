@@ -59,8 +59,9 @@ final class EventChanges {
     private static List<Snapshot> snapshots(Debugger debugger, int node) {
         List<RunState.NodeState> nodes = debugger.state().nodes();
         return (node < 0 ? IntStream.range(0, nodes.size()) : IntStream.of(node))
-                .mapToObj(id -> new Snapshot(nodes.get(id), node < 0 ? Collections.emptyMap() : fields(debugger, id), debugger.storage(id)))
-.toList();
+                .mapToObj(id -> new Snapshot(
+                        nodes.get(id), node < 0 ? Collections.emptyMap() : fields(debugger, id), debugger.storage(id)))
+                .toList();
     }
 
     private static Map<String, String> fields(Debugger debugger, int node) {

@@ -20,7 +20,8 @@ record EventFilter(int node, List<Pattern> words) {
         return new EventFilter(
                 node,
                 words.stream()
-                        .map(word -> Pattern.quote(word) + (Character.isDigit(word.charAt(word.length() - 1)) ? "(?!\\d)" : ""))
+                        .map(word -> Pattern.quote(word)
+                                + (Character.isDigit(word.charAt(word.length() - 1)) ? "(?!\\d)" : ""))
                         .map(regex -> Pattern.compile(regex, Pattern.CASE_INSENSITIVE))
                         .toList());
     }

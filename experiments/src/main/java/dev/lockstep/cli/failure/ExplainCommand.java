@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
 /** Implements {@code lockstep explain}. */
 @Command(
         name = "explain",
-        description = "Replay a failed run and print its causal trace, the origin of each conflicting value, and the steps that led to the violation.%n",
+        description =
+                "Replay a failed run and print its causal trace, the origin of each conflicting value, and the steps that led to the violation.%n",
         footer = {"", "Exit codes: 0 the failure was explained, 1 it did not recur, 2 bad input."})
 public final class ExplainCommand extends Subcommand {
 
@@ -37,7 +38,11 @@ public final class ExplainCommand extends Subcommand {
     @Option(names = "--sentences", paramLabel = "N", description = "Maximum number of sentences. Default: 16.")
     private int sentences = Story.USUAL_SENTENCES;
 
-    @Option(names = "--steps", paramLabel = "N", description = "Maximum number of steps of the causal slice, each with its effects. 0 prints only the causal trace. Default: 30.")
+    @Option(
+            names = "--steps",
+            paramLabel = "N",
+            description =
+                    "Maximum number of steps of the causal slice, each with its effects. 0 prints only the causal trace. Default: 30.")
     private int steps = DEFAULT_STEPS;
 
     @Option(

@@ -5,7 +5,6 @@ import dev.lockstep.state.StorageState;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 
 /** Lists a node's storage for the debugger. */

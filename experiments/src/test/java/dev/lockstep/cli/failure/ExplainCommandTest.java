@@ -45,7 +45,8 @@ class ExplainCommandTest {
         Path picture = folder.resolve("run.html");
         assertThat(execute("explain", capsule.toString(), "--picture", picture.toString()))
                 .isZero();
-        assertThat(printed()).contains("turns Byzantine", "agreement is violated", "causal slice", "picture      " + picture);
+        assertThat(printed())
+                .contains("turns Byzantine", "agreement is violated", "causal slice", "picture      " + picture);
         assertThat(picture).exists();
     }
 
@@ -79,7 +80,7 @@ class ExplainCommandTest {
                 "--picture-events",
                 "2000000000");
         requireRefused("--steps -1 must be", "explain", capsule.toString(), "--steps", "-1");
-requireRefused("--sentences 0 must be", "explain", capsule.toString(), "--sentences", "0");
+        requireRefused("--sentences 0 must be", "explain", capsule.toString(), "--sentences", "0");
     }
 
     @Test
@@ -157,13 +158,15 @@ requireRefused("--sentences 0 must be", "explain", capsule.toString(), "--senten
             workload: {script: [{at: 3s, client: 0, kind: PUT, value: payload}]}
             duration: 4s
             """), 1);
-        DebugConsole console = new DebugConsole(debugger, Capsule.read(capsule).violation(), new CommandSession(new Terminal(stream, stream)));
+        DebugConsole console = new DebugConsole(
+                debugger, Capsule.read(capsule).violation(), new CommandSession(new Terminal(stream, stream)));
 
         assertThat(typed(console, "filter client 3 PAYLOAD", "step")).contains("client 3 receives Invoke");
         long invocation = debugger.event();
         assertThat(typed(console, "step")).contains("no later event matches");
         assertThat(debugger.event()).isEqualTo(invocation);
-        assertThat(typed(console, "time 4s", "filter AppendEntries payload appends", "list").lines())
+        assertThat(typed(console, "time 4s", "filter AppendEntries payload appends", "list")
+                        .lines())
                 .filteredOn(line -> line.startsWith("#"))
                 .hasSize(2);
         assertThat(typed(console, "last-write 1 commitIndex")).contains("node 1 receives", "server.commitIndex: 2 → 3");
