@@ -166,7 +166,7 @@ public final class StateHistory {
         Variable variable = variables.get(key);
         if (Objects.equals(
                 text,
-                variable == null ? null : Iterables.getLast(variable.writes).text())) {
+                variable == null ? null : variable.textAt(Long.MAX_VALUE))) {
             return;
         } else if (variable == null) {
             variable = new Variable(node, section, interned(path));

@@ -48,7 +48,7 @@ final class StateReplay implements DispatchListener {
         this.recorder = recorder;
         this.slice = slice.stream().limit(limit).map(Dispatch::event).collect(Collectors.toSet());
         this.first = window.get(0).event();
-        this.last = Iterables.getLast(window).event();
+        this.last = window.get(window.size() - 1).event();
     }
 
     /**
@@ -71,7 +71,7 @@ final class StateReplay implements DispatchListener {
                 return record(recording, values, slice, Math.min(done, limit) / 3);
             }
         } else if (!all.isEmpty() && limit > 0 && !SpaceTimeDiagram.endsEarly(recording, all)) {
-            recorder.record(Iterables.getLast(all), null);
+            recorder.record(all.get(all.size() - 1), null);
         }
         return withOmissions(recorder.history(), recording);
     }
