@@ -26,11 +26,13 @@ import org.apache.ratis.util.LifeCycle.State;
 final class KitStateMachine extends BaseStateMachine {
 
     private final ReplicaState state;
+    private final boolean syncsDirectory;
     private final SimpleStateMachineStorage snapshots = new SimpleStateMachineStorage();
     private RaftStorage storage;
 
-    KitStateMachine(ReplicaState state) {
+    KitStateMachine(ReplicaState state, boolean syncsDirectory) {
         this.state = state;
+        this.syncsDirectory = syncsDirectory;
     }
 
     @Override
@@ -89,8 +91,10 @@ final class KitStateMachine extends BaseStateMachine {
         out.write(state.snapshot());
         out.close();
         // the stream does not make its rename durable, and Ratis purges the log as soon as this method returns
-        try (FileChannel directory = FileChannel.open(file.toPath().getParent())) {
-            directory.force(true);
+        if (syncsDirectory) {
+            try (FileChannel directory = FileChannel.open(file.toPath().getParent())) {
+                directory.force(true);
+            }
         }
         snapshots.updateLatestSnapshot(new SingleFileSnapshotInfo(new FileInfo(file.toPath(), null), last));
         return last.getIndex();

@@ -97,7 +97,12 @@ final class NodePort implements GuestServices, FileHost {
     }
 
     @Override
-    public int id() {
+    public int runtimeRevision() {
+return Incarnation.current().revision();
+}
+
+@Override
+public int id() {
         return id;
     }
 
