@@ -1,6 +1,7 @@
 # Answers to queries of an earlier term come late. Seed 74.
 name: answers-of-an-earlier-term
 protocol: microraft
+runtimeRevision: 2
 options: {leaderHeartbeatTimeout: 2s}
 nodes: 4
 clients: 3

@@ -1,6 +1,7 @@
 # A member that has part of a snapshot is made the leader. Seed 377.
 name: leader-with-half-a-snapshot
 protocol: microraft
+runtimeRevision: 2
 options: {leaderHeartbeatPeriod: 1s, commitCountToTakeSnapshot: 10, initialVoters: 3, clientTimeout: 500ms}
 nodes: 4
 clients: 2

@@ -1,6 +1,7 @@
 # A leader that is being removed crashes, is elected again, and commits its removal. Seed 1. Releases that have the bug never end.
 name: removal-that-never-ends
 protocol: microraft
+runtimeRevision: 2
 nodes: 3
 clients: 1
 options: {leaderHeartbeatPeriod: 1s, leaderHeartbeatTimeout: 2s, commitCountToTakeSnapshot: 1}

@@ -1,6 +1,7 @@
 # A leader that is cut off begins to remove a member; then a snapshot passes it over. Seed 1.
 name: snapshot-over-member-change
 protocol: microraft
+runtimeRevision: 2
 nodes: 3
 clients: 2
 options: {leaderHeartbeatPeriod: 1s, leaderHeartbeatTimeout: 2s, commitCountToTakeSnapshot: 10}

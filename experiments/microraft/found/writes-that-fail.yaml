@@ -1,6 +1,7 @@
 # The disk of the leader fails for half a second. Seed 1.
 name: writes-that-fail
 protocol: microraft
+runtimeRevision: 2
 nodes: 3
 clients: 2
 options: {leaderHeartbeatPeriod: 1s, leaderHeartbeatTimeout: 2s}

@@ -1,6 +1,7 @@
 # Both servers restart while the second is being added. The group never has a leader again.
 name: new-member-refuses-to-vote
 protocol: ratis
+runtimeRevision: 2
 options: {initialVoters: 1, rpcTimeout: 300ms, stepDownWait: 300ms, clientTimeout: 300ms}
 nodes: 2
 clients: 1

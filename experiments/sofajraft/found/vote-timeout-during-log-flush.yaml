@@ -1,5 +1,6 @@
 name: vote-timeout-during-log-flush
 protocol: sofajraft
+runtimeRevision: 2
 nodes: 2
 clients: 4
 options: {maxElectionDelay: 100ms}

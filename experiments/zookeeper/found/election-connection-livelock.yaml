@@ -1,6 +1,7 @@
 # Server 1 never rejoins. As shrunk by explore; it depends on the seed and on JDK 25.
 name: election-connection-livelock
 protocol: server
+runtimeRevision: 2
 nodes: 3
 options:
   variables: {version: 3.4.12}

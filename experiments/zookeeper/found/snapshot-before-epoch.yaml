@@ -2,6 +2,7 @@
 name: snapshot-before-epoch
 seed: 2
 protocol: server
+runtimeRevision: 2
 nodes: 3
 options:
   variables: {version: 3.9.7}

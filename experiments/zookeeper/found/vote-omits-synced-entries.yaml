@@ -1,6 +1,7 @@
 # The leader is killed while a follower with a slow disk catches up. That follower is elected, and an acknowledged write is lost.
 name: vote-omits-synced-entries
 protocol: server
+runtimeRevision: 2
 nodes: 3
 options:
   variables: {version: 3.8.6}

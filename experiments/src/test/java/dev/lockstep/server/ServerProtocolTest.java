@@ -192,7 +192,7 @@ final class ServerProtocolTest {
 
         assertThat(violation.invariant()).isEqualTo("node-failed");
         assertThat(violation.detail()).contains("status 3", "out of handles at write 3");
-        assertThat(violation.facts().site()).isEqualTo("it exits with status 3: out of handles at write ");
+        assertThat(violation.facts().site()).startsWith("it exits with status 3: out of handles at write  at ");
     }
 
     @Test

@@ -114,7 +114,12 @@ public abstract class ForwardingContext implements NodeContext {
     }
 
     @Override
-    public int runtimeRevision() {
+    public long randomKey(Purpose purpose) {
+return host().randomKey(purpose);
+}
+
+@Override
+public int runtimeRevision() {
         return host().runtimeRevision();
     }
 }

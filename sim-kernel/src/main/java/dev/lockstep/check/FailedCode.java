@@ -154,7 +154,7 @@ public final class FailedCode {
             return new InvariantViolation(NODE, subject + " ended its process" + site + ": " + exit.getMessage(), exit)
                     .ruleAt(
                             "process-exit",
-                            Objects.requireNonNullElse(exit.identity(), ThrowSite.of(framesUnderTest(exit))))
+                            siteOf(exit))
                     .nodes(node);
         }
         return thrown(NODE, subject, failure).nodes(node);
@@ -199,13 +199,33 @@ public final class FailedCode {
      */
     private static InvariantViolation thrown(String check, String subject, Throwable failure) {
         rethrowOutOfMemory(failure);
+        Throwable root = rootCause(failure);
+        return new InvariantViolation(check, subject + " threw " + describe(failure), failure)
+                .ruleAt(root.getClass().getName(), throwSite(root));
+    }
+
+    /** Identifies an exit by its status, its callers and the exception that led to it. Programs often share each of them. */
+    private static String siteOf(ProcessExit exit) {
+        String site = Objects.requireNonNullElse(exit.identity(), String.valueOf(exit.getMessage())) + " at "
+                + ThrowSite.ofExit(framesUnderTest(exit));
+        Throwable handled = exit.handled();
+        if (handled == null) {
+            return site;
+        }
+        Throwable root = rootCause(handled);
+        return site + " after " + root.getClass().getName() + " " + throwSite(root);
+    }
+
+    private static Throwable rootCause(Throwable failure) {
         Throwable root = failure;
         for (int depth = 0; depth < MAX_CAUSES && root.getCause() != null; depth++) {
             root = root.getCause();
         }
-        List<StackTraceElement> frames = root instanceof StackOverflowError ? List.of() : framesUnderTest(root);
-        return new InvariantViolation(check, subject + " threw " + describe(failure), failure)
-                .ruleAt(root.getClass().getName(), ThrowSite.of(frames));
+        return root;
+    }
+
+    private static String throwSite(Throwable failure) {
+        return failure instanceof StackOverflowError ? "" : ThrowSite.of(framesUnderTest(failure));
     }
 
     private static List<StackTraceElement> framesUnderTest(Throwable failure) {

@@ -1,5 +1,8 @@
 package dev.lockstep.check;
 
+import java.util.stream.Collectors;
+import java.util.regex.Pattern;
+import java.util.function.Predicate;
 import java.lang.StackWalker.StackFrame;
 import java.util.Iterator;
 import java.util.List;
@@ -10,6 +13,8 @@ import java.util.function.Supplier;
 final class ThrowSite {
 
     private static final int MAX_FRAMES = 3;
+    private static final int MAX_HELPERS = 6;
+    private static final Pattern EXIT_HELPER = Pattern.compile("(?i)abort|exit|fatal|halt|panic|terminate");
 
     private static final List<String> HELPER_PREFIXES =
             List.of("assert", "check", "ensure", "fail", "require", "verify");
@@ -33,14 +38,24 @@ final class ThrowSite {
      * @param frames the frames of the code under test, innermost first
      */
     static String of(List<StackTraceElement> frames) {
-        StringJoiner site = new StringJoiner(" < ");
-        for (StackTraceElement frame : frames.subList(0, Math.min(MAX_FRAMES, frames.size()))) {
-            site.add(frame.getClassName() + "." + frame.getMethodName() + ":" + frame.getLineNumber());
-            if (HELPER_PREFIXES.stream().noneMatch(frame.getMethodName()::startsWith)) {
-                break;
-            }
-        }
-        return site.toString();
+        return withCallers(1, frames, method -> HELPER_PREFIXES.stream().anyMatch(method::startsWith));
+    }
+
+    /** Returns the site of a process exit. It includes extra callers, because most exits go through a shared helper. */
+    static String ofExit(List<StackTraceElement> frames) {
+        return withCallers(MAX_FRAMES, frames, EXIT_HELPER.asPredicate());
+    }
+
+    private static String withCallers(int callers, List<StackTraceElement> frames, Predicate<String> isHelper) {
+        long helpers = frames.stream()
+                .limit(MAX_HELPERS)
+                .map(StackTraceElement::getMethodName)
+                .takeWhile(isHelper)
+                .count();
+        return frames.stream()
+                .limit(helpers + callers)
+                .map(frame -> frame.getClassName() + "." + frame.getMethodName() + ":" + frame.getLineNumber())
+                .collect(Collectors.joining(" < "));
     }
 
     private static String describe(Iterator<StackFrame> frames) {

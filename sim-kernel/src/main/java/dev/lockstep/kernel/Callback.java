@@ -291,7 +291,12 @@ final class Callback implements NodeContext, StorageHost {
     }
 
     @Override
-    public int runtimeRevision() {
+    public long randomKey(Purpose purpose) {
+return DrawKeys.nodeDraw(seed, node, purpose, 0);
+}
+
+@Override
+public int runtimeRevision() {
         return runtimeRevision;
     }
 

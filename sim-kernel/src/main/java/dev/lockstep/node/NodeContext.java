@@ -132,4 +132,10 @@ public interface NodeContext {
     default int runtimeRevision() {
         return RuntimeRevision.LATEST;
     }
+
+    /** Returns 64 random bits that, in a simulation, are the same for every call and every incarnation of this node. */
+    @Internal
+    default long randomKey(Purpose purpose) {
+        return draw(purpose);
+    }
 }

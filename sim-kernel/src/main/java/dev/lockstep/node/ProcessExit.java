@@ -13,14 +13,19 @@ public final class ProcessExit extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final @Nullable String identity;
+    private final @Nullable Throwable handled;
 
     /**
      * Creates an exit whose reason is a clause for the causal trace, such as {@code it exits with status 1}. Exits are
-     * distinguished by their stack traces.
+     * distinguished by their reasons and stack traces.
      */
     public ProcessExit(String reason) {
-        super(reason);
-        identity = null;
+        this(reason, null);
+    }
+
+    /** Creates an exit that is also distinguished by the exception that the process was handling, if any. */
+    public ProcessExit(String reason, @Nullable Throwable handled) {
+        this(reason, null, handled);
     }
 
     /**
@@ -29,22 +34,29 @@ public final class ProcessExit extends RuntimeException {
     public ProcessExit(Throwable cause) {
         super(cause.toString(), cause);
         identity = null;
+        handled = null;
     }
 
-    private ProcessExit(String reason, String identity) {
+    private ProcessExit(String reason, @Nullable String identity, @Nullable Throwable handled) {
         super(reason);
         this.identity = identity;
+        this.handled = handled;
     }
 
-    /** Returns a copy with another reason, which is distinguished by the given text instead of its stack trace. */
+    /** Returns a copy with another reason, which is distinguished by the given text instead of that reason. */
     public ProcessExit identified(String reason, String identity) {
-        ProcessExit copy = new ProcessExit(reason, identity);
+        ProcessExit copy = new ProcessExit(reason, identity, handled);
         copy.setStackTrace(getStackTrace());
         return copy;
     }
 
-    /** Returns what distinguishes this exit from others, or null if its stack trace does. */
+    /** Returns the text that distinguishes this exit from others, or null if its reason does. */
     public @Nullable String identity() {
         return identity;
+    }
+
+    /** Returns the exception that the process caught just before it exited, or null. */
+    public @Nullable Throwable handled() {
+        return handled;
     }
 }

@@ -9,8 +9,11 @@ public final class RuntimeRevision {
     /** The revision of stored runs that name none. */
     public static final int FIRST = 1;
 
+    /** The first revision in which scheduling choices and a guest's random numbers are keyed. */
+    public static final int KEYED = 3;
+
     /** The revision of runs whose scenario names none. */
-    public static final int LATEST = 2;
+    public static final int LATEST = KEYED;
 
     private RuntimeRevision() {}
 }

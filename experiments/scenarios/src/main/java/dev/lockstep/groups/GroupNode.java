@@ -155,7 +155,12 @@ final class GroupNode implements Node {
         }
 
         @Override
-        public int runtimeRevision() {
+        public long randomKey(Purpose purpose) {
+return context.randomKey(purpose);
+}
+
+@Override
+public int runtimeRevision() {
             return context.runtimeRevision();
         }
     }

@@ -37,7 +37,8 @@ final class ThreadedNode implements Node {
 
     private enum Seeds implements Purpose {
         INCARNATION,
-        TCP
+        TCP,
+        SCHEDULE
     }
 
     ThreadedNode(GuestProgram program) {
@@ -98,7 +99,7 @@ final class ThreadedNode implements Node {
             incarnation = new Incarnation(
                     lease.runtime,
                     program.settings(context.id(), context.draw(Seeds.INCARNATION))
-                            .withRevision(context.runtimeRevision()),
+                            .inRun(context.runtimeRevision(), context.randomKey(Seeds.SCHEDULE)),
                     port::report);
             toGuest = Boundary.toGuest(incarnation.loader());
             context.onExit(new Exit(lease));

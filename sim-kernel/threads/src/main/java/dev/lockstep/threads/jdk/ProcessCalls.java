@@ -21,7 +21,8 @@ public final class ProcessCalls {
 
     @Replaces(System.class)
     public static void exit(int status) {
-        throw Incarnation.current().fail(new ProcessExit("it exits with status " + status));
+        Incarnation incarnation = Incarnation.current();
+        throw incarnation.fail(new ProcessExit("it exits with status " + status, incarnation.justCaught()));
     }
 
     @Replaces(Runtime.class)

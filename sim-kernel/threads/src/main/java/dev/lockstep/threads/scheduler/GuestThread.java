@@ -1,5 +1,6 @@
 package dev.lockstep.threads.scheduler;
 
+import java.util.SplittableRandom;
 import com.google.common.math.LongMath;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.threads.substitution.Replaces;
@@ -57,6 +58,16 @@ public class GuestThread implements Runnable {
 
     /** Whether the thread waits for an event from outside the process, such as a sync or a packet. */
     boolean waitsForOutside;
+
+    /** The exception that this thread caught last, at {@link #lastCaughtNanos}. */
+    @Nullable
+    Throwable lastCaught;
+
+    long lastCaughtNanos;
+
+    /** The source of this thread's random numbers; null until it needs one. */
+    @Nullable
+    SplittableRandom randomNumbers;
 
     StackTraceElement[] lastStack = {};
     long deadline;

@@ -7,7 +7,6 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.RuntimeRevision;
 import java.util.IdentityHashMap;
 import java.util.Map;
-import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -30,7 +29,7 @@ public final class Incarnation {
     GuestThread.@Nullable UncaughtExceptionHandler defaultHandler;
 
     private final Settings settings;
-    private final SplittableRandom random;
+    private final Choices choices;
     private final Consumer<ProtocolEvent> events;
     private final Map<Class<?>, Object> services = new IdentityHashMap<>();
     private long clockNanos;
@@ -44,16 +43,17 @@ public final class Incarnation {
      *     preemption
      * @param spinLimitNanos how long a thread may run without blocking
      * @param revision the {@link RuntimeRevision}
+     * @param scheduleKey the key of the scheduling choices, which all incarnations of a node share
      */
-    public record Settings(int node, long seed, int preemptOneIn, long spinLimitNanos, int revision) {
+    public record Settings(int node, long seed, int preemptOneIn, long spinLimitNanos, int revision, long scheduleKey) {
         /** Creates settings with the latest revision. */
         public Settings(int node, long seed, int preemptOneIn, long spinLimitNanos) {
-            this(node, seed, preemptOneIn, spinLimitNanos, RuntimeRevision.LATEST);
+            this(node, seed, preemptOneIn, spinLimitNanos, RuntimeRevision.LATEST, seed);
         }
 
-        /** Returns a copy with the given revision. */
-        public Settings withRevision(int value) {
-            return new Settings(node, seed, preemptOneIn, spinLimitNanos, value);
+        /** Returns a copy with the given revision and schedule key. */
+        public Settings inRun(int runRevision, long key) {
+            return new Settings(node, seed, preemptOneIn, spinLimitNanos, runRevision, key);
         }
     }
 
@@ -62,15 +62,15 @@ public final class Incarnation {
         this.runtime = runtime;
         this.settings = settings;
         this.events = events;
-        random = new SplittableRandom(settings.seed);
-        scheduler = new Scheduler(this, random.split(), settings);
+        choices = new Choices(settings);
+        scheduler = new Scheduler(this, choices, settings);
         staticsTable = new StaticsTable(this);
     }
 
     /** Creates an incarnation that runs on the caller's stack and must not block. */
     static Incarnation throwAway(GuestRuntime runtime) {
         Incarnation incarnation =
-                new Incarnation(runtime, new Settings(-1, 0, 0, NEVER, RuntimeRevision.FIRST), event -> {});
+                new Incarnation(runtime, new Settings(-1, 0, 0, NEVER, RuntimeRevision.FIRST, 0), event -> {});
         incarnation.scheduler.borrowStack(new GuestThread(incarnation, "initializer", () -> {}));
         return incarnation;
     }
@@ -160,6 +160,14 @@ public final class Incarnation {
         if (thrown instanceof IncompatibleClassChangeError && CallSites.namesSubstitute(thrown)) {
             throw fail(unsupported(CallSites.missingMember(thrown), scheduler.running(), thrown.getStackTrace()));
         }
+        scheduler.running().lastCaught = thrown;
+        scheduler.running().lastCaughtNanos = scheduler.nowNanos();
+    }
+
+    /** Returns the last exception that the running thread has caught at the current instant, or null. */
+    public @Nullable Throwable justCaught() {
+        GuestThread thread = scheduler.running();
+        return thread.lastCaughtNanos == scheduler.nowNanos() ? thread.lastCaught : null;
     }
 
     /** Returns the node id. */
@@ -194,7 +202,7 @@ public final class Incarnation {
 
     /** Returns 64 seeded random bits. */
     public long nextRandom() {
-        return random.nextLong();
+        return choices.forGuest(scheduler.running());
     }
 
     /** Returns the salt of this incarnation's identity hashes, or 0 in the first revision, which has none. */

@@ -1,7 +1,6 @@
 package dev.lockstep.threads.scheduler;
 
 import java.util.Hashtable;
-import java.util.SplittableRandom;
 import java.util.Vector;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -30,12 +29,12 @@ public final class Races {
     };
 
     private final Scheduler scheduler;
-    private final SplittableRandom random;
+    private final Choices choices;
     private final int preemptOneIn;
 
-    Races(Scheduler scheduler, SplittableRandom random, int preemptOneIn) {
+    Races(Scheduler scheduler, Choices choices, int preemptOneIn) {
         this.scheduler = scheduler;
-        this.random = random;
+        this.choices = choices;
         this.preemptOneIn = preemptOneIn;
     }
 
@@ -43,7 +42,7 @@ public final class Races {
     public void point() {
         if (scheduler.hasReadyThreads()) {
             long oneIn = preemptOneIn + scheduler.running().racePoints++ / POINTS_PER_STEP;
-            if (random.nextLong(oneIn) == 0) {
+            if (choices.forScheduler(scheduler.nowNanos()).nextLong(oneIn) == 0) {
                 scheduler.preemptAtRace();
             }
         }

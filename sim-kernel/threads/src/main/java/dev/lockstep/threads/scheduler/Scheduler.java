@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
-import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -33,7 +32,7 @@ public final class Scheduler {
     private static final int MAX_SWITCHES_PER_INSTANT = 200_000;
 
     private final Incarnation incarnation;
-    private final SplittableRandom random;
+    private final Choices choices;
     private final Incarnation.Settings settings;
     private final Monitors monitors = new Monitors(this);
     private final List<GuestThread> ready = new ArrayList<>();
@@ -54,12 +53,12 @@ public final class Scheduler {
     private boolean hasEnded;
     private boolean isOnBorrowedStack;
 
-    Scheduler(Incarnation incarnation, SplittableRandom random, Incarnation.Settings settings) {
+    Scheduler(Incarnation incarnation, Choices choices, Incarnation.Settings settings) {
         this.incarnation = incarnation;
-        this.random = random;
+        this.choices = choices;
         this.settings = settings;
         races = settings.preemptOneIn() > 0 && settings.revision() > RuntimeRevision.FIRST
-                ? new Races(this, random, settings.preemptOneIn())
+                ? new Races(this, choices, settings.preemptOneIn())
                 : null;
     }
 
@@ -103,7 +102,7 @@ public final class Scheduler {
         incarnation.runtime.fuel = Math.max(-1, incarnation.runtime.fuel - LOCK_FUEL);
         if (settings.preemptOneIn() > 0
                 && !ready.isEmpty()
-                && random.nextInt(settings.preemptOneIn()) == 0
+                && choices.forScheduler(nowNanos).nextInt(settings.preemptOneIn()) == 0
                 && (races == null || !CriticalSections.containCaller())) {
             giveWay();
         }
@@ -255,7 +254,7 @@ public final class Scheduler {
             running = null;
         } else {
             int last = ready.size() - 1;
-            running = ready.set(last == 0 ? 0 : random.nextInt(last + 1), ready.get(last));
+            running = ready.set(last == 0 ? 0 : choices.forScheduler(nowNanos).nextInt(last + 1), ready.get(last));
             ready.remove(last);
             incarnation.runtime.fuel = FUEL;
         }

@@ -1,0 +1,55 @@
+package dev.lockstep.threads.scheduler;
+
+import dev.lockstep.node.RuntimeRevision;
+import dev.lockstep.random.Mix;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+
+/**
+ * The random choices of an incarnation. They are keyed, so that removing a fault or a message leaves unrelated choices
+ * unchanged. Before {@link RuntimeRevision#KEYED}, the scheduler and the guest each read a single stream.
+ */
+final class Choices {
+    private final Incarnation.Settings settings;
+    private final boolean isKeyed;
+    private final SplittableRandom unkeyed;
+    private final Map<Long, SplittableRandom> byThreadName = new TreeMap<>();
+    private SplittableRandom schedule;
+    private long scheduleNanos = Long.MIN_VALUE;
+
+    Choices(Incarnation.Settings settings) {
+        this.settings = settings;
+        isKeyed = settings.revision() >= RuntimeRevision.KEYED;
+        unkeyed = new SplittableRandom(settings.seed());
+        schedule = unkeyed.split();
+    }
+
+    /** Returns the source of scheduling choices, whose key is (node, time, index within the instant). */
+    SplittableRandom forScheduler(long nowNanos) {
+        if (isKeyed && nowNanos != scheduleNanos) {
+            scheduleNanos = nowNanos;
+            schedule = new SplittableRandom(Mix.mix(settings.scheduleKey(), nowNanos));
+        }
+        return schedule;
+    }
+
+    /**
+     * Returns 64 random bits, whose key is (incarnation, thread name, index for that name). An election timeout thus
+     * depends neither on the number of request ids generated before it nor on the exact time.
+     */
+    long forGuest(GuestThread thread) {
+        if (!isKeyed) {
+            return unkeyed.nextLong();
+        }
+        if (thread.randomNumbers == null) {
+            thread.randomNumbers = byThreadName.computeIfAbsent(key(thread.getName()), SplittableRandom::new);
+        }
+        return thread.randomNumbers.nextLong();
+    }
+
+    /** Ignores digits, which usually count the threads that were started earlier. */
+    private long key(String threadName) {
+        return threadName.chars().filter(c -> c < '0' || c > '9').asLongStream().reduce(settings.seed(), Mix::mix);
+    }
+}
