@@ -27,6 +27,14 @@ public final class CommandLines {
         return withProtocols(CommandForm.explainArguments(capsule));
     }
 
+    /** Returns the command that shrinks a capsule. */
+    @Internal
+    public static String shrink(Path capsule, List<String> options) {
+        List<String> words = new ArrayList<>(List.of("shrink", CommandForm.operand(capsule.toString())));
+        words.addAll(options);
+        return withProtocols(words);
+    }
+
     /** Returns the command that replays a capsule whose protocol is only on the test class path. */
     public static String replayWithTests(Path capsule) {
         return CommandForm.forTests(List.of(REPLAY, CommandForm.operand(capsule.toString())));

@@ -1,5 +1,9 @@
 package dev.lockstep.cli;
 
+import com.google.common.math.IntMath;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.data.DurationText;
@@ -58,8 +62,16 @@ public final class ShrinkSession {
         try {
             long startNanos = System.nanoTime();
             Shrunk shrunk = shrunk(shrinker, capsule);
+            double seconds = (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
+            if (!json) {
+                printSummary(shrunk, capsule.seed(), seconds);
+            }
             ShrunkFiles files = ShrunkFiles.write(file, shrunk.capsule(), folder);
-            report(shrunk, files, (System.nanoTime() - startNanos) / NANOS_PER_SECOND);
+            if (json) {
+                session.printJson(toJson(shrunk, files, seconds));
+            } else {
+                printFiles(shrunk, files);
+            }
             return session.isInterrupted() ? ExitCode.INTERRUPTED : ExitCode.FAILED;
         } catch (NotReproducedException e) {
             session.messages().println("nothing to shrink: " + e.getMessage());
@@ -67,6 +79,7 @@ public final class ShrinkSession {
             return e.isAnotherFailure() ? ExitCode.FAILED : ExitCode.HELD;
         } catch (CancellationException e) {
             if (session.isInterrupted()) {
+                session.messages().println("shrinking did not finish: interrupted before the failure was reproduced");
                 throw e;
             }
             throw new InvalidInputException(
@@ -85,32 +98,63 @@ public final class ShrinkSession {
         }
     }
 
-    private void report(Shrunk shrunk, ShrunkFiles files, double seconds) {
+    private void printSummary(Shrunk shrunk, long originalSeed, double seconds) {
         Capsule capsule = shrunk.capsule();
         PrintStream out = session.messages();
-        if (json) {
-            session.printJson(toJson(shrunk, files, seconds));
-        } else {
-            out.println(String.format(
-                    Locale.ROOT,
-                    "%d of %d steps left, after %,d candidate %s in %.1f s%s",
-                    shrunk.steps(),
-                    shrunk.stepsBefore(),
-                    shrunk.runs(),
-                    shrunk.runs() == 1 ? "run" : "runs",
-                    seconds,
-                    shrunk.isCutShort() ? "; the search stopped early" : ""));
-            out.println();
-            ScenarioText.of(capsule.resolvedScenario()).lines().forEach(line -> out.println("  " + line));
-            out.println();
-            out.println(capsule.violation().textWithStacks());
-            out.println("scenario " + files.scenario());
-            out.println("test     " + files.test());
-            session.printReplay(files.capsule());
-        }
+        out.println(String.format(
+                Locale.ROOT,
+                "%d of %d steps left%s, after %,d candidate %s in %.1f s%s",
+                shrunk.steps(),
+                shrunk.stepsBefore(),
+                capsule.seed() == originalSeed ? "" : " with seed " + capsule.seed(),
+                shrunk.runs(),
+                shrunk.runs() == 1 ? "run" : "runs",
+                seconds,
+                shrunk.isCutShort() ? "; shrinking did not finish: " + stopReason(shrunk) : ""));
+        out.println();
+        out.flush();
+        ScenarioText.of(capsule.resolvedScenario()).lines().forEach(line -> out.println("  " + line));
+        out.println();
+        out.println(capsule.violation().textWithStacks());
+        out.flush();
     }
 
-    private static Map<String, Object> toJson(Shrunk shrunk, ShrunkFiles files, double seconds) {
+    private String stopReason(Shrunk shrunk) {
+        if (session.isInterrupted()) {
+            return "interrupted";
+        }
+        return shrunk.runs() >= limits.mostRuns() ? "run limit reached" : "time limit reached";
+    }
+
+    private void printFiles(Shrunk shrunk, ShrunkFiles files) {
+        PrintStream out = session.messages();
+        if (shrunk.isCutShort()) {
+            out.println("continue " + continuation(shrunk, files.capsule()));
+        }
+        out.println("scenario " + files.scenario());
+        out.println("test     " + files.test());
+        session.printReplay(files.capsule());
+    }
+
+    /**
+     * Returns the command that continues from a capsule. It repeats rejected candidates, so it gets at least twice the
+     * limits that were not enough.
+     */
+    private String continuation(Shrunk shrunk, Path capsule) {
+        boolean isOutOfRuns = shrunk.runs() >= limits.mostRuns();
+        int runs = IntMath.saturatedMultiply(limits.mostRuns(), isOutOfRuns ? 2 : 1);
+        Duration time = limits.longest().multipliedBy(isOutOfRuns || session.isInterrupted() ? 1 : 2);
+        List<String> options = new ArrayList<>();
+        if (runs > ShrinkLimits.defaults().mostRuns()) {
+            options.addAll(List.of("--runs", String.valueOf(runs)));
+        }
+        if (time.compareTo(ShrinkLimits.defaults().longest()) > 0) {
+            options.addAll(List.of("--budget", DurationText.format(time)));
+        }
+        return CommandLines.shrink(capsule, options);
+    }
+
+    private Map<String, Object> toJson(Shrunk shrunk, ShrunkFiles files, double seconds) {
         Map<String, Object> object = new LinkedHashMap<>();
         object.put("seed", shrunk.capsule().seed());
         object.put("violation", shrunk.capsule().violation());
@@ -119,6 +163,9 @@ public final class ShrinkSession {
         object.put("runs", shrunk.runs());
         object.put("wallSeconds", seconds);
         object.put("isCutShort", shrunk.isCutShort());
+        if (shrunk.isCutShort()) {
+            object.put("continue", continuation(shrunk, files.capsule()));
+        }
         object.put("scenario", ScenarioText.of(shrunk.capsule().resolvedScenario()));
         object.put("capsuleFile", files.capsule().toString());
         object.put("scenarioFile", files.scenario().toString());

@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.explore.Hunt;
 import dev.lockstep.explore.Scope;
 import dev.lockstep.scenario.CheckStatus;
@@ -84,6 +85,16 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
      * @param replay maps the path of a capsule to its replay command
      */
     public void print(PrintStream out, Function<Path, String> replay) {
+        print(out, replay, Map.of());
+    }
+
+    /**
+     * Like {@link #print(PrintStream, Function)}, and marks the failures whose shrinking did not finish.
+     *
+     * @param continuations maps the capsule of each such failure to the command that continues shrinking it
+     */
+    @Internal
+    public void print(PrintStream out, Function<Path, String> replay, Map<Path, String> continuations) {
         if (!prey.isEmpty()) {
             TextTable table = new TextTable()
                     .text("check")
@@ -100,7 +111,7 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
                         shortened(one.violation().summary()));
             }
             out.println(table);
-            prey.forEach(one -> print(one, out, replay));
+            prey.forEach(one -> print(one, out, replay, continuations.get(one.file())));
         }
         CheckText.lines(hunt.checks()).forEach(out::println);
         if (prey.isEmpty()) {
@@ -112,8 +123,10 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
         out.println(summary());
     }
 
-    private static void print(Prey one, PrintStream out, Function<Path, String> replay) {
-        out.println("seed " + one.seed() + ": " + one.violation().invariant());
+    private static void print(Prey one, PrintStream out, Function<Path, String> replay, @Nullable String continuation) {
+        out.println("seed " + one.seed() + ": " + one.violation().invariant()
+ + (one.capsule().seed() == one.seed() ? "" : ", shrunk to a run with seed " + one.capsule().seed())
+ + (continuation == null ? "" : "; shrinking did not finish"));
         Beside beside = one.beside();
         if (beside != null) {
             if (beside.story() != null) {
@@ -124,6 +137,9 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
             if (beside.picture() != null) {
                 out.println("picture  " + beside.picture());
             }
+        }
+        if (continuation != null) {
+            out.println("continue " + continuation);
         }
         out.println("replay   " + replay.apply(one.file()));
         out.println();
@@ -136,26 +152,35 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
 
     /** Summarizes the exploration in one line. */
     public String summary() {
+        return summary(prey.size());
+    }
+
+    /** Summarizes an exploration whose failures have not been shrunk yet. */
+    @Internal
+    public static String summaryOf(Hunt hunt) {
+        return new HuntReport(hunt, List.of()).summary(hunt.findings().size());
+    }
+
+    private String summary(int failures) {
         Scope scope = hunt.scope();
-        return scope == null ? ofRuns() : ofScope(scope);
+        return (scope == null ? ofRuns() : ofScope(scope)) + ", " + outcome(failures);
     }
 
     private String ofScope(Scope scope) {
         return String.format(
                 Locale.ROOT,
-                "%s: %,d orderings of the first %d messages and timers, %,d states, %s",
+                "%s: %,d orderings of the first %d messages and timers, %,d states",
                 scope.isExhausted()
                         ? "exhausted"
                         : "not exhausted, but complete for up to " + scope.overtaken() + " out-of-order events",
                 scope.orders(),
                 scope.depth(),
-                hunt.states(),
-                outcome());
+                hunt.states());
     }
 
-    private String outcome() {
-        if (!prey.isEmpty()) {
-            return "CHECKS FAILED in " + prey.size() + (prey.size() == 1 ? " way" : " ways");
+    private String outcome(int failures) {
+        if (failures > 0) {
+            return "CHECKS FAILED in " + failures + (failures == 1 ? " way" : " ways");
         }
         CheckSummary checks = hunt.checks();
         boolean allPassed =
@@ -167,15 +192,20 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
         double rate = hunt.runs() / Math.max(hunt.wallSeconds(), 1e-3);
         return String.format(
                 Locale.ROOT,
-                "%,d runs, %s runs/s, %,d protocol states, %s",
+                "%,d runs, %s runs/s, %,d protocol states",
                 hunt.runs(),
                 String.format(Locale.ROOT, rate < 10 ? "%.1f" : "%.0f", rate),
-                hunt.states(),
-                outcome());
+                hunt.states());
     }
 
     /** Returns the report as the fields of a JSON object. */
     public Map<String, Object> toJson(Function<Path, String> replay) {
+        return toJson(replay, Map.of());
+    }
+
+    /** Like {@link #toJson(Function)}, with the commands that continue unfinished shrinking, by capsule. */
+    @Internal
+    public Map<String, Object> toJson(Function<Path, String> replay, Map<Path, String> continuations) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("runs", hunt.runs());
         json.put("events", hunt.events());
@@ -191,11 +221,11 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
         if (hunt.coverage().runs() > 0) {
             json.put("coverage", CoverageText.toJson(hunt.coverage()));
         }
-        json.put("failures", prey.stream().map(one -> toJson(one, replay)).toList());
+        json.put("failures", prey.stream().map(one -> toJson(one, replay, continuations.get(one.file()))).toList());
         return json;
     }
 
-    private static Map<String, Object> toJson(Prey one, Function<Path, String> replay) {
+    private static Map<String, Object> toJson(Prey one, Function<Path, String> replay, @Nullable String continuation) {
         Map<String, Object> json = new LinkedHashMap<>();
         json.put("check", one.violation().invariant());
         json.put("detail", one.violation().detail());
@@ -216,6 +246,10 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
             if (beside.story() != null) {
                 json.put("story", beside.story().text().lines().toList());
             }
+        }
+        json.put("isCutShort", continuation != null);
+        if (continuation != null) {
+            json.put("continue", continuation);
         }
         json.put("replay", replay.apply(one.file()));
         return json;

@@ -1,5 +1,8 @@
 package dev.lockstep.execution;
 
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import com.google.common.base.Throwables;
 import com.google.common.util.concurrent.Uninterruptibles;
 import java.util.ArrayDeque;
@@ -26,6 +29,8 @@ public final class OrderedExecutor<T> implements AutoCloseable {
      * task.
      */
     public static final int WINDOW_PER_WORKER = 16;
+
+    private static final long POLL_MILLIS = 100;
 
     private final String threadName;
     private final List<Thread> threads = new ArrayList<>();
@@ -99,6 +104,38 @@ public final class OrderedExecutor<T> implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CancellationException("interrupted while waiting for a run");
+        }
+    }
+
+    /**
+     * Like {@link #take}, but stops waiting soon after the condition becomes true, even if the task never polls it.
+     *
+     * @throws CancellationException if it stops waiting; the task then remains pending
+     */
+    public T takeUnless(BooleanSupplier isCancelled) {
+        Job<T> job = pending.getFirst();
+        while (!job.isDone()) {
+            try {
+                job.get(POLL_MILLIS, TimeUnit.MILLISECONDS);
+            } catch (TimeoutException stillRunning) {
+                if (isCancelled.getAsBoolean()) {
+                    throw new CancellationException("the run was stopped");
+                }
+            } catch (ExecutionException thrownByTake) {
+                break;
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                break;
+            }
+        }
+        return take();
+    }
+
+    /** Runs one task on its own thread, and waits for it as {@link #takeUnless} does. */
+    public static <T> T callUnless(BooleanSupplier isCancelled, Callable<T> task) {
+        try (OrderedExecutor<T> executor = new OrderedExecutor<>("cancellable-worker", 1)) {
+            executor.submit(task);
+            return executor.takeUnless(isCancelled);
         }
     }
 

@@ -55,11 +55,11 @@ public final class ExplorationMerge {
         shards.copyCorpora(out);
         ExplorationStore store = new ExplorationStore(plan, out);
         for (Finding finding : shards.trail().hunt().findings()) {
-            Optional.ofNullable(shards.steps(finding)).ifPresent(steps -> store.shrunk(finding, steps));
+            store.restore(finding.runs(), shards.stored(finding));
         }
         FailureArtifacts artifacts = new FailureArtifacts(store, messages, plan.workers());
         session.onInterrupt(artifacts::stop);
-        return ExploreCommand.print(artifacts.report(shards.trail(), true), session);
+        return ExploreCommand.print(artifacts.report(shards.trail(), true), artifacts.continuations(), session);
     }
 
     private static boolean hasSweep(Path folder) {

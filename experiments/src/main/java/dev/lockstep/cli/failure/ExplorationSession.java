@@ -1,5 +1,9 @@
 package dev.lockstep.cli.failure;
 
+import dev.lockstep.execution.OrderedExecutor;
+import java.util.function.BooleanSupplier;
+import java.nio.file.Path;
+import java.util.Map;
 import static dev.lockstep.node.TimeUnits.ONE_SECOND_NANOS;
 
 import dev.lockstep.cli.ProgressDisplay;
@@ -72,9 +76,18 @@ final class ExplorationSession implements HuntListener {
         reportCorpus();
         Hunt hunt = explorer.run();
         progress.close();
+        if (!hunt.findings().isEmpty()) {
+            messages.println("search ended: " + HuntReport.summaryOf(hunt));
+            messages.flush();
+        }
         // a budget that ends before the first run has checked nothing
         boolean isComplete = !hunt.isInterrupted() && (hunt.runs() > 0 || plan.runs() == 0);
         return artifacts.report(explorer.trail(), isComplete);
+    }
+
+    /** Returns the command that continues each unfinished shrinking, by capsule file. */
+    Map<Path, String> continuations() {
+        return artifacts.continuations();
     }
 
     /**
@@ -95,8 +108,8 @@ final class ExplorationSession implements HuntListener {
         Duration budget = plan.budget();
         long limitNanos = budget == null ? Long.MAX_VALUE : budget.toNanos() / BUDGET_PER_PILOT;
         try {
-            RunResult result = run.execute(
-                    ProgressListener.cancellingWhen(() -> isStopped || System.nanoTime() - startNanos > limitNanos));
+            BooleanSupplier isOver = () -> isStopped || System.nanoTime() - startNanos > limitNanos;
+RunResult result = OrderedExecutor.callUnless(isOver, () -> run.execute(ProgressListener.cancellingWhen(isOver)));
             FaultNotes.of(result.faults()).forEach(note -> messages.println("seed " + seed + ": " + note));
         } catch (CancellationException stopped) {
             messages.println("note: the run that looks for faults without effect was stopped early");

@@ -35,6 +35,8 @@ final class ExplorationStore {
     private final Map<Long, Path> capsules = new HashMap<>();
     /** The step counts of the shrunk failures, with the same keys. */
     private final Map<Long, Integer> steps = new HashMap<>();
+    /** The original seeds of the failures whose shrunk run has another, with the same keys. */
+    private final Map<Long, Long> seeds = new HashMap<>();
 
     private final Trail before;
     private long savedNanos = System.nanoTime();
@@ -71,9 +73,7 @@ final class ExplorationStore {
             Path capsule = folder.resolve(found.capsule());
             if (Files.exists(capsule)) {
                 capsules.put(found.runs(), capsule);
-                if (found.steps() != null) {
-                    steps.put(found.runs(), found.steps());
-                }
+                restore(found.runs(), found);
             }
         }
         return CoverageFile.addTo(saved.trail(folder), Objects.requireNonNull(file));
@@ -93,19 +93,39 @@ final class ExplorationStore {
         return before;
     }
 
+    /** Restores the outcome of shrinking the failure that was found after the given number of runs. */
+    void restore(long runs, Found found) {
+        if (found.steps() != null) {
+            steps.put(runs, found.steps());
+        }
+        if (found.seed() != null) {
+            seeds.put(runs, found.seed());
+        }
+    }
+
+    /** Returns the seed of the run that found a failure. */
+    long seed(Finding finding) {
+        return seeds.getOrDefault(finding.runs(), finding.capsule().seed());
+    }
+
     /** Writes the capsule for a finding, replacing any previous one. */
     Path write(Finding finding, Capsule capsule) {
+        long seed = seed(finding);
+        if (capsule.seed() != seed) {
+            seeds.put(finding.runs(), seed);
+        }
         Path before = capsules.get(finding.runs());
         if (before != null) {
             capsule.writeTo(before);
             return before;
         }
         // runs share a seed if they are interleavings of one scenario or branches of one run
-        Path bySeed = Capsule.file(folder, plan.scenario().name(), "", capsule.seed());
+        Path bySeed = Capsule.file(folder, plan.scenario().name(), "", seed);
         String which = plan.strategy() == StrategyName.EXHAUSTIVE
                 ? "order-" + finding.runs()
                 : capsules.containsValue(bySeed) ? "run-" + finding.runs() : "";
-        Path written = capsule.write(folder, which);
+        Path written = Capsule.file(folder, plan.scenario().name(), which, seed);
+capsule.writeTo(written);
         capsules.put(finding.runs(), written);
         return written;
     }
@@ -140,7 +160,7 @@ final class ExplorationStore {
                             finding.runs(),
                             finding.cpuSeconds(),
                             finding.times(),
-                            steps(finding)))
+                            steps(finding), seeds.get(finding.runs())))
                     .toList();
             HuntFile.of(plan, trail, findings, isComplete).write(file);
             CoverageFile.write(trail.hunt().coverage(), file);

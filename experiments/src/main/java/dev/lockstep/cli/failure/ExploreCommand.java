@@ -1,5 +1,6 @@
 package dev.lockstep.cli.failure;
 
+import java.util.Map;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.CommandSession.SharedOption;
@@ -147,7 +148,7 @@ public final class ExploreCommand extends Subcommand {
             ExplorationSession exploration = new ExplorationSession(plan, store, place, messages, progress);
             session.onInterrupt(exploration::stop);
             HuntReport report = exploration.run();
-            int exitCode = print(report, session);
+            int exitCode = print(report, exploration.continuations(), session);
             if (exitCode == ExitCode.HELD && report.hunt().runs() == 0 && plan.runs() > 0 && plan.budget() != null) {
                 throw new InvalidInputException("--budget " + DurationText.format(plan.budget())
                         + " ended before the first run did, so nothing was checked");
@@ -157,8 +158,8 @@ public final class ExploreCommand extends Subcommand {
     }
 
     /** Prints the result of an exploration, and returns the exit code. */
-    static int print(HuntReport report, CommandSession session) {
-        session.print(() -> report.toJson(CommandLines::replay), text -> report.print(text, CommandLines::replay));
+    static int print(HuntReport report, Map<Path, String> continuations, CommandSession session) {
+        session.print(() -> report.toJson(CommandLines::replay, continuations), text -> report.print(text, CommandLines::replay, continuations));
         if (session.isInterrupted()) {
             session.reportUnfinished();
             return ExitCode.INTERRUPTED;

@@ -1,5 +1,10 @@
 package dev.lockstep.cli.failure;
 
+import dev.lockstep.execution.OrderedExecutor;
+import dev.lockstep.shrink.ShrinkListener;
+import dev.lockstep.cli.CommandLines;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import com.google.common.io.MoreFiles;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.Finding;
@@ -25,7 +30,7 @@ import java.util.concurrent.CancellationException;
 /** Shrinks the failures of an exploration, and writes the scenario, test and diagram of each. */
 final class FailureArtifacts {
 
-    private static final int MAX_SHRINKING_RUNS = 500;
+    private static final int MAX_SHRINKING_RUNS = 1_000;
     private static final Duration MAX_SHRINKING_TIME = Duration.ofSeconds(20);
     /** The length of the printed causal trace. The diagram contains the full trace. */
     private static final int SENTENCES = 6;
@@ -33,6 +38,7 @@ final class FailureArtifacts {
     private final ExplorationStore store;
     private final PrintStream messages;
     private final Shrinker shrinker;
+private final Map<Path, String> continuations = new LinkedHashMap<>();
     private volatile boolean isStopped;
 
     FailureArtifacts(ExplorationStore store, PrintStream messages, int workers) {
@@ -61,6 +67,11 @@ final class FailureArtifacts {
         return new HuntReport(trail.hunt(), failures);
     }
 
+    /** Returns the command that continues each unfinished shrinking, by capsule file. */
+    Map<Path, String> continuations() {
+        return continuations;
+    }
+
     /** Shrinks a failure and replaces its capsule with the minimal counterexample. */
     private Prey shrunk(Finding finding) {
         Capsule capsule = finding.capsule();
@@ -68,31 +79,34 @@ final class FailureArtifacts {
         if (known != null) {
             return failures(finding, capsule, known);
         }
-        int steps = capsule.faults().size()
-                + (capsule.administration() == null
-                        ? 0
-                        : capsule.administration().size());
+        Shrunk shrunk = shrink(capsule);
+store.write(finding, shrunk.capsule());
+        if (shrunk.isCutShort()) {
+            Path file = store.file(finding);
+            continuations.put(file, CommandLines.shrink(file, List.of()));
+        } else {
+            store.shrunk(finding, shrunk.steps());
+        }
+        return failures(finding, shrunk.capsule(), shrunk.steps());
+    }
+
+    private Shrunk shrink(Capsule capsule) {
+        if (isStopped) {
+            return Shrunk.unchanged(capsule, true);
+        }
         try {
-            Shrunk shrunk = shrinker.shrink(
-                    capsule.resolvedScenario(), capsule.seed(), capsule.violation(), (runs, left) -> {});
-            capsule = shrunk.capsule();
-            steps = shrunk.steps();
-            store.write(finding, capsule);
+            return shrinker.shrink(capsule.resolvedScenario(), capsule.seed(), capsule.violation(), ShrinkListener.NONE);
         } catch (CancellationException stopped) {
-            messages.println("seed " + capsule.seed() + " was not shrunk");
+            return Shrunk.unchanged(capsule, true);
         } catch (NotReproducedException e) {
             messages.println("seed " + capsule.seed() + " could not be shrunk: " + e.getMessage());
+            return Shrunk.unchanged(capsule, false);
         }
-        if (!isStopped) {
-            store.shrunk(finding, steps);
-        }
-        return failures(finding, capsule, steps);
     }
 
     private Prey failures(Finding finding, Capsule capsule, int steps) {
         Path file = store.file(finding);
-        return new Prey(
-                capsule.seed(),
+        return new Prey(store.seed(finding),
                 finding.runs(),
                 finding.cpuSeconds(),
                 finding.times(),
@@ -113,9 +127,9 @@ final class FailureArtifacts {
         }
         Path picture = file.resolveSibling(MoreFiles.getNameWithoutExtension(file) + ".html");
         try {
-            Recording recording = Recording.of(capsule, ProgressListener.cancellingWhen(() -> isStopped));
+            return OrderedExecutor.callUnless(() -> isStopped, () -> {Recording recording = Recording.of(capsule, ProgressListener.cancellingWhen(() -> isStopped));
             recording.write(picture, Recording.USUAL_EVENTS);
-            return new Beside(files.scenario(), files.test(), picture, recording.story(SENTENCES));
+            return new Beside(files.scenario(), files.test(), picture, recording.story(SENTENCES));});
         } catch (InvalidInputException | CancellationException e) {
             // running out of memory or disk space here must not lose the finding
             messages.println("seed " + capsule.seed() + " has no diagram: " + e.getMessage());

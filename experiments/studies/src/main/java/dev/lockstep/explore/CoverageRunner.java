@@ -1,5 +1,6 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.coverage.InstrumentedProtocol;
 import dev.lockstep.coverage.Instrumenter;
@@ -121,7 +122,7 @@ final class CoverageRunner {
                 && (result.coverage.branches() == null || (instrumented != null && !confirmed.add(result.shape())))) {
             return result;
         }
-        Finished expected = execute(attempt.scenario, attempt.seed, null);
+        Finished expected = repeat(attempt);
         if (instrumented == null || isOver.getAsBoolean()) {
             return expected;
         }
@@ -132,7 +133,11 @@ final class CoverageRunner {
         }
         disable("seed " + attempt.seed + " ran differently with instrumented classes;"
                 + " the protocol may depend on static state or be nondeterministic");
-        return execute(attempt.scenario, attempt.seed, null);
+        return repeat(attempt);
+    }
+
+    private Finished repeat(Attempt attempt) {
+        return OrderedExecutor.callUnless(isOver, () -> execute(attempt.scenario, attempt.seed, null));
     }
 
     /** Returns the reason why branch coverage is disabled, or null if it is enabled. */

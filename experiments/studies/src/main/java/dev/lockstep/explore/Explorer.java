@@ -54,7 +54,7 @@ final class Explorer implements Hunter {
                     pool.growTo(workers());
                     pool.submit(() -> attempt(runner, run));
                 } else {
-                    CoverageRunner.Finished finished = runner.confirm(pool.take());
+                    CoverageRunner.Finished finished = runner.confirm(pool.takeUnless(this::isOver));
                     if (!isOver()) {
                         strategy.learn(finished.tried());
                         results.add(finished);
@@ -63,7 +63,7 @@ final class Explorer implements Hunter {
                 }
             }
         } catch (CancellationException e) {
-            if (!isStopped) {
+            if (!isOver()) {
                 throw e;
             }
         } finally {

@@ -178,13 +178,14 @@ public record HuntFile(
      * @param cpuSeconds the CPU time of those runs
      * @param times the number of runs that failed in this way
      * @param steps the number of steps in the shrunk failure; null if shrinking has not finished
+     * @param seed the seed of the run that found the failure; null if the capsule still has that seed
      */
     public record Found(
             String capsule,
             long runs,
             double cpuSeconds,
             long times,
-            @Nullable Integer steps) {}
+            @Nullable Integer steps, @Nullable Long seed) {}
 
     /** Returns the path of an exploration's file in an output directory. */
     public static Path in(Path directory, HuntPlan plan) {

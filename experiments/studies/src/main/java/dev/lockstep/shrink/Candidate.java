@@ -7,5 +7,6 @@ import dev.lockstep.scenario.Scenario;
  *
  * @param index its position among the candidates of its pass
  * @param scenario the scenario to run
+ * @param seed the seed to run it with
  */
-record Candidate(int index, Scenario scenario) {}
+record Candidate(int index, Scenario scenario, long seed) {}

@@ -1,5 +1,6 @@
 package dev.lockstep.shrink;
 
+import java.util.function.Function;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
@@ -23,16 +24,26 @@ import org.jspecify.annotations.Nullable;
  */
 final class CandidateRunner implements AutoCloseable {
 
-    private final long seed;
+    /**
+     * A run that starts before its predecessors are rejected is wasted if one of them is accepted. The search therefore
+     * adds one worker per this many consecutive rejections.
+     */
+    private static final int REJECTIONS_PER_WORKER = 2;
+
+    /** Each worker also has to load and compile its own copy of a threaded library. */
+    private static final int REJECTIONS_PER_THREADED_WORKER = 32;
+
+    private final int rejectionsPerWorker;
     private final FailureShape shape;
     private final ShrinkLimits limits;
     private final BooleanSupplier isOver;
     private final IntConsumer counter;
     private final OrderedExecutor<Optional<Capsule>> pool;
-    /** The scenarios already tested. Runs are deterministic, so none is tested twice. */
-    private final Set<Scenario> tried = new HashSet<>();
+    /** The runs already tested. They are deterministic, so none is tested twice. */
+    private final Set<Attempt> tried = new HashSet<>();
 
     private int runs;
+    private int rejectionsInARow;
 
     /** An additional stop condition for the current phase, evaluated between runs. */
     private BooleanSupplier isPhaseOver = () -> false;
@@ -41,19 +52,20 @@ final class CandidateRunner implements AutoCloseable {
      * Creates a runner.
      *
      * @param original the failing scenario, which is never tested as a candidate
+     * @param failure the capsule of its run
      * @param isOver returns whether the time limit has been reached; called from several threads
      * @param counter receives the number of runs so far after each run
      */
     CandidateRunner(
             Scenario original,
-            long seed,
-            FailureShape shape,
+            Capsule failure,
             ShrinkLimits limits,
             BooleanSupplier isOver,
             IntConsumer counter) {
-        this.tried.add(original);
-        this.seed = seed;
-        this.shape = shape;
+        this.tried.add(new Attempt(original, failure.seed(), Long.MAX_VALUE));
+        this.shape = FailureShape.of(failure.violation());
+        // only the capsules of threaded libraries store a revision
+        this.rejectionsPerWorker = failure.resolvedScenario().runtimeRevision() == null ? REJECTIONS_PER_WORKER : REJECTIONS_PER_THREADED_WORKER;
         this.limits = limits;
         this.isOver = isOver;
         this.counter = counter;
@@ -67,6 +79,8 @@ final class CandidateRunner implements AutoCloseable {
      * @param capsule reproduces its run
      */
     record Reproduction(Candidate candidate, Capsule capsule) {}
+
+    private record Attempt(Scenario scenario, long seed, long horizonNanos) {}
 
     /** Returns the number of runs so far. */
     int runs() {
@@ -91,17 +105,24 @@ final class CandidateRunner implements AutoCloseable {
     /** Returns the first candidate that reproduces the failure, or null if none does or a limit is reached first. */
     @Nullable
     Reproduction first(Iterator<Candidate> candidates) {
-        Round round = new Round();
+        return first(candidates, Long.MAX_VALUE);
+    }
+
+    /** Like {@link #first(Iterator)}, but rejects a candidate that has not failed by the given virtual time. */
+    @Nullable
+    Reproduction first(Iterator<Candidate> candidates, long horizonNanos) {
+        Round round = new Round(horizonNanos);
         try {
             while (!isOver()) {
-                while (round.entries.size() < limits.workers() && candidates.hasNext()) {
+                int workers = Math.min(limits.workers(), 1 + rejectionsInARow / rejectionsPerWorker);
+while (round.entries.size() < workers && candidates.hasNext()) {
                     round.add(candidates.next());
                 }
                 if (round.entries.isEmpty()) {
                     return null;
                 }
                 Candidate candidate = round.entries.removeFirst();
-                Capsule capsule = outcome(candidate);
+                Capsule capsule = outcome(round.attempt(candidate));
                 if (capsule != null) {
                     return new Reproduction(candidate, capsule);
                 }
@@ -115,22 +136,32 @@ final class CandidateRunner implements AutoCloseable {
         }
     }
 
+    /** Executes a run that is not a candidate, passing it the stop condition. Returns empty if the search stops first. */
+    <T> Optional<T> unlessOver(Function<BooleanSupplier, Optional<T>> run) {
+        try {
+            return OrderedExecutor.callUnless(isOver, () -> run.apply(isOver));
+        } catch (CancellationException stopped) {
+            return Optional.empty();
+        }
+    }
+
     @Override
     public void close() {
         pool.close();
     }
 
-    private @Nullable Capsule outcome(Candidate candidate) {
-        if (tried.contains(candidate.scenario())) {
+    private @Nullable Capsule outcome(Attempt attempt) {
+        if (tried.contains(attempt)) {
             // a duplicate of a candidate that was still pending
             pool.discard(1);
             return null;
         }
-        Capsule capsule = pool.take().orElse(null);
+        Capsule capsule = pool.takeUnless(isOver).orElse(null);
         if (capsule == null && isOver.getAsBoolean()) {
             return null;
         }
-        tried.add(candidate.scenario());
+        tried.add(attempt);
+rejectionsInARow = capsule == null ? rejectionsInARow + 1 : 0;
         runs++;
         counter.accept(runs);
         return capsule;
@@ -140,12 +171,22 @@ final class CandidateRunner implements AutoCloseable {
     private final class Round {
 
         private final Deque<Candidate> entries = new ArrayDeque<>();
+        private final long horizonNanos;
         private volatile boolean isDecided;
 
+        Round(long horizonNanos) {
+            this.horizonNanos = horizonNanos;
+        }
+
+        Attempt attempt(Candidate candidate) {
+            boolean endsEarly = horizonNanos < candidate.scenario().duration().toNanos();
+            return new Attempt(candidate.scenario(), candidate.seed(), endsEarly ? horizonNanos : Long.MAX_VALUE);
+        }
+
         void add(Candidate candidate) {
-            if (!tried.contains(candidate.scenario())) {
+            if (!tried.contains(attempt(candidate))) {
                 entries.addLast(candidate);
-                pool.submit(() -> Optional.ofNullable(failing(candidate.scenario())));
+                pool.submit(() -> Optional.ofNullable(failing(attempt(candidate))));
             }
         }
 
@@ -153,11 +194,15 @@ final class CandidateRunner implements AutoCloseable {
          * Runs a scenario and returns its capsule if it reproduces the failure. Returns null otherwise, including for a
          * cancelled run.
          */
-        private @Nullable Capsule failing(Scenario scenario) {
-
+        private @Nullable Capsule failing(Attempt attempt) {
+            ProgressListener horizon = (nowNanos, endNanos, events) -> {
+                if (nowNanos > attempt.horizonNanos()) {
+                    throw new CancellationException("the run has passed its horizon");
+                }
+            };
             try {
-                Run run = Runner.prepare(scenario, seed);
-                return run.findViolation(ProgressListener.cancellingWhen(() -> isDecided || isOver.getAsBoolean()))
+                Run run = Runner.prepare(attempt.scenario(), attempt.seed());
+                return run.findViolation(ProgressListener.both(horizon, ProgressListener.cancellingWhen(() -> isDecided || isOver.getAsBoolean())))
                         .filter(violation -> FailureShape.of(violation).equals(shape))
                         .map(violation -> Capsule.of(run, violation))
                         .orElse(null);

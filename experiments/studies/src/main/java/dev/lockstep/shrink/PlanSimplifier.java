@@ -23,7 +23,7 @@ public record PlanSimplifier(int replicas, @Nullable Duration healBy) implements
 
     @Override
     public List<Function<FaultPlan, Stream<FaultPlan>>> passes() {
-        return List.of(PlanSimplifier::fewer, this::simplerFaults);
+        return List.of(PlanSimplifier::fewerKinds, PlanSimplifier::fewer, this::simplerFaults);
     }
 
     @Override
@@ -31,6 +31,11 @@ public record PlanSimplifier(int replicas, @Nullable Duration healBy) implements
         Complexity all = Complexity.sum(
                 plan.faults().stream().map(FaultSimplifier::complexity).toList());
         return new long[] {plan.size(), all.parts(), all.roughness(), all.amount()};
+    }
+
+    private static Stream<FaultPlan> fewerKinds(FaultPlan plan) {
+        return Steps.byKind(plan.faults(), Fault::getClass)
+                .map(removed -> new FaultPlan(plan.faults().stream().filter(fault -> !removed.contains(fault)).toList()));
     }
 
     /**

@@ -18,7 +18,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * Shrinks a scenario. It removes steps and scripted operations first, then reduces the cluster, simplifies the network
+ * Shrinks a scenario. It removes whole kinds of step, then other steps and scripted operations, then reduces the cluster, simplifies the network
  * and workload, resets options to their defaults, shortens the run and simplifies faults. Passes that make later runs
  * cheaper come first.
  */
@@ -43,7 +43,9 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
 
     @Override
     public List<Function<Scenario, Stream<Scenario>>> passes() {
-        List<Function<Scenario, Stream<Scenario>>> passes = new ArrayList<>(fewerSteps());
+        List<Function<Scenario, Stream<Scenario>>> passes = new ArrayList<>();
+passes.add(Steps::withoutKinds);
+passes.addAll(fewerSteps());
         ScriptSimplifier.removals().forEach(pass -> passes.add(ofScript(pass)));
         passes.add(scenario -> built(new GroupSimplifier(scenario).fewerGroups()));
         passes.add(scenario -> clusters.simpler(scenario.cluster())

@@ -1,5 +1,6 @@
 package dev.lockstep.shrink;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.store.Capsule;
 
 /**
@@ -11,4 +12,12 @@ import dev.lockstep.store.Capsule;
  * @param runs the number of candidates tried
  * @param isCutShort whether a limit or a call to {@link Shrinker#stop} ended the search before it converged
  */
-public record Shrunk(Capsule capsule, int stepsBefore, int steps, int runs, boolean isCutShort) {}
+public record Shrunk(Capsule capsule, int stepsBefore, int steps, int runs, boolean isCutShort) {
+
+    /** Returns the result for a failure of which no candidate was tried. */
+    @Internal
+    public static Shrunk unchanged(Capsule capsule, boolean isCutShort) {
+        int steps = Steps.count(capsule.resolvedScenario());
+        return new Shrunk(capsule, steps, steps, 0, isCutShort);
+    }
+}

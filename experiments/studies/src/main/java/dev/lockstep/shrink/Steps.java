@@ -1,5 +1,8 @@
 package dev.lockstep.shrink;
 
+import java.util.stream.Collectors;
+import java.util.LinkedHashMap;
+import java.util.function.Function;
 import com.google.common.collect.Streams;
 import dev.lockstep.control.ControllerConfig;
 import dev.lockstep.control.ControllerConfig.Recorded;
@@ -63,6 +66,22 @@ final class Steps {
         return IntStream.iterate(0, from -> from < steps.size(), from -> from + size)
                 .mapToObj(from -> steps.subList(from, Math.min(from + size, steps.size())))
                 .map(removed -> without(removed, scenario));
+    }
+
+    /** Returns the scenario without the steps from index {@code from} up to {@code to}, in order of their start times. */
+    static Scenario withoutRange(int from, int to, Scenario scenario) {
+        return without(inOrder(scenario).subList(from, to), scenario);
+    }
+
+    /** Returns scenarios that each lack all steps of one kind, such as all crashes, most frequent kind first. */
+    static Stream<Scenario> withoutKinds(Scenario scenario) {
+        return byKind(inOrder(scenario), Step::kind).map(removed -> without(removed, scenario));
+    }
+
+    /** Groups items by kind, largest group first. */
+    static <T> Stream<List<T>> byKind(List<T> items, Function<T, Class<?>> kind) {
+        return items.stream().collect(Collectors.groupingBy(kind, LinkedHashMap::new, Collectors.toList())).values().stream()
+                .sorted(Comparator.comparingInt(group -> -group.size()));
     }
 
     private static Scenario without(List<Step> removed, Scenario scenario) {
@@ -164,5 +183,9 @@ final class Steps {
     }
 
     /** A fault, an administrative action or a decision, with its start time. */
-    private record Step(Duration at, Object what) {}
+    private record Step(Duration at, Object what) {
+        Class<?> kind() {
+            return what instanceof ScheduledAction scheduled ? scheduled.action().getClass() : what.getClass();
+        }
+    }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.explore.store;
 
+import java.util.Objects;
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.Finding;
@@ -41,8 +42,8 @@ public final class ShardedExploration {
     private final HuntPlan plan;
     private final SeedSchedule schedule;
 
-    /** The size of each shrunk failure, by {@link Finding#runs}. */
-    private final Map<Long, Integer> steps = new HashMap<>();
+    /** The stored form of each failure, by {@link Finding#runs}. */
+    private final Map<Long, Found> stored = new HashMap<>();
 
     private final Trail trail;
 
@@ -140,9 +141,9 @@ public final class ShardedExploration {
         return trail;
     }
 
-    /** Returns the number of steps to which a shard shrank a finding, or null if shrinking did not finish. */
-    public @Nullable Integer steps(Finding finding) {
-        return steps.get(finding.runs());
+    /** Returns a finding as its shard stored it. */
+    public Found stored(Finding finding) {
+        return Objects.requireNonNull(stored.get(finding.runs()));
     }
 
     /** Returns the distinct versions of Lockstep that wrote the shards. */
@@ -184,9 +185,7 @@ public final class ShardedExploration {
                 all.add(new Finding(finding.capsule(), runs, cpuSeconds, finding.times()));
             }
             for (Found found : part.file.findings()) {
-                if (found.steps() != null) {
-                    steps.put(runsInWhole(part, found.runs()), found.steps());
-                }
+                stored.put(runsInWhole(part, found.runs()), found);
             }
         }
         all.sort(Comparator.comparingLong(Finding::runs));
