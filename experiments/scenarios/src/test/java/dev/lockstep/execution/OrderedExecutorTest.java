@@ -1,5 +1,6 @@
 package dev.lockstep.execution;
 
+import java.util.concurrent.SynchronousQueue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -84,5 +85,11 @@ class OrderedExecutorTest {
     private int openGate() {
         gate.countDown();
         return -2;
+    }
+
+    @Test
+    void aCallerCanStopWaitingForATaskThatNeverPolls() {
+        assertThatThrownBy(() -> OrderedExecutor.callUnless(() -> true, new SynchronousQueue<String>()::take))
+                .isInstanceOf(CancellationException.class);
     }
 }

@@ -59,7 +59,7 @@ class ExploreCommandTest {
         assertThat(text(out))
                 .contains("resuming after 1 runs, 1 found")
                 .contains("2 runs")
-                .contains("CHECKS FAILED in 1 way")
+                .containsSubsequence("search ended: 2 runs", "replay ", "CHECKS FAILED in 1 way")
                 .doesNotContain("is broken");
         assertThat(stale("2..2")).isEqualTo(ExitCode.BAD_INPUT);
         assertThat(text(err)).contains("must be a different directory").hasLineCount(1);

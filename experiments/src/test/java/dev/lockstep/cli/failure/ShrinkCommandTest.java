@@ -67,6 +67,17 @@ class ShrinkCommandTest {
                 .contains("answer-limit");
     }
 
+    @Test
+    void anUnfinishedSearchPrintsTheCommandThatContinuesIt() {
+        String shrunk = folder.resolve("capsule-echo-test-seed-1-shrunk.json").toString();
+
+        String first = execute("shrink", capsule.toString(), "--runs", "1").out;
+
+        assertThat(first).contains("shrinking did not finish: run limit reached");
+        assertThat(first.lines()).anyMatch(line -> line.startsWith("continue ") && line.contains("shrink " + shrunk));
+        assertThat(execute("shrink", shrunk).out).contains("\n0 of ").doesNotContain("did not finish", "\ncontinue ");
+    }
+
     @Tag("ci")
     @Test
     void theTestFailsForTheSameReason() throws Exception {

@@ -1,5 +1,8 @@
 package dev.lockstep.shrink;
 
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -68,6 +71,42 @@ class ShrinkerTest {
 
         assertThatThrownBy(() -> new Shrinker(limits(1, 10)).shrink(sound, SEED, violation(), ShrinkListener.NONE))
                 .isInstanceOf(NotReproducedException.class);
+    }
+
+    @Test
+    void wholeKindsOfFaultAreRemovedFirst() {
+        String faults = IntStream.range(0, 20)
+                .mapToObj(i -> "- pause: {node: 1, at: TIME, lasts: 1ms}\n- isolate: {node: 2, at: TIME, lasts: 1ms}\n".replace("TIME", 10 * i + "ms"))
+                .collect(Collectors.joining());
+        Scenario noisy = BROKEN.toBuilder().faults(FaultPlan.fromYaml(faults)).build();
+
+        assertThat(new Shrinker(limits(1, 4)).shrink(noisy, SEED, violation(), ShrinkListener.NONE).steps()).isZero();
+    }
+
+    @Test
+    void aStepThatOnlyOneSeedNeedsIsRemovedWithAnother() {
+        // the only request is lost or not, depending on the seed and on the time at which it is sent
+        Scenario delayed = Scenario.fromYaml("""
+                protocol: echo
+                options: {breakAfter: 1}
+                nodes: 1
+                clients: 1
+                network: {ordering: DATAGRAM, loss: 0.3}
+                workload: {script: [{at: 1s, client: 0, kind: GET, key: k0}]}
+                faults: [{pause: {node: 1, at: 900ms, lasts: 200ms}}]
+                duration: 2s
+                """);
+        Scenario plain = delayed.toBuilder().faults(FaultPlan.NONE).build();
+        long seed = LongStream.range(0, 100)
+                .filter(s -> !Runner.run(delayed, s).held() && Runner.run(plain, s).held() && !Runner.run(plain, s + 1).held())
+                .findFirst()
+                .orElseThrow();
+
+        Shrunk shrunk = new Shrinker(limits(3, 100)).removingOnlySteps().shrink(delayed, seed, violation(), ShrinkListener.NONE);
+
+        assertThat(shrunk.steps()).isZero();
+        assertThat(shrunk.capsule().seed()).isEqualTo(seed + 1);
+        assertThat(shrunk.capsule().replay(ProgressListener.NONE).differences()).isEmpty();
     }
 
     private static Shrunk shrunk(int workers, int runs) {
