@@ -19,6 +19,7 @@ final class ShrinkableValue<T> implements Shrinkable<T> {
     private final Simplifier<T> simplifier;
     private final int firstPass;
     private final ShrinkingDistance distance;
+    private volatile boolean isMinimal;
 
     ShrinkableValue(T value, Simplifier<T> simplifier) {
         this(value, simplifier, 0);
@@ -39,13 +40,23 @@ final class ShrinkableValue<T> implements Shrinkable<T> {
     @Override
     public Stream<Shrinkable<T>> shrink() {
         List<Function<T, Stream<T>>> passes = simplifier.passes();
-        return IntStream.range(0, passes.size())
+        Stream<Shrinkable<T>> candidates = IntStream.range(0, passes.size())
                 .map(i -> (firstPass + i) % passes.size())
                 .boxed()
                 .flatMap(pass ->
                         passes.get(pass).apply(value).map(simpler -> new ShrinkableValue<>(simpler, simplifier, pass)))
                 .filter(simpler -> simpler.distance.compareTo(distance) < 0)
                 .map(Function.identity());
+        // jqwik reads the stream lazily, and reaches its end only if it rejects every candidate
+        return Stream.concat(candidates, Stream.of(this).<Shrinkable<T>>flatMap(exhausted -> {
+            exhausted.isMinimal = true;
+            return Stream.empty();
+        }));
+    }
+
+    /** Returns whether jqwik has tried all candidates of this value. */
+    boolean isMinimal() {
+        return isMinimal;
     }
 
     @Override
