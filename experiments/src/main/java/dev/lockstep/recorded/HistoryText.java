@@ -206,6 +206,7 @@ final class HistoryText {
                 line,
                 type,
                 name,
+                fields.get("client") instanceof Number client ? Long.valueOf(client.longValue()) : null,
                 String.valueOf(fields.get("f")).toLowerCase(Locale.ROOT),
                 normalized(fields.get("key")),
                 normalized(fields.get("value")),

@@ -4,11 +4,14 @@ import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.KeyValueOperation.Append;
 import dev.lockstep.protocol.KeyValueOperation.CompareAndSet;
 import dev.lockstep.protocol.KeyValueOperation.Delete;
+import dev.lockstep.protocol.KeyValueOperation.Get;
 import dev.lockstep.protocol.KeyValueOperation.Put;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
+import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +95,25 @@ public final class KeyValueStateMachine implements StateMachine {
     public Outcome decode(KeyValueOperation operation, byte[] result) {
         ByteBuffer in = ByteBuffer.wrap(result);
         return new Outcome(in.getInt() != 0, Bytes.readOptionalValue(in));
+    }
+
+    /** Reverses {@link #encode}. Returns empty for bytes in any other encoding. */
+    static Optional<KeyValueOperation> operation(byte[] command) {
+        ByteBuffer in = ByteBuffer.wrap(command);
+        try {
+            String key = Bytes.readString(in);
+            KeyValueOperation operation = switch (in.getInt()) {
+                case GET -> new Get(key);
+                case PUT -> new Put(key, Bytes.readValue(in));
+                case APPEND -> new Append(key, Bytes.readValue(in));
+                case COMPARE_AND_SET -> new CompareAndSet(key, Bytes.readOptionalValue(in), Bytes.readValue(in));
+                case DELETE -> new Delete(key);
+                default -> null;
+            };
+            return in.hasRemaining() ? Optional.empty() : Optional.ofNullable(operation);
+        } catch (BufferUnderflowException | IllegalArgumentException otherEncoding) {
+            return Optional.empty();
+        }
     }
 
     private static byte[] result(boolean applied, @Nullable Value value) {

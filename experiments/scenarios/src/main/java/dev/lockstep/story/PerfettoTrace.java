@@ -5,6 +5,7 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_MICRO;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import dev.lockstep.state.ContentText;
 import dev.lockstep.node.Message;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.trace.Dispatch;
@@ -54,7 +55,7 @@ final class PerfettoTrace {
             trace.addSlice(i);
         }
         for (DiagramHeader.Mark mark :
-                DiagramHeader.of(recording, dispatches, List.of()).marks()) {
+                DiagramHeader.of(recording, dispatches, 0, List.of()).marks()) {
             trace.add("i", mark.text(), mark.node(), mark.time()).put("s", "t");
         }
         Violation violation = recording.violation();
@@ -101,13 +102,13 @@ final class PerfettoTrace {
         }
         String name = dispatch.kind() == Dispatch.Kind.MESSAGE
                 ? ((Message) dispatch.content()).kindName()
-                : ContentText.of(dispatch.content());
+                : ContentText.of(dispatch.content(), ContentText.MAX_EXPORTED_LENGTH);
         add("X", name, dispatch.node(), startNanos[index])
                 .put("dur", durationNanos[index] / NANOS_PER_MICRO)
                 .putObject("args")
                 .put("event", dispatch.event())
                 .put("timeNanos", dispatch.timeNanos())
-                .put("content", ContentText.of(dispatch.content()));
+                .put("content", ContentText.of(dispatch.content(), ContentText.MAX_EXPORTED_LENGTH));
         int sender = sender(dispatch);
         if (sender >= 0) {
             add("s", name, dispatches.get(sender).node(), startNanos[sender])

@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.state.ContentText;
 import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,6 +68,6 @@ final class ShivizLog {
     }
 
     private static String line(Dispatch dispatch) {
-        return ContentText.of(dispatch.content()).replaceAll("\\R", " ");
+        return ContentText.of(dispatch.content(), ContentText.MAX_EXPORTED_LENGTH).replaceAll("\\R", " ");
     }
 }

@@ -17,6 +17,9 @@ final class CommittedBatches {
     /** The earliest view in which each batch committed, plus one so that 0 means absent. */
     private final SequenceTable views = new SequenceTable();
 
+    /** The replica that committed each batch in that view, plus one. */
+    private final SequenceTable committers = new SequenceTable();
+
     private final long[] stable;
     private long horizon;
     private long highest;
@@ -26,16 +29,18 @@ final class CommittedBatches {
     }
 
     /** Records a commit. Returns the first digest committed at this sequence number, or 0 if it has been discarded. */
-    long commit(long sequence, long view, long digest) {
+    long commit(int replica, long sequence, long view, long digest) {
         long known = digests.get(sequence);
         if (known == 0 && sequence > horizon) {
             digests.set(sequence, digest);
             views.set(sequence, view + 1);
+            committers.set(sequence, replica + 1L);
             highest = Math.max(highest, sequence);
             return digest;
         }
-        if (known == digest) {
-            views.set(sequence, Math.min(views.get(sequence), view + 1));
+        if (known == digest && view < view(sequence)) {
+            views.set(sequence, view + 1);
+            committers.set(sequence, replica + 1L);
         }
         return known;
     }
@@ -48,6 +53,11 @@ final class CommittedBatches {
     /** Returns the earliest known view of the commit. Valid only if {@link #digest} is not 0. */
     long view(long sequence) {
         return views.get(sequence) - 1;
+    }
+
+    /** Returns the first replica that committed the batch in its {@link #view}, or -1 if {@link #digest} is 0. */
+    int committer(long sequence) {
+        return (int) committers.get(sequence) - 1;
     }
 
     /** Returns the highest committed sequence number. */
@@ -79,5 +89,6 @@ final class CommittedBatches {
         horizon = Math.max(horizon, Math.max(lowest, sequence - MAX_LAG));
         digests.discardUpTo(horizon);
         views.discardUpTo(horizon);
+        committers.discardUpTo(horizon);
     }
 }

@@ -12,6 +12,7 @@ import dev.lockstep.pbft.NewViewRule;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.PbftOptions;
 import dev.lockstep.pbft.Quorums;
+import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,9 +31,11 @@ public final class PbftInvariants implements Invariant {
     private final Evidence evidence;
     private final CommittedBatches committed;
     private final IssuedRequests issued;
+    private final RecentBatches batches;
     private final ClassTable<PbftInvariant[]> byEvent;
     private final List<Class<? extends ProtocolEvent>> interests = new ArrayList<>(List.of(
             NodeLifecycle.class,
+            ClientEvent.Invoked.class,
             PbftEvent.Recovered.class,
             PbftEvent.RecoveryCompleted.class,
             PbftEvent.Asked.class,
@@ -50,24 +53,25 @@ public final class PbftInvariants implements Invariant {
         evidence = new Evidence(NewViewRule.of(options, quorums));
         committed = new CommittedBatches(cluster.replicas());
         issued = new IssuedRequests(cluster);
+        batches = new RecentBatches(cluster);
         CheckpointAgreement checkpointAgreement = new CheckpointAgreement();
         List<PbftInvariant> invariants = List.of(
-                new PreparedAgreement(committed),
-                new Agreement(committed),
-                new TotalOrder(cluster, committed),
-                new SameResults(committed),
-                new Validity(issued),
-                new ExactlyOnce(issued),
-                new RepliesMatchExecution(issued),
+                new PreparedAgreement(committed, batches),
+                new Agreement(committed, batches),
+                new TotalOrder(cluster, committed, batches),
+                new SameResults(committed, batches),
+                new Validity(issued, batches),
+                new ExactlyOnce(issued, batches),
+                new RepliesMatchExecution(issued, batches),
                 checkpointAgreement,
                 new RecoveredIsStable(checkpointAgreement),
-                new ViewChangeSafety(committed),
-                new OneBatchPerSlot(cluster),
-                new VoteQuorums(replicas, quorums.faulty(), faulty),
+                new ViewChangeSafety(committed, batches),
+                new OneBatchPerSlot(cluster, batches),
+                new VoteQuorums(replicas, quorums.faulty(), faulty, batches),
                 new StableCheckpointQuorum(replicas, quorums.faulty(), faulty),
-                new OrderedByPrimary(replicas, faulty),
-                new NewViewFollows(replicas, quorums.faulty(), faulty),
-                new RemembersCommits(evidence, faulty),
+                new OrderedByPrimary(replicas, faulty, batches),
+                new NewViewFollows(replicas, quorums.faulty(), faulty, batches),
+                new RemembersCommits(evidence, faulty, batches),
                 new NewViewIsProved(replicas, quorums.faulty()),
                 new ReplyQuorums(options, replicas, quorums.faulty()));
         byEvent = new ClassTable<>(kind -> invariants.stream()
@@ -103,6 +107,14 @@ public final class PbftInvariants implements Invariant {
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
+        if (event instanceof ClientEvent.Invoked invoked) {
+            batches.invocations().add(node, invoked);
+            return;
+        } else if (event instanceof PbftEvent.Accepted accepted) {
+            batches.add(node, accepted.sequence(), accepted.batch());
+        } else if (event instanceof PbftEvent.Executed executed) {
+            batches.add(node, executed.sequence(), executed.batch());
+        }
         if (!(event instanceof PbftEvent pbftEvent)) {
             trackFaults(node, event);
             return;

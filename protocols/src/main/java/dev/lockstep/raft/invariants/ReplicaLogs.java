@@ -25,6 +25,7 @@ public final class ReplicaLogs {
     private static final long MAX_HORIZON_LAG = 1 << 20;
 
     private final LongList.PagePool pages = new LongList.PagePool();
+    private final RecentEntries recent = new RecentEntries(this);
     private final LongList[] prefixHashes;
     private final ObservedConfigurations[] configurations;
     private final long[] lastIndexes;
@@ -88,6 +89,14 @@ public final class ReplicaLogs {
         return index == lastIndexes[server] && lastHashes[server] != 0
                 ? lastHashes[server]
                 : prefixHashes[server].get(index);
+    }
+
+    RecentEntries recent() {
+        return recent;
+    }
+
+    long lastIndex(int server) {
+        return lastIndexes[server];
     }
 
     long commitIndex(int server) {
@@ -173,6 +182,7 @@ public final class ReplicaLogs {
         for (int i = 0; i < entries.size(); i++) {
             hash = Mix.mix(hash, entries.get(i).hash());
             hashes.set(firstIndex + i, hash);
+            recent.add(server, firstIndex + i, hash, entries.get(i));
             configurations[server].appended(firstIndex + i, entries.get(i));
         }
         lastIndexes[server] = firstIndex + entries.size() - 1;
