@@ -1,11 +1,8 @@
 package dev.lockstep.cli;
 
-import com.google.common.math.IntMath;
-import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import com.google.common.math.IntMath;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
@@ -18,7 +15,10 @@ import dev.lockstep.shrink.ShrunkFiles;
 import dev.lockstep.store.Capsule;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;

@@ -115,11 +115,11 @@ public abstract class ForwardingContext implements NodeContext {
 
     @Override
     public long randomKey(Purpose purpose) {
-return host().randomKey(purpose);
-}
+        return host().randomKey(purpose);
+    }
 
-@Override
-public int runtimeRevision() {
+    @Override
+    public int runtimeRevision() {
         return host().runtimeRevision();
     }
 }

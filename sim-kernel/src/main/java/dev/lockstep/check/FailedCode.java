@@ -152,9 +152,7 @@ public final class FailedCode {
             // the call site of an identified exit is the same for every cause
             String site = exit.identity() == null ? location(exit.getStackTrace()) : "";
             return new InvariantViolation(NODE, subject + " ended its process" + site + ": " + exit.getMessage(), exit)
-                    .ruleAt(
-                            "process-exit",
-                            siteOf(exit))
+                    .ruleAt("process-exit", siteOf(exit))
                     .nodes(node);
         }
         return thrown(NODE, subject, failure).nodes(node);

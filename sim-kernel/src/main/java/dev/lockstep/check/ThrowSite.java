@@ -1,13 +1,13 @@
 package dev.lockstep.check;
 
-import java.util.stream.Collectors;
-import java.util.regex.Pattern;
-import java.util.function.Predicate;
 import java.lang.StackWalker.StackFrame;
 import java.util.Iterator;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Finds the statement that created a violation or an exception. It distinguishes failures that have no named rule. */
 final class ThrowSite {

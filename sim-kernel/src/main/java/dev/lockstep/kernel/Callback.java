@@ -292,11 +292,11 @@ final class Callback implements NodeContext, StorageHost {
 
     @Override
     public long randomKey(Purpose purpose) {
-return DrawKeys.nodeDraw(seed, node, purpose, 0);
-}
+        return DrawKeys.nodeDraw(seed, node, purpose, 0);
+    }
 
-@Override
-public int runtimeRevision() {
+    @Override
+    public int runtimeRevision() {
         return runtimeRevision;
     }
 

@@ -1,6 +1,7 @@
 package dev.lockstep.property;
 
 import dev.lockstep.property.TriedRuns.TriedRun;
+import dev.lockstep.shrink.FailureShape;
 import java.lang.reflect.Method;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -24,7 +25,7 @@ import net.jqwik.api.lifecycle.TryLifecycleContext;
 /**
  * Reports failed properties that use {@link Simulations}, test clusters or values of {@link LockstepDomain}: it saves
  * their runs and a full report, and prints a summary instead of jqwik's report. During shrinking, a violation of a
- * different check counts as a pass, so that the shrunk run shows the original failure.
+ * different {@link FailureShape} counts as a pass, so that the shrunk run shows the original failure.
  *
  * <p>After a property passes, the hook prints what its runs checked. jqwik finds it by {@link java.util.ServiceLoader}.
  */
@@ -72,7 +73,7 @@ public final class FailureHook implements AroundPropertyHook, AroundTryHook {
                     .map(FailureHook::runs)
                     .filter(first -> !first.isEmpty())
                     .orElse(runs);
-            report.addRuns(original, runs);
+            report.addRuns(original, ShrunkRuns.of(result, runs));
         }
         clusters.ifPresent(report::addClusters);
         return report.publish(context.containerClass());
@@ -95,15 +96,15 @@ public final class FailureHook implements AroundPropertyHook, AroundTryHook {
             result.throwable().ifPresent(failure -> failures().put(failure, runs));
         }
         return violation(result.throwable())
-                .map(violation -> violation.violation().invariant())
-                .filter(invariant -> !invariant.equals(firstViolated(invariant)))
+                .map(violation -> FailureShape.of(violation.violation()))
+                .filter(shape -> !shape.equals(firstShape(shape)))
                 .map(other -> TryExecutionResult.satisfied())
                 .orElse(result);
     }
 
-    /** Returns the invariant violated by the first failing run of the current property. The first call records it. */
-    private static String firstViolated(String invariant) {
-        return Store.getOrCreate(FailureHook.class, Lifespan.PROPERTY, () -> invariant)
+    /** Returns the shape of the first violation of the current property. The first call records it. */
+    private static FailureShape firstShape(FailureShape shape) {
+        return Store.getOrCreate(FailureHook.class, Lifespan.PROPERTY, () -> shape)
                 .get();
     }
 

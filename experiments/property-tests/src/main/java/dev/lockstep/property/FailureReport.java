@@ -58,15 +58,17 @@ final class FailureReport {
     }
 
     /** Adds the last runs of the shrunk try, and saves them as capsules. */
-    void addRuns(List<TriedRun> original, List<TriedRun> shrunk) {
+    void addRuns(List<TriedRun> original, ShrunkRuns simplest) {
+        List<TriedRun> shrunk = simplest.runs();
         int before = Iterables.getLast(original).scenario().faults().size();
         FaultPlan faults = Iterables.getLast(shrunk).scenario().faults();
         counterexample.add("faults   " + (faults.size() == 0 ? "none" : String.valueOf(faults.size()))
-                + (faults.size() == before ? "" : " of " + before + " left after shrinking"));
+                + (faults.size() == before ? "" : " of " + before + " left after shrinking")
+                + (simplest.isCutShort() ? "; shrinking did not finish" : ""));
         faults.faults().forEach(fault -> counterexample.add("         " + Abridge.oneLine(fault.text())));
         for (int run = 1; run <= shrunk.size(); run++) {
             String qualifier = shrunk.size() == 1 ? "" : "run-" + run;
-            SavedRun saved = SavedRun.of(shrunk.get(run - 1), directory, qualifier, failure);
+            SavedRun saved = SavedRun.of(shrunk.get(run - 1), directory, qualifier, failure, simplest.isCutShort());
             if (shrunk.size() > 1) {
                 trace.add("run " + run);
             }

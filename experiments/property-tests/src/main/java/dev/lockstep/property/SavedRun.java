@@ -11,6 +11,7 @@ import dev.lockstep.store.Capsule;
 import dev.lockstep.store.CommandForm;
 import dev.lockstep.story.Recording;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
@@ -25,8 +26,12 @@ record SavedRun(List<String> trace, List<String> links) {
     /** Enough for an overview; the diagram has the full trace. */
     private static final int SENTENCES = 8;
 
-    /** Repeats a run and saves it, with the failure of the property if no check fails. */
-    static SavedRun of(TriedRun tried, Path directory, String qualifier, Throwable failure) {
+    /**
+     * Repeats a run and saves it, with the failure of the property if no check fails.
+     *
+     * @param isCutShort whether to say how shrinking can be continued
+     */
+    static SavedRun of(TriedRun tried, Path directory, String qualifier, Throwable failure, boolean isCutShort) {
         Run run = Runner.prepare(tried.scenario(), tried.seed());
         RunResult result = run.execute(ProgressListener.NONE);
         if (result.held() && failure instanceof ViolationError) {
@@ -39,12 +44,19 @@ record SavedRun(List<String> trace, List<String> links) {
             Path diagram = file.resolveSibling(file.getFileName().toString().replaceFirst("\\.json$", "") + ".html");
             Recording recording = Recording.of(capsule, ProgressListener.NONE);
             recording.write(diagram, Recording.USUAL_EVENTS);
-            return new SavedRun(
-                    recording.story(SENTENCES).text().lines().toList(),
-                    List.of(
-                            "capsule  " + file,
-                            "picture  " + diagram,
-                            "replay   " + replay(file, tried.scenario().protocol())));
+            String protocol = tried.scenario().protocol();
+            List<String> links = new ArrayList<>(List.of(
+                    "capsule  " + file, "picture  " + diagram, "replay   " + command("replay", file, protocol)));
+            if (isCutShort) {
+                // only the test can evaluate its own assertion
+                links.add(
+                        0,
+                        "continue "
+                                + (capsule.showsAssertion()
+                                        ? "with @Property(shrinking = ShrinkingMode.FULL)"
+                                        : command("shrink", file, protocol)));
+            }
+            return new SavedRun(recording.story(SENTENCES).text().lines().toList(), links);
         } catch (InvalidInputException e) {
             return unsaved(e.getMessage());
         }
@@ -62,8 +74,8 @@ record SavedRun(List<String> trace, List<String> links) {
         return new SavedRun(List.of(), List.of("no capsule: " + reason));
     }
 
-    private static String replay(Path capsule, String protocol) {
+    private static String command(String name, Path capsule, String protocol) {
         return CommandForm.forProtocol(
-                Protocols.named(protocol).getClass(), List.of("replay", CommandForm.operand(capsule.toString())));
+                Protocols.named(protocol).getClass(), List.of(name, CommandForm.operand(capsule.toString())));
     }
 }

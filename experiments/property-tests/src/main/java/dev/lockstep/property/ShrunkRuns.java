@@ -25,14 +25,20 @@ record ShrunkRuns(List<TriedRun> runs, boolean isCutShort) {
      * fails when jqwik repeats it. A scenario that the property has built itself is not changed.
      */
     static ShrunkRuns of(PropertyExecutionResult result, List<TriedRun> runs) {
-        FalsifiedSample sample = result.shrunkSample().map(FalsifiedSample.class::cast).or(result::originalSample).orElse(null);
+        FalsifiedSample sample = result.shrunkSample()
+                .map(FalsifiedSample.class::cast)
+                .or(result::originalSample)
+                .orElse(null);
         if (sample == null) {
             return new ShrunkRuns(runs, false);
         }
-        boolean isCutShort = sample.shrinkables().stream().anyMatch(part -> part instanceof ShrinkableValue<?> value && !value.isMinimal());
+        boolean isCutShort = sample.shrinkables().stream()
+                .anyMatch(part -> part instanceof ShrinkableValue<?> value && !value.isMinimal());
         if (!isCutShort
                 && result.throwable().orElse(null) instanceof ViolationError error
-                && sample.shrinkables().stream().anyMatch(part -> part instanceof ShrinkableValue<?> && error.scenario().equals(part.value()))) {
+                && sample.shrinkables().stream()
+                        .anyMatch(part -> part instanceof ShrinkableValue<?>
+                                && error.scenario().equals(part.value()))) {
             return withOtherSeeds(error, runs);
         }
         return new ShrunkRuns(runs, isCutShort);
@@ -40,9 +46,13 @@ record ShrunkRuns(List<TriedRun> runs, boolean isCutShort) {
 
     private static ShrunkRuns withOtherSeeds(ViolationError error, List<TriedRun> runs) {
         try {
-            Shrunk shrunk = new Shrinker(LIMITS).removingOnlySteps().shrink(error.scenario(), error.seed(), error.violation(), ShrinkListener.NONE);
-            TriedRun simplest = new TriedRun(shrunk.capsule().resolvedScenario(), shrunk.capsule().seed());
-            return new ShrunkRuns(shrunk.steps() < shrunk.stepsBefore() ? List.of(simplest) : runs, shrunk.isCutShort());
+            Shrunk shrunk = new Shrinker(LIMITS)
+                    .removingOnlySteps()
+                    .shrink(error.scenario(), error.seed(), error.violation(), ShrinkListener.NONE);
+            TriedRun simplest = new TriedRun(
+                    shrunk.capsule().resolvedScenario(), shrunk.capsule().seed());
+            return new ShrunkRuns(
+                    shrunk.steps() < shrunk.stepsBefore() ? List.of(simplest) : runs, shrunk.isCutShort());
         } catch (NotReproducedException nondeterministic) {
             // reported when the run is saved
             return new ShrunkRuns(runs, false);

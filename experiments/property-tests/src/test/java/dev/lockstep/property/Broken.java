@@ -53,6 +53,16 @@ final class Broken {
         }
     }
 
+    /** Fails in every run, and is not shrunk. */
+    @Domain(LockstepDomain.class)
+    static class Unshrunk {
+
+        @Property(seed = "1", shrinking = ShrinkingMode.OFF)
+        void oneEventIsTooFew(@ForAll @Simulated(protocol = "echo") Scenario scenario) {
+            Simulations.check(scenario.toBuilder().eventLimit(1).build(), 1);
+        }
+    }
+
     /** Breaks one check under many faults, and another one under few. */
     @Domain(LockstepDomain.class)
     static class TwoFlaws {

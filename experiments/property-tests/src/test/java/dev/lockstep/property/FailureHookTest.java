@@ -74,6 +74,16 @@ class FailureHookTest {
     }
 
     @Test
+    void unfinishedShrinkingIsReportedWithTheCommandThatContinuesIt() throws IOException {
+        List<String> lines = run(Broken.Unshrunk.class).lines();
+
+        String command = " shrink " + onlyFile();
+        assertThat(lines)
+                .anyMatch(line -> line.endsWith("; shrinking did not finish"))
+                .anyMatch(line -> line.startsWith("continue ") && line.endsWith(command));
+    }
+
+    @Test
     void fieldsCanBeFixedAndWhatIsDrawnIsCounted() {
         PropertyRun run = run(Broken.FixedAndCounted.class);
 

@@ -1,8 +1,8 @@
 package dev.lockstep.report;
 
-import dev.lockstep.node.Internal;
 import dev.lockstep.explore.Hunt;
 import dev.lockstep.explore.Scope;
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.Violation;
@@ -125,8 +125,10 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
 
     private static void print(Prey one, PrintStream out, Function<Path, String> replay, @Nullable String continuation) {
         out.println("seed " + one.seed() + ": " + one.violation().invariant()
- + (one.capsule().seed() == one.seed() ? "" : ", shrunk to a run with seed " + one.capsule().seed())
- + (continuation == null ? "" : "; shrinking did not finish"));
+                + (one.capsule().seed() == one.seed()
+                        ? ""
+                        : ", shrunk to a run with seed " + one.capsule().seed())
+                + (continuation == null ? "" : "; shrinking did not finish"));
         Beside beside = one.beside();
         if (beside != null) {
             if (beside.story() != null) {
@@ -221,7 +223,11 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
         if (hunt.coverage().runs() > 0) {
             json.put("coverage", CoverageText.toJson(hunt.coverage()));
         }
-        json.put("failures", prey.stream().map(one -> toJson(one, replay, continuations.get(one.file()))).toList());
+        json.put(
+                "failures",
+                prey.stream()
+                        .map(one -> toJson(one, replay, continuations.get(one.file())))
+                        .toList());
         return json;
     }
 

@@ -1,11 +1,11 @@
 package dev.lockstep.groups;
 
-import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
+import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.node.Purpose;
 import dev.lockstep.node.SocketStack;
@@ -162,11 +162,11 @@ final class GroupNode implements NodeWrapper {
 
         @Override
         public long randomKey(Purpose purpose) {
-return context.randomKey(purpose);
-}
+            return context.randomKey(purpose);
+        }
 
-@Override
-public int runtimeRevision() {
+        @Override
+        public int runtimeRevision() {
             return context.runtimeRevision();
         }
     }

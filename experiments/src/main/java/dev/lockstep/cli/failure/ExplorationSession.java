@@ -1,12 +1,9 @@
 package dev.lockstep.cli.failure;
 
-import dev.lockstep.execution.OrderedExecutor;
-import java.util.function.BooleanSupplier;
-import java.nio.file.Path;
-import java.util.Map;
 import static dev.lockstep.node.TimeUnits.ONE_SECOND_NANOS;
 
 import dev.lockstep.cli.ProgressDisplay;
+import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.explore.Finding;
 import dev.lockstep.explore.Hunt;
 import dev.lockstep.explore.HuntListener;
@@ -24,10 +21,13 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.RunPlace;
 import java.io.PrintStream;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -109,7 +109,8 @@ final class ExplorationSession implements HuntListener {
         long limitNanos = budget == null ? Long.MAX_VALUE : budget.toNanos() / BUDGET_PER_PILOT;
         try {
             BooleanSupplier isOver = () -> isStopped || System.nanoTime() - startNanos > limitNanos;
-RunResult result = OrderedExecutor.callUnless(isOver, () -> run.execute(ProgressListener.cancellingWhen(isOver)));
+            RunResult result =
+                    OrderedExecutor.callUnless(isOver, () -> run.execute(ProgressListener.cancellingWhen(isOver)));
             FaultNotes.of(result.faults()).forEach(note -> messages.println("seed " + seed + ": " + note));
         } catch (CancellationException stopped) {
             messages.println("note: the run that looks for faults without effect was stopped early");

@@ -125,7 +125,7 @@ final class ExplorationStore {
                 ? "order-" + finding.runs()
                 : capsules.containsValue(bySeed) ? "run-" + finding.runs() : "";
         Path written = Capsule.file(folder, plan.scenario().name(), which, seed);
-capsule.writeTo(written);
+        capsule.writeTo(written);
         capsules.put(finding.runs(), written);
         return written;
     }
@@ -160,7 +160,8 @@ capsule.writeTo(written);
                             finding.runs(),
                             finding.cpuSeconds(),
                             finding.times(),
-                            steps(finding), seeds.get(finding.runs())))
+                            steps(finding),
+                            seeds.get(finding.runs())))
                     .toList();
             HuntFile.of(plan, trail, findings, isComplete).write(file);
             CoverageFile.write(trail.hunt().coverage(), file);

@@ -1,6 +1,5 @@
 package dev.lockstep.cli.failure;
 
-import java.util.Map;
 import dev.lockstep.cli.CommandLines;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.CommandSession.SharedOption;
@@ -37,6 +36,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -159,7 +159,9 @@ public final class ExploreCommand extends Subcommand {
 
     /** Prints the result of an exploration, and returns the exit code. */
     static int print(HuntReport report, Map<Path, String> continuations, CommandSession session) {
-        session.print(() -> report.toJson(CommandLines::replay, continuations), text -> report.print(text, CommandLines::replay, continuations));
+        session.print(
+                () -> report.toJson(CommandLines::replay, continuations),
+                text -> report.print(text, CommandLines::replay, continuations));
         if (session.isInterrupted()) {
             session.reportUnfinished();
             return ExitCode.INTERRUPTED;

@@ -1,12 +1,9 @@
 package dev.lockstep.cli.failure;
 
-import dev.lockstep.execution.OrderedExecutor;
-import dev.lockstep.shrink.ShrinkListener;
-import dev.lockstep.cli.CommandLines;
-import java.util.LinkedHashMap;
-import java.util.Map;
 import com.google.common.io.MoreFiles;
+import dev.lockstep.cli.CommandLines;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.explore.Finding;
 import dev.lockstep.explore.Trail;
 import dev.lockstep.report.HuntReport;
@@ -15,6 +12,7 @@ import dev.lockstep.report.HuntReport.Prey;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.shrink.NotReproducedException;
 import dev.lockstep.shrink.ShrinkLimits;
+import dev.lockstep.shrink.ShrinkListener;
 import dev.lockstep.shrink.Shrinker;
 import dev.lockstep.shrink.Shrunk;
 import dev.lockstep.shrink.ShrunkFiles;
@@ -24,7 +22,9 @@ import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CancellationException;
 
 /** Shrinks the failures of an exploration, and writes the scenario, test and diagram of each. */
@@ -38,7 +38,7 @@ final class FailureArtifacts {
     private final ExplorationStore store;
     private final PrintStream messages;
     private final Shrinker shrinker;
-private final Map<Path, String> continuations = new LinkedHashMap<>();
+    private final Map<Path, String> continuations = new LinkedHashMap<>();
     private volatile boolean isStopped;
 
     FailureArtifacts(ExplorationStore store, PrintStream messages, int workers) {
@@ -80,7 +80,7 @@ private final Map<Path, String> continuations = new LinkedHashMap<>();
             return failures(finding, capsule, known);
         }
         Shrunk shrunk = shrink(capsule);
-store.write(finding, shrunk.capsule());
+        store.write(finding, shrunk.capsule());
         if (shrunk.isCutShort()) {
             Path file = store.file(finding);
             continuations.put(file, CommandLines.shrink(file, List.of()));
@@ -95,7 +95,8 @@ store.write(finding, shrunk.capsule());
             return Shrunk.unchanged(capsule, true);
         }
         try {
-            return shrinker.shrink(capsule.resolvedScenario(), capsule.seed(), capsule.violation(), ShrinkListener.NONE);
+            return shrinker.shrink(
+                    capsule.resolvedScenario(), capsule.seed(), capsule.violation(), ShrinkListener.NONE);
         } catch (CancellationException stopped) {
             return Shrunk.unchanged(capsule, true);
         } catch (NotReproducedException e) {
@@ -106,7 +107,8 @@ store.write(finding, shrunk.capsule());
 
     private Prey failures(Finding finding, Capsule capsule, int steps) {
         Path file = store.file(finding);
-        return new Prey(store.seed(finding),
+        return new Prey(
+                store.seed(finding),
                 finding.runs(),
                 finding.cpuSeconds(),
                 finding.times(),
@@ -127,9 +129,11 @@ store.write(finding, shrunk.capsule());
         }
         Path picture = file.resolveSibling(MoreFiles.getNameWithoutExtension(file) + ".html");
         try {
-            return OrderedExecutor.callUnless(() -> isStopped, () -> {Recording recording = Recording.of(capsule, ProgressListener.cancellingWhen(() -> isStopped));
-            recording.write(picture, Recording.USUAL_EVENTS);
-            return new Beside(files.scenario(), files.test(), picture, recording.story(SENTENCES));});
+            return OrderedExecutor.callUnless(() -> isStopped, () -> {
+                Recording recording = Recording.of(capsule, ProgressListener.cancellingWhen(() -> isStopped));
+                recording.write(picture, Recording.USUAL_EVENTS);
+                return new Beside(files.scenario(), files.test(), picture, recording.story(SENTENCES));
+            });
         } catch (InvalidInputException | CancellationException e) {
             // running out of memory or disk space here must not lose the finding
             messages.println("seed " + capsule.seed() + " has no diagram: " + e.getMessage());

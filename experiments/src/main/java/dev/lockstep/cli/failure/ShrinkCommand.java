@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "",
             "Writes a capsule, a minimal scenario, and a JUnit test that fails until the bug is fixed. Ctrl-C",
             "stops the search and saves the smallest counterexample so far. An unfinished search prints the",
-"command that continues it.",
+            "command that continues it.",
             "",
             "Exit codes: 0 the failure did not recur, 1 it recurred, 2 bad input, 130 interrupted."
         })

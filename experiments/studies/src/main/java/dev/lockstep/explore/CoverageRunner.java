@@ -1,6 +1,5 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.coverage.InstrumentedProtocol;
 import dev.lockstep.coverage.Instrumenter;
@@ -8,6 +7,7 @@ import dev.lockstep.coverage.Instrumenter.NotInstrumentedException;
 import dev.lockstep.coverage.Records;
 import dev.lockstep.coverage.RunCoverage;
 import dev.lockstep.execution.CountingThread;
+import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.explore.guided.StepRecorder;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.scenario.CheckResult;

@@ -185,7 +185,8 @@ public record HuntFile(
             long runs,
             double cpuSeconds,
             long times,
-            @Nullable Integer steps, @Nullable Long seed) {}
+            @Nullable Integer steps,
+            @Nullable Long seed) {}
 
     /** Returns the path of an exploration's file in an output directory. */
     public static Path in(Path directory, HuntPlan plan) {

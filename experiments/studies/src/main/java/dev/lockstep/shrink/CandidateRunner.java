@@ -1,6 +1,5 @@
 package dev.lockstep.shrink;
 
-import java.util.function.Function;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -57,15 +57,13 @@ final class CandidateRunner implements AutoCloseable {
      * @param counter receives the number of runs so far after each run
      */
     CandidateRunner(
-            Scenario original,
-            Capsule failure,
-            ShrinkLimits limits,
-            BooleanSupplier isOver,
-            IntConsumer counter) {
+            Scenario original, Capsule failure, ShrinkLimits limits, BooleanSupplier isOver, IntConsumer counter) {
         this.tried.add(new Attempt(original, failure.seed(), Long.MAX_VALUE));
         this.shape = FailureShape.of(failure.violation());
         // only the capsules of threaded libraries store a revision
-        this.rejectionsPerWorker = failure.resolvedScenario().runtimeRevision() == null ? REJECTIONS_PER_WORKER : REJECTIONS_PER_THREADED_WORKER;
+        this.rejectionsPerWorker = failure.resolvedScenario().runtimeRevision() == null
+                ? REJECTIONS_PER_WORKER
+                : REJECTIONS_PER_THREADED_WORKER;
         this.limits = limits;
         this.isOver = isOver;
         this.counter = counter;
@@ -115,7 +113,7 @@ final class CandidateRunner implements AutoCloseable {
         try {
             while (!isOver()) {
                 int workers = Math.min(limits.workers(), 1 + rejectionsInARow / rejectionsPerWorker);
-while (round.entries.size() < workers && candidates.hasNext()) {
+                while (round.entries.size() < workers && candidates.hasNext()) {
                     round.add(candidates.next());
                 }
                 if (round.entries.isEmpty()) {
@@ -161,7 +159,7 @@ while (round.entries.size() < workers && candidates.hasNext()) {
             return null;
         }
         tried.add(attempt);
-rejectionsInARow = capsule == null ? rejectionsInARow + 1 : 0;
+        rejectionsInARow = capsule == null ? rejectionsInARow + 1 : 0;
         runs++;
         counter.accept(runs);
         return capsule;
@@ -202,7 +200,8 @@ rejectionsInARow = capsule == null ? rejectionsInARow + 1 : 0;
             };
             try {
                 Run run = Runner.prepare(attempt.scenario(), attempt.seed());
-                return run.findViolation(ProgressListener.both(horizon, ProgressListener.cancellingWhen(() -> isDecided || isOver.getAsBoolean())))
+                return run.findViolation(ProgressListener.both(
+                                horizon, ProgressListener.cancellingWhen(() -> isDecided || isOver.getAsBoolean())))
                         .filter(violation -> FailureShape.of(violation).equals(shape))
                         .map(violation -> Capsule.of(run, violation))
                         .orElse(null);

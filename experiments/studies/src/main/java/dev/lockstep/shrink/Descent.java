@@ -1,8 +1,6 @@
 package dev.lockstep.shrink;
 
 import com.google.common.collect.Iterators;
-import java.util.stream.LongStream;
-import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
@@ -19,13 +17,12 @@ import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.CancellationException;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-    /** A greedy descent from a failing scenario to a locally minimal one, one accepted simplification at a time. */
-    final class Descent {
+/** A greedy descent from a failing scenario to a locally minimal one, one accepted simplification at a time. */
+final class Descent {
 
     /** A script of this length is not worth a second search. */
     private static final int FEW_OPERATIONS = 6;
@@ -36,296 +33,301 @@ import java.util.stream.Stream;
     /** The number of other seeds with which each removal is retried. */
     private static final int OTHER_SEEDS = 3;
 
-        private final ShrinkListener listener;
-        private final ScenarioSimplifier simplifier;
-        private Scenario scenario;
-        private Capsule capsule;
+    private final ShrinkListener listener;
+    private final ScenarioSimplifier simplifier;
+    private Scenario scenario;
+    private Capsule capsule;
 
-        Descent(Scenario scenario, Capsule capsule, ShrinkListener listener) {
-            this.scenario = scenario;
-            this.capsule = capsule;
-            this.listener = listener;
-            this.simplifier = new ScenarioSimplifier(Frame.of(scenario));
+    Descent(Scenario scenario, Capsule capsule, ShrinkListener listener) {
+        this.scenario = scenario;
+        this.capsule = capsule;
+        this.listener = listener;
+        this.simplifier = new ScenarioSimplifier(Frame.of(scenario));
+    }
+
+    /** Returns the simplest failing scenario so far. */
+    Scenario scenario() {
+        return scenario;
+    }
+
+    /** Returns the capsule of that scenario. */
+    Capsule capsule() {
+        return capsule;
+    }
+
+    void tried(int runs) {
+        listener.tried(runs, Steps.count(scenario));
+    }
+
+    /**
+     * Retries in the opposite order, shrinking operations before faults. Shrinking faults first can leave a run
+     * that fails only by a coincidence that needs many operations. This requires a violation that identifies its
+     * operations.
+     */
+    void retryFrom(Descent start, CandidateRunner runner) {
+        if (operations() <= FEW_OPERATIONS
+                || start.capsule.violation().facts().operations().isEmpty()) {
+            return;
         }
-
-        /** Returns the simplest failing scenario so far. */
-        Scenario scenario() {
-            return scenario;
-        }
-
-        /** Returns the capsule of that scenario. */
-        Capsule capsule() {
-            return capsule;
-        }
-
-        void tried(int runs) {
-            listener.tried(runs, Steps.count(scenario));
-        }
-
-        /**
-         * Retries in the opposite order, shrinking operations before faults. Shrinking faults first can leave a run
-         * that fails only by a coincidence that needs many operations. This requires a violation that identifies its
-         * operations.
-         */
-        void retryFrom(Descent start, CandidateRunner runner) {
-            if (operations() <= FEW_OPERATIONS
-                    || start.capsule.violation().facts().operations().isEmpty()) {
-                return;
-            }
-            start.descendWithScript(runner, false);
-            long saved = (long) operations() - start.operations();
-            if (saved > Math.max(0, Steps.count(start.scenario) - Steps.count(scenario))) {
-                scenario = start.scenario;
-                capsule = start.capsule;
-            }
-        }
-
-        /** Returns the length of the script. A generated workload counts as longer than any script worth keeping. */
-        private int operations() {
-            return scenario.workload() instanceof Script script
-                    ? script.operations().size()
-                    : ScriptSimplifier.MAX_BLOCKS + 1;
-        }
-
-        /**
-         * Replaces the workload with a script of the operations that it invoked, if the script reproduces the failure
-         * and shrinks to a few operations.
-         *
-         * @param triesAll whether to try the whole script if the reductions guided by the violation do not reproduce
-         *     the failure
-         */
-        void descendWithScript(CandidateRunner runner, boolean triesAll) {
-            if (scenario.workload() instanceof Script || scenario.clients() == 0 || runner.isOver()) {
-                return;
-            }
-            Scenario recorded =
-                    runner.unlessOver(isOver -> ScriptRecorder.scripted(scenario, capsule, isOver)).orElse(null);
-            Reproduction scripted = recorded == null ? null : runner.first(scriptedCandidates(recorded, triesAll));
-            if (recorded == null || scripted == null) {
-                return;
-            }
-            Reproduction generated = new Reproduction(candidate(scenario), capsule);
-            accept(scripted);
-            descend(runner);
-            int invoked = ((Script) recorded.workload()).operations().size();
-            if (!ScriptSimplifier.isWorthKeeping((Script) scenario.workload(), invoked)) {
-                accept(generated);
-            }
-        }
-
-        /**
-         * Returns the scripted candidates, shortest first, because checking a long passing history can take seconds.
-         */
-        private Iterator<Candidate> scriptedCandidates(Scenario recorded, boolean triesAll) {
-            return Stream.concat(focused(recorded).limit(2), triesAll ? Stream.of(recorded) : Stream.empty())
-                    .flatMap(ScriptRecorder::variants)
-                    .filter(new FaultModel(scenario)::admits)
-                    .map(this::candidate)
-                    .iterator();
-        }
-
-        private Stream<Scenario> focused(Scenario from) {
-            return ScenarioSimplifier.ofScript(script ->
-                            ScriptSimplifier.focused(script, capsule.violation().facts()))
-                    .apply(from);
-        }
-
-        private void accept(Reproduction reproduction) {
-            scenario = reproduction.candidate().scenario();
-            capsule = reproduction.capsule();
-        }
-
-        private Candidate candidate(Scenario simpler) {
-            return new Candidate(0, simpler, capsule.seed());
-        }
-
-        /** Removes most steps of a long plan with few and short runs: whole kinds first, then from the last step backwards. */
-        void thinOut(CandidateRunner runner) {
-            if (Steps.count(scenario) <= FEW_STEPS) {
-                return;
-            }
-            exhaust(ScenarioSimplifier.withinFaultModel(this::truncateAfterViolation), runner);
-            exhaust(ScenarioSimplifier.withinFaultModel(Descent::withDefaultChecks), runner);
-            int before;
-            do {
-                before = Steps.count(scenario);
-                exhaust(ScenarioSimplifier.withinFaultModel(Steps::withoutKinds), runner, horizonNanos());
-                removeBackwards(runner);
-            } while (Steps.count(scenario) < before && Steps.count(scenario) > FEW_STEPS);
-        }
-
-        /**
-         * Removes blocks of steps, latest first, because that leaves the run before them unchanged. The block grows after a
-         * success and halves after a failure, so its size adapts to the density of necessary steps.
-         */
-        private void removeBackwards(CandidateRunner runner) {
-            int end = Steps.count(scenario);
-            int size = Math.max(1, end / 4);
-            boolean wasRemoved = false;
-            while (end > 0 && !runner.isOver()) {
-                size = Math.min(size, end);
-                boolean isRemoved = acceptFirst(Stream.of(candidate(Steps.withoutRange(end - size, end, scenario))), runner, horizonNanos());
-                if (isRemoved || size == 1) {
-                    end -= size;
-                }
-                if (!isRemoved) {
-                    size = Math.max(1, size / 2);
-                } else if (wasRemoved) {
-                    size *= 2;
-                }
-                wasRemoved = isRemoved;
-            }
-        }
-
-        /**
-         * Retries the removal of steps with other seeds, and returns whether one succeeded. A step may be necessary only
-         * because it shifts the timing of this seed.
-         */
-        boolean removeWithOtherSeed(CandidateRunner runner) {
-            Scenario from = scenario;
-            long seed = capsule.seed();
-            List<Scenario> fewer = runner.isOver() ? List.of() : Stream.concat(Steps.withoutKinds(from), Steps.without(1, from)).toList();
-            return acceptFirst(
-                    LongStream.rangeClosed(1, OTHER_SEEDS)
-                            .boxed()
-                            .flatMap(offset -> fewer.stream().map(simpler -> new Candidate(0, simpler, seed + offset))),
-                    runner, Long.MAX_VALUE);
-        }
-
-        /** Removes steps, with this seed or others, and changes nothing else. */
-        void descendBySteps(CandidateRunner runner) {
-            do {
-                removeBackwards(runner);
-            } while (removeWithOtherSeed(runner));
-        }
-
-        /** Descends until neither this seed nor another allows a simplification. */
-        void descendWithOtherSeeds(CandidateRunner runner) {
-            do {
-                descend(runner);
-            } while (removeWithOtherSeed(runner));
-        }
-
-        private boolean acceptFirst(Stream<Candidate> candidates, CandidateRunner runner, long horizonNanos) {
-            FaultModel model = new FaultModel(scenario);
-            Reproduction reproduction = runner.first(
-                    Iterators.filter(candidates.iterator(), candidate -> model.admits(candidate.scenario())), horizonNanos);
-            if (reproduction != null) {
-                accept(reproduction);
-            }
-            return reproduction != null;
-        }
-
-        /** Returns a time shortly after the violation. A candidate that has not failed by then rarely fails later. */
-        private long horizonNanos() {
-            long violatedNanos = capsule.violation().timeNanos();
-            return violatedNanos + violatedNanos / 10;
-        }
-
-        /** Repeats all passes until none of them simplifies the scenario. */
-        void descend(CandidateRunner runner) {
-            List<Function<Scenario, Stream<Scenario>>> passes = new ArrayList<>();
-            passes.add(this::truncateAfterViolation);
-            passes.add(Descent::withDefaultChecks);
-            passes.add(this::focused);
-            passes.add(from -> focused(from).limit(1).flatMap(ScriptRecorder::variants));
-            passes.replaceAll(ScenarioSimplifier::withinFaultModel);
-            passes.addAll(simplifier.passes());
-            boolean isSimpler = true;
-            while (isSimpler && !runner.isOver()) {
-                isSimpler = false;
-                for (Function<Scenario, Stream<Scenario>> pass : passes) {
-                    isSimpler |= exhaust(pass, runner);
-                }
-            }
-        }
-
-        /**
-         * Replaces triggers with the faults that they injected, if that leads to a simpler scenario. This runs last,
-         * because a fault at a fixed time misses its window when anything before it changes.
-         */
-        void descendWithoutTriggers(CandidateRunner runner) {
-            if (!scenario.faults().hasTrigger() || runner.isOver()) {
-                return;
-            }
-            Scenario triggered = scenario;
-            Capsule ofTriggered = capsule;
-            Run run = Runner.prepare(triggered, capsule.seed());
-            if (runner.unlessOver(isOver -> run.findViolation(ProgressListener.cancellingWhen(isOver))).isEmpty()) {
-                return;
-            }
-            Reproduction plain = runner.first(Steps.built(triggered.toBuilder().faults(run.unwrappedFaults())).stream()
-                    .filter(new FaultModel(triggered)::admits)
-                    .map(this::candidate)
-                    .iterator());
-            if (plain == null) {
-                return;
-            }
-            scenario = plain.candidate().scenario();
-            capsule = plain.capsule();
-            descend(runner);
-            if (Arrays.compare(simplifier.distance(scenario), simplifier.distance(triggered)) >= 0) {
-                scenario = triggered;
-                capsule = ofTriggered;
-            }
-        }
-
-        /** Drops expensive checks that are unrelated to the failure, which speeds up all later runs. */
-        private static Stream<Scenario> withDefaultChecks(Scenario from) {
-            Checks usual = Checks.defaults();
-            return (from.checks().linearizability() ? Stream.of(usual, usual.withLinearizability()) : Stream.of(usual))
-                    .flatMap(checks -> Steps.built(from.toBuilder().checks(checks)).stream());
-        }
-
-        /**
-         * Drops the steps that start after the violation, since they cannot have caused it, and ends the run shortly
-         * afterwards. The new end leaves a margin, because simpler runs may fail later.
-         */
-        private Stream<Scenario> truncateAfterViolation(Scenario from) {
-            Violation violation = capsule.violation();
-            Duration violated = Duration.ofNanos(
-                    Objects.requireNonNullElse(violation.facts().occurredNanos(), violation.timeNanos()));
-            Scenario fewer = Steps.until(violated, from);
-            Duration soon =
-                    Duration.ofSeconds(violated.multipliedBy(5).dividedBy(4).toSeconds() + 2);
-            return Stream.concat(
-                    soon.compareTo(from.duration()) < 0
-                            ? Steps.built(fewer.toBuilder().duration(soon)).stream()
-                            : Stream.empty(),
-                    Stream.of(fewer));
-        }
-
-        /**
-         * Tries all candidates of a pass. After a success it resumes at the same index, because the earlier candidates
-         * have just been rejected.
-         */
-        private boolean exhaust(Function<Scenario, Stream<Scenario>> pass, CandidateRunner runner) {
-            return exhaust(pass, runner, Long.MAX_VALUE);
-        }
-
-        private boolean exhaust(Function<Scenario, Stream<Scenario>> pass, CandidateRunner runner, long horizonNanos) {
-            boolean isSimpler = false;
-            Reproduction reproduction = runner.first(candidates(pass, 0), horizonNanos);
-            while (reproduction != null) {
-                accept(reproduction);
-                isSimpler = true;
-                reproduction =
-                        runner.first(candidates(pass, reproduction.candidate().index()), horizonNanos);
-            }
-            return isSimpler;
-        }
-
-        /**
-         * Returns the candidates of a pass that are strictly simpler than the current scenario, starting at index
-         * {@code from}.
-         */
-        private Iterator<Candidate> candidates(Function<Scenario, Stream<Scenario>> pass, int from) {
-            long[] distance = simplifier.distance(scenario);
-            int[] index = {from};
-            return pass.apply(scenario)
-                    .skip(from)
-                    .map(simpler -> new Candidate(index[0]++, simpler, capsule.seed()))
-                    .filter(candidate -> Arrays.compare(simplifier.distance(candidate.scenario()), distance) < 0)
-                    .iterator();
+        start.descendWithScript(runner, false);
+        long saved = (long) operations() - start.operations();
+        if (saved > Math.max(0, Steps.count(start.scenario) - Steps.count(scenario))) {
+            scenario = start.scenario;
+            capsule = start.capsule;
         }
     }
+
+    /** Returns the length of the script. A generated workload counts as longer than any script worth keeping. */
+    private int operations() {
+        return scenario.workload() instanceof Script script
+                ? script.operations().size()
+                : ScriptSimplifier.MAX_BLOCKS + 1;
+    }
+
+    /**
+     * Replaces the workload with a script of the operations that it invoked, if the script reproduces the failure
+     * and shrinks to a few operations.
+     *
+     * @param triesAll whether to try the whole script if the reductions guided by the violation do not reproduce
+     *     the failure
+     */
+    void descendWithScript(CandidateRunner runner, boolean triesAll) {
+        if (scenario.workload() instanceof Script || scenario.clients() == 0 || runner.isOver()) {
+            return;
+        }
+        Scenario recorded = runner.unlessOver(isOver -> ScriptRecorder.scripted(scenario, capsule, isOver))
+                .orElse(null);
+        Reproduction scripted = recorded == null ? null : runner.first(scriptedCandidates(recorded, triesAll));
+        if (recorded == null || scripted == null) {
+            return;
+        }
+        Reproduction generated = new Reproduction(candidate(scenario), capsule);
+        accept(scripted);
+        descend(runner);
+        int invoked = ((Script) recorded.workload()).operations().size();
+        if (!ScriptSimplifier.isWorthKeeping((Script) scenario.workload(), invoked)) {
+            accept(generated);
+        }
+    }
+
+    /**
+     * Returns the scripted candidates, shortest first, because checking a long passing history can take seconds.
+     */
+    private Iterator<Candidate> scriptedCandidates(Scenario recorded, boolean triesAll) {
+        return Stream.concat(focused(recorded).limit(2), triesAll ? Stream.of(recorded) : Stream.empty())
+                .flatMap(ScriptRecorder::variants)
+                .filter(new FaultModel(scenario)::admits)
+                .map(this::candidate)
+                .iterator();
+    }
+
+    private Stream<Scenario> focused(Scenario from) {
+        return ScenarioSimplifier.ofScript(script ->
+                        ScriptSimplifier.focused(script, capsule.violation().facts()))
+                .apply(from);
+    }
+
+    private void accept(Reproduction reproduction) {
+        scenario = reproduction.candidate().scenario();
+        capsule = reproduction.capsule();
+    }
+
+    private Candidate candidate(Scenario simpler) {
+        return new Candidate(0, simpler, capsule.seed());
+    }
+
+    /** Removes most steps of a long plan with few and short runs: whole kinds first, then from the last step backwards. */
+    void thinOut(CandidateRunner runner) {
+        if (Steps.count(scenario) <= FEW_STEPS) {
+            return;
+        }
+        exhaust(ScenarioSimplifier.withinFaultModel(this::truncateAfterViolation), runner);
+        exhaust(ScenarioSimplifier.withinFaultModel(Descent::withDefaultChecks), runner);
+        int before;
+        do {
+            before = Steps.count(scenario);
+            exhaust(ScenarioSimplifier.withinFaultModel(Steps::withoutKinds), runner, horizonNanos());
+            removeBackwards(runner);
+        } while (Steps.count(scenario) < before && Steps.count(scenario) > FEW_STEPS);
+    }
+
+    /**
+     * Removes blocks of steps, latest first, because that leaves the run before them unchanged. The block grows after a
+     * success and halves after a failure, so its size adapts to the density of necessary steps.
+     */
+    private void removeBackwards(CandidateRunner runner) {
+        int end = Steps.count(scenario);
+        int size = Math.max(1, end / 4);
+        boolean wasRemoved = false;
+        while (end > 0 && !runner.isOver()) {
+            size = Math.min(size, end);
+            boolean isRemoved = acceptFirst(
+                    Stream.of(candidate(Steps.withoutRange(end - size, end, scenario))), runner, horizonNanos());
+            if (isRemoved || size == 1) {
+                end -= size;
+            }
+            if (!isRemoved) {
+                size = Math.max(1, size / 2);
+            } else if (wasRemoved) {
+                size *= 2;
+            }
+            wasRemoved = isRemoved;
+        }
+    }
+
+    /**
+     * Retries the removal of steps with other seeds, and returns whether one succeeded. A step may be necessary only
+     * because it shifts the timing of this seed.
+     */
+    boolean removeWithOtherSeed(CandidateRunner runner) {
+        Scenario from = scenario;
+        long seed = capsule.seed();
+        List<Scenario> fewer = runner.isOver()
+                ? List.of()
+                : Stream.concat(Steps.withoutKinds(from), Steps.without(1, from))
+                        .toList();
+        return acceptFirst(
+                LongStream.rangeClosed(1, OTHER_SEEDS)
+                        .boxed()
+                        .flatMap(offset -> fewer.stream().map(simpler -> new Candidate(0, simpler, seed + offset))),
+                runner,
+                Long.MAX_VALUE);
+    }
+
+    /** Removes steps, with this seed or others, and changes nothing else. */
+    void descendBySteps(CandidateRunner runner) {
+        do {
+            removeBackwards(runner);
+        } while (removeWithOtherSeed(runner));
+    }
+
+    /** Descends until neither this seed nor another allows a simplification. */
+    void descendWithOtherSeeds(CandidateRunner runner) {
+        do {
+            descend(runner);
+        } while (removeWithOtherSeed(runner));
+    }
+
+    private boolean acceptFirst(Stream<Candidate> candidates, CandidateRunner runner, long horizonNanos) {
+        FaultModel model = new FaultModel(scenario);
+        Reproduction reproduction = runner.first(
+                Iterators.filter(candidates.iterator(), candidate -> model.admits(candidate.scenario())), horizonNanos);
+        if (reproduction != null) {
+            accept(reproduction);
+        }
+        return reproduction != null;
+    }
+
+    /** Returns a time shortly after the violation. A candidate that has not failed by then rarely fails later. */
+    private long horizonNanos() {
+        long violatedNanos = capsule.violation().timeNanos();
+        return violatedNanos + violatedNanos / 10;
+    }
+
+    /** Repeats all passes until none of them simplifies the scenario. */
+    void descend(CandidateRunner runner) {
+        List<Function<Scenario, Stream<Scenario>>> passes = new ArrayList<>();
+        passes.add(this::truncateAfterViolation);
+        passes.add(Descent::withDefaultChecks);
+        passes.add(this::focused);
+        passes.add(from -> focused(from).limit(1).flatMap(ScriptRecorder::variants));
+        passes.replaceAll(ScenarioSimplifier::withinFaultModel);
+        passes.addAll(simplifier.passes());
+        boolean isSimpler = true;
+        while (isSimpler && !runner.isOver()) {
+            isSimpler = false;
+            for (Function<Scenario, Stream<Scenario>> pass : passes) {
+                isSimpler |= exhaust(pass, runner);
+            }
+        }
+    }
+
+    /**
+     * Replaces triggers with the faults that they injected, if that leads to a simpler scenario. This runs last,
+     * because a fault at a fixed time misses its window when anything before it changes.
+     */
+    void descendWithoutTriggers(CandidateRunner runner) {
+        if (!scenario.faults().hasTrigger() || runner.isOver()) {
+            return;
+        }
+        Scenario triggered = scenario;
+        Capsule ofTriggered = capsule;
+        Run run = Runner.prepare(triggered, capsule.seed());
+        if (runner.unlessOver(isOver -> run.findViolation(ProgressListener.cancellingWhen(isOver)))
+                .isEmpty()) {
+            return;
+        }
+        Reproduction plain = runner.first(Steps.built(triggered.toBuilder().faults(run.unwrappedFaults())).stream()
+                .filter(new FaultModel(triggered)::admits)
+                .map(this::candidate)
+                .iterator());
+        if (plain == null) {
+            return;
+        }
+        scenario = plain.candidate().scenario();
+        capsule = plain.capsule();
+        descend(runner);
+        if (Arrays.compare(simplifier.distance(scenario), simplifier.distance(triggered)) >= 0) {
+            scenario = triggered;
+            capsule = ofTriggered;
+        }
+    }
+
+    /** Drops expensive checks that are unrelated to the failure, which speeds up all later runs. */
+    private static Stream<Scenario> withDefaultChecks(Scenario from) {
+        Checks usual = Checks.defaults();
+        return (from.checks().linearizability() ? Stream.of(usual, usual.withLinearizability()) : Stream.of(usual))
+                .flatMap(checks -> Steps.built(from.toBuilder().checks(checks)).stream());
+    }
+
+    /**
+     * Drops the steps that start after the violation, since they cannot have caused it, and ends the run shortly
+     * afterwards. The new end leaves a margin, because simpler runs may fail later.
+     */
+    private Stream<Scenario> truncateAfterViolation(Scenario from) {
+        Violation violation = capsule.violation();
+        Duration violated =
+                Duration.ofNanos(Objects.requireNonNullElse(violation.facts().occurredNanos(), violation.timeNanos()));
+        Scenario fewer = Steps.until(violated, from);
+        Duration soon = Duration.ofSeconds(violated.multipliedBy(5).dividedBy(4).toSeconds() + 2);
+        return Stream.concat(
+                soon.compareTo(from.duration()) < 0
+                        ? Steps.built(fewer.toBuilder().duration(soon)).stream()
+                        : Stream.empty(),
+                Stream.of(fewer));
+    }
+
+    /**
+     * Tries all candidates of a pass. After a success it resumes at the same index, because the earlier candidates
+     * have just been rejected.
+     */
+    private boolean exhaust(Function<Scenario, Stream<Scenario>> pass, CandidateRunner runner) {
+        return exhaust(pass, runner, Long.MAX_VALUE);
+    }
+
+    private boolean exhaust(Function<Scenario, Stream<Scenario>> pass, CandidateRunner runner, long horizonNanos) {
+        boolean isSimpler = false;
+        Reproduction reproduction = runner.first(candidates(pass, 0), horizonNanos);
+        while (reproduction != null) {
+            accept(reproduction);
+            isSimpler = true;
+            reproduction =
+                    runner.first(candidates(pass, reproduction.candidate().index()), horizonNanos);
+        }
+        return isSimpler;
+    }
+
+    /**
+     * Returns the candidates of a pass that are strictly simpler than the current scenario, starting at index
+     * {@code from}.
+     */
+    private Iterator<Candidate> candidates(Function<Scenario, Stream<Scenario>> pass, int from) {
+        long[] distance = simplifier.distance(scenario);
+        int[] index = {from};
+        return pass.apply(scenario)
+                .skip(from)
+                .map(simpler -> new Candidate(index[0]++, simpler, capsule.seed()))
+                .filter(candidate -> Arrays.compare(simplifier.distance(candidate.scenario()), distance) < 0)
+                .iterator();
+    }
+}

@@ -35,7 +35,9 @@ public record PlanSimplifier(int replicas, @Nullable Duration healBy) implements
 
     private static Stream<FaultPlan> fewerKinds(FaultPlan plan) {
         return Steps.byKind(plan.faults(), Fault::getClass)
-                .map(removed -> new FaultPlan(plan.faults().stream().filter(fault -> !removed.contains(fault)).toList()));
+                .map(removed -> new FaultPlan(plan.faults().stream()
+                        .filter(fault -> !removed.contains(fault))
+                        .toList()));
     }
 
     /**

@@ -44,8 +44,8 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
     @Override
     public List<Function<Scenario, Stream<Scenario>>> passes() {
         List<Function<Scenario, Stream<Scenario>>> passes = new ArrayList<>();
-passes.add(Steps::withoutKinds);
-passes.addAll(fewerSteps());
+        passes.add(Steps::withoutKinds);
+        passes.addAll(fewerSteps());
         ScriptSimplifier.removals().forEach(pass -> passes.add(ofScript(pass)));
         passes.add(scenario -> built(new GroupSimplifier(scenario).fewerGroups()));
         passes.add(scenario -> clusters.simpler(scenario.cluster())

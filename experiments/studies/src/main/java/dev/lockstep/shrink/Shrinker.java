@@ -1,30 +1,19 @@
 package dev.lockstep.shrink;
 
-import dev.lockstep.execution.OrderedExecutor;
-import java.util.function.Supplier;
-import com.google.common.base.Suppliers;
 import com.google.common.base.Stopwatch;
+import com.google.common.base.Suppliers;
+import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.node.Internal;
-import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
-import dev.lockstep.scenario.checks.FaultModel;
-import dev.lockstep.shrink.CandidateRunner.Reproduction;
 import dev.lockstep.store.Capsule;
-import dev.lockstep.workload.Script;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Iterator;
-import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 
 /**
  * Searches for the simplest scenario that reproduces a failure, with its seed or another. An instance can shrink several
@@ -88,7 +77,7 @@ public final class Shrinker {
         Descent descent = new Descent(scenario, original, listener);
         try (CandidateRunner runner = new CandidateRunner(
                 scenario,
-original,
+                original,
                 limits,
                 () -> isStopped
                         || System.nanoTime() - startNanos > limits.longest().toNanos(),
@@ -99,7 +88,8 @@ original,
                 descent.descendBySteps(runner);
             } else {
                 descent.thinOut(runner);
-                // A generated workload triggers a bug in many ways, so it survives changes that a minimal script does not.
+                // A generated workload triggers a bug in many ways, so it survives changes that a minimal script does
+                // not.
                 runner.phase(isHalfSpent, () -> descent.descendWithOtherSeeds(runner));
                 descent.descendWithScript(runner, true);
                 descent.retryFrom(new Descent(scenario, original, listener), runner);
@@ -118,22 +108,26 @@ original,
                 || (boundsFirstRun
                         && System.nanoTime() - startNanos > limits.longest().toNanos());
         Supplier<Stopwatch> sinceOver = Suppliers.memoize(Stopwatch::createStarted);
-        BooleanSupplier isLate = () -> isOver.getAsBoolean() && sinceOver.get().elapsed().compareTo(SHORT_RUN_TIME) > 0;
-        ProgressListener cancelling = ProgressListener.cancellingWhen(
-                () -> isLate.getAsBoolean() || (isOver.getAsBoolean() && run.simulation().events() > SHORT_RUN_EVENTS));
+        BooleanSupplier isLate =
+                () -> isOver.getAsBoolean() && sinceOver.get().elapsed().compareTo(SHORT_RUN_TIME) > 0;
+        ProgressListener cancelling = ProgressListener.cancellingWhen(() -> isLate.getAsBoolean()
+                || (isOver.getAsBoolean() && run.simulation().events() > SHORT_RUN_EVENTS));
         Violation found = OrderedExecutor.callUnless(isLate, () -> run.findViolation(cancelling))
                 .orElseThrow(() -> new NotReproducedException(
                         "the failure no longer reproduces; the capsule has a violation of " + violation.invariant(),
                         false));
         // throw sites move with the source, and older capsules have no rule
         String rule = violation.facts().rule();
-        boolean isOtherRule = !rule.isEmpty() && !found.facts().rule().isEmpty() && !rule.equals(found.facts().rule());
+        boolean isOtherRule = !rule.isEmpty()
+                && !found.facts().rule().isEmpty()
+                && !rule.equals(found.facts().rule());
         if (!found.invariant().equals(violation.invariant()) || isOtherRule) {
             throw new NotReproducedException(
-                    "the capsule has a violation of " + violation.invariant() + (found.invariant().equals(violation.invariant()) ? " with the rule " + rule : "") + "; the new run has a " + found.text(),
+                    "the capsule has a violation of " + violation.invariant()
+                            + (found.invariant().equals(violation.invariant()) ? " with the rule " + rule : "")
+                            + "; the new run has a " + found.text(),
                     true);
         }
         return Capsule.of(run, found);
     }
-
 }

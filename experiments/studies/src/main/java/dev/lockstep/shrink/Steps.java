@@ -1,8 +1,5 @@
 package dev.lockstep.shrink;
 
-import java.util.stream.Collectors;
-import java.util.LinkedHashMap;
-import java.util.function.Function;
 import com.google.common.collect.Streams;
 import dev.lockstep.control.ControllerConfig;
 import dev.lockstep.control.ControllerConfig.Recorded;
@@ -18,10 +15,13 @@ import dev.lockstep.workload.Script;
 import dev.lockstep.workload.ScriptedOperation;
 import java.time.Duration;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -80,7 +80,10 @@ final class Steps {
 
     /** Groups items by kind, largest group first. */
     static <T> Stream<List<T>> byKind(List<T> items, Function<T, Class<?>> kind) {
-        return items.stream().collect(Collectors.groupingBy(kind, LinkedHashMap::new, Collectors.toList())).values().stream()
+        return items.stream()
+                .collect(Collectors.groupingBy(kind, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
                 .sorted(Comparator.comparingInt(group -> -group.size()));
     }
 
@@ -185,7 +188,9 @@ final class Steps {
     /** A fault, an administrative action or a decision, with its start time. */
     private record Step(Duration at, Object what) {
         Class<?> kind() {
-            return what instanceof ScheduledAction scheduled ? scheduled.action().getClass() : what.getClass();
+            return what instanceof ScheduledAction scheduled
+                    ? scheduled.action().getClass()
+                    : what.getClass();
         }
     }
 }

@@ -1,8 +1,5 @@
 package dev.lockstep.shrink;
 
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
-import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -15,6 +12,9 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.store.Replay;
 import java.time.Duration;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class ShrinkerTest {
@@ -76,11 +76,15 @@ class ShrinkerTest {
     @Test
     void wholeKindsOfFaultAreRemovedFirst() {
         String faults = IntStream.range(0, 20)
-                .mapToObj(i -> "- pause: {node: 1, at: TIME, lasts: 1ms}\n- isolate: {node: 2, at: TIME, lasts: 1ms}\n".replace("TIME", 10 * i + "ms"))
+                .mapToObj(i -> "- pause: {node: 1, at: TIME, lasts: 1ms}\n- isolate: {node: 2, at: TIME, lasts: 1ms}\n"
+                        .replace("TIME", 10 * i + "ms"))
                 .collect(Collectors.joining());
         Scenario noisy = BROKEN.toBuilder().faults(FaultPlan.fromYaml(faults)).build();
 
-        assertThat(new Shrinker(limits(1, 4)).shrink(noisy, SEED, violation(), ShrinkListener.NONE).steps()).isZero();
+        assertThat(new Shrinker(limits(1, 4))
+                        .shrink(noisy, SEED, violation(), ShrinkListener.NONE)
+                        .steps())
+                .isZero();
     }
 
     @Test
@@ -98,11 +102,15 @@ class ShrinkerTest {
                 """);
         Scenario plain = delayed.toBuilder().faults(FaultPlan.NONE).build();
         long seed = LongStream.range(0, 100)
-                .filter(s -> !Runner.run(delayed, s).held() && Runner.run(plain, s).held() && !Runner.run(plain, s + 1).held())
+                .filter(s -> !Runner.run(delayed, s).held()
+                        && Runner.run(plain, s).held()
+                        && !Runner.run(plain, s + 1).held())
                 .findFirst()
                 .orElseThrow();
 
-        Shrunk shrunk = new Shrinker(limits(3, 100)).removingOnlySteps().shrink(delayed, seed, violation(), ShrinkListener.NONE);
+        Shrunk shrunk = new Shrinker(limits(3, 100))
+                .removingOnlySteps()
+                .shrink(delayed, seed, violation(), ShrinkListener.NONE);
 
         assertThat(shrunk.steps()).isZero();
         assertThat(shrunk.capsule().seed()).isEqualTo(seed + 1);

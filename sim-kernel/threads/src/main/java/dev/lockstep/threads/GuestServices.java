@@ -1,9 +1,9 @@
 package dev.lockstep.threads;
 
-import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.RuntimeRevision;
 import java.util.function.Consumer;
 
 /**

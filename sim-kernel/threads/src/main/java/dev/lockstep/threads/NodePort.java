@@ -98,11 +98,11 @@ final class NodePort implements GuestServices, FileHost {
 
     @Override
     public int runtimeRevision() {
-return Incarnation.current().revision();
-}
+        return Incarnation.current().revision();
+    }
 
-@Override
-public int id() {
+    @Override
+    public int id() {
         return id;
     }
 

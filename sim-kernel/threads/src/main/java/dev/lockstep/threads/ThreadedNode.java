@@ -1,12 +1,11 @@
 package dev.lockstep.threads;
 
-import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.hosting.ThreadedProcess;
 import dev.lockstep.hosting.WaitingThread;
 import dev.lockstep.node.Damaged;
 import dev.lockstep.node.Message;
-import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.Purpose;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.node.Timer;

@@ -83,14 +83,17 @@ class ShrinkingSupportTest {
 
     @Test
     void exitsThroughOneHelperDifferByCallerStatusAndHandledException() {
-        assertThat(Stream.of("one caller", "other caller", "other status", "corrupt log", "7").map(ShrinkingSupportTest::exitSite))
+        assertThat(Stream.of("one caller", "other caller", "other status", "corrupt log", "7")
+                        .map(ShrinkingSupportTest::exitSite))
                 .doesNotHaveDuplicates();
         assertThat(exitSite("7")).isEqualTo(exitSite("8"));
     }
 
     private static String exitSite(String cause) {
         Stage stage = new Stage(1, GuestProgram.of(Exits.class, cause), 1);
-        return catchThrowableOfType(InvariantViolation.class, stage::run).facts().site();
+        return catchThrowableOfType(InvariantViolation.class, stage::run)
+                .facts()
+                .site();
     }
 
     private static Stage race(long seed, int unrelated, int revision) {

@@ -1,6 +1,5 @@
 package dev.lockstep.explore.store;
 
-import java.util.Objects;
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.explore.Finding;
@@ -31,9 +30,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** An exploration merged from all of its shards. Its runs are numbered in seed order. */
 public final class ShardedExploration {

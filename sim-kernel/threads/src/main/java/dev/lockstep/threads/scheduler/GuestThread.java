@@ -1,6 +1,5 @@
 package dev.lockstep.threads.scheduler;
 
-import java.util.SplittableRandom;
 import com.google.common.math.LongMath;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.threads.substitution.Replaces;
@@ -10,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
