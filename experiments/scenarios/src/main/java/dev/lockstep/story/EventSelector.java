@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import dev.lockstep.protocol.ReplicaProgress;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.protocol.ClientEvent;
@@ -92,6 +93,7 @@ final class EventSelector {
                 .toList();
         // in order, because a narrator may learn from earlier events
 List<EventFormatter.Description> descriptions = notables.stream().map(formatter::describe).toList();
+double laterFaults = 0;
 double laterMajorEvents = 0;
         for (int i = notables.size() - 1; i >= 0; i--) {
             ObservedEvent observed = notables.get(i);
@@ -99,7 +101,9 @@ double laterMajorEvents = 0;
             if (description.weight() == Weight.DETAIL ) {
                 continue;
             }
-            double age = recording.indexEvents().contains(observed) ? 0 : laterMajorEvents;
+            boolean isFault = observed.payload() instanceof FaultEvent.Began;
+// a fault is not outdated by the elections that it causes
+double age = isFault ? laterFaults++ : isDecision(observed) ? 0 : laterMajorEvents;
 double score = score(observed, description) - Math.min(MAX_AGE_PENALTY, AGE_PENALTY * age);
             if (score >= MIN_SCORE) {
                 // two related events of one node may be the contradiction itself, so repetition costs less
@@ -141,10 +145,14 @@ candidates.add(new Candidate(observed, description, score, repetitionPenalty, pe
         return chosen;
     }
 
-    /** An event that covers the violation's log index counts twice: it is a step of the conflicting value itself. */
     private int sharedValues(ObservedEvent observed) {
         int shared = scope.sharedWith(observed.payload());
-        return recording.indexEvents().contains(observed) ? 2 : shared;
+        return isDecision(observed) ? Math.max(2, shared) : shared;
+    }
+
+    /** Returns whether a node of the violation applies its log index, or passes it. */
+    private boolean isDecision(ObservedEvent observed) {
+        return observed.payload() instanceof ReplicaProgress && scope.names(observed.node()) && recording.indexEvents().contains(observed);
     }
 
     private boolean isViolating(ObservedEvent observed) {
