@@ -161,6 +161,11 @@ final class GroupNode implements NodeWrapper {
         }
 
         @Override
+        public long randomKey(Purpose purpose) {
+            return context.randomKey(purpose);
+        }
+
+        @Override
         public int runtimeRevision() {
             return context.runtimeRevision();
         }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -84,5 +85,11 @@ class OrderedExecutorTest {
     private int openGate() {
         gate.countDown();
         return -2;
+    }
+
+    @Test
+    void aCallerCanStopWaitingForATaskThatNeverPolls() {
+        assertThatThrownBy(() -> OrderedExecutor.callUnless(() -> true, new SynchronousQueue<String>()::take))
+                .isInstanceOf(CancellationException.class);
     }
 }

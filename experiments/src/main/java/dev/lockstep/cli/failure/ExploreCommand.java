@@ -36,6 +36,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -147,7 +148,7 @@ public final class ExploreCommand extends Subcommand {
             ExplorationSession exploration = new ExplorationSession(plan, store, place, messages, progress);
             session.onInterrupt(exploration::stop);
             HuntReport report = exploration.run();
-            int exitCode = print(report, session);
+            int exitCode = print(report, exploration.continuations(), session);
             if (exitCode == ExitCode.HELD && report.hunt().runs() == 0 && plan.runs() > 0 && plan.budget() != null) {
                 throw new InvalidInputException("--budget " + DurationText.format(plan.budget())
                         + " ended before the first run did, so nothing was checked");
@@ -157,8 +158,10 @@ public final class ExploreCommand extends Subcommand {
     }
 
     /** Prints the result of an exploration, and returns the exit code. */
-    static int print(HuntReport report, CommandSession session) {
-        session.print(() -> report.toJson(CommandLines::replay), text -> report.print(text, CommandLines::replay));
+    static int print(HuntReport report, Map<Path, String> continuations, CommandSession session) {
+        session.print(
+                () -> report.toJson(CommandLines::replay, continuations),
+                text -> report.print(text, CommandLines::replay, continuations));
         if (session.isInterrupted()) {
             session.reportUnfinished();
             return ExitCode.INTERRUPTED;

@@ -97,6 +97,11 @@ final class NodePort implements GuestServices, FileHost {
     }
 
     @Override
+    public int runtimeRevision() {
+        return Incarnation.current().revision();
+    }
+
+    @Override
     public int id() {
         return id;
     }

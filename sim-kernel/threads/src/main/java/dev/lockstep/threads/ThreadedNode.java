@@ -37,7 +37,8 @@ final class ThreadedNode implements NodeWrapper {
 
     private enum Seeds implements Purpose {
         INCARNATION,
-        TCP
+        TCP,
+        SCHEDULE
     }
 
     ThreadedNode(GuestProgram program) {
@@ -103,7 +104,7 @@ final class ThreadedNode implements NodeWrapper {
             incarnation = new Incarnation(
                     lease.runtime,
                     program.settings(context.id(), context.draw(Seeds.INCARNATION))
-                            .withRevision(context.runtimeRevision()),
+                            .inRun(context.runtimeRevision(), context.randomKey(Seeds.SCHEDULE)),
                     port::report);
             toGuest = Boundary.toGuest(incarnation.loader());
             context.onExit(new Exit(lease));

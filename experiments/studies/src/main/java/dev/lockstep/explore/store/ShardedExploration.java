@@ -30,9 +30,9 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /** An exploration merged from all of its shards. Its runs are numbered in seed order. */
 public final class ShardedExploration {
@@ -41,8 +41,8 @@ public final class ShardedExploration {
     private final HuntPlan plan;
     private final SeedSchedule schedule;
 
-    /** The size of each shrunk failure, by {@link Finding#runs}. */
-    private final Map<Long, Integer> steps = new HashMap<>();
+    /** The stored form of each failure, by {@link Finding#runs}. */
+    private final Map<Long, Found> stored = new HashMap<>();
 
     private final Trail trail;
 
@@ -140,9 +140,9 @@ public final class ShardedExploration {
         return trail;
     }
 
-    /** Returns the number of steps to which a shard shrank a finding, or null if shrinking did not finish. */
-    public @Nullable Integer steps(Finding finding) {
-        return steps.get(finding.runs());
+    /** Returns a finding as its shard stored it. */
+    public Found stored(Finding finding) {
+        return Objects.requireNonNull(stored.get(finding.runs()));
     }
 
     /** Returns the distinct versions of Lockstep that wrote the shards. */
@@ -184,9 +184,7 @@ public final class ShardedExploration {
                 all.add(new Finding(finding.capsule(), runs, cpuSeconds, finding.times()));
             }
             for (Found found : part.file.findings()) {
-                if (found.steps() != null) {
-                    steps.put(runsInWhole(part, found.runs()), found.steps());
-                }
+                stored.put(runsInWhole(part, found.runs()), found);
             }
         }
         all.sort(Comparator.comparingLong(Finding::runs));

@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,16 @@ public class GuestThread implements Runnable {
 
     /** Whether the thread waits for an event from outside the process, such as a sync or a packet. */
     boolean waitsForOutside;
+
+    /** The exception that this thread caught last, at {@link #lastCaughtNanos}. */
+    @Nullable
+    Throwable lastCaught;
+
+    long lastCaughtNanos;
+
+    /** The source of this thread's random numbers; null until it needs one. */
+    @Nullable
+    SplittableRandom randomNumbers;
 
     StackTraceElement[] lastStack = {};
     long deadline;
