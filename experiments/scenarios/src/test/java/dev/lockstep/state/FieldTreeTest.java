@@ -17,6 +17,7 @@ class FieldTreeTest {
 
     private record Proposal(Entry entry, BitSet votes) {}
 
+    @SuppressWarnings("UnusedVariable") // read by reflection
     private static final class Replica {
         long term = 3;
         final TreeMap<Long, Object> log = new TreeMap<>();
