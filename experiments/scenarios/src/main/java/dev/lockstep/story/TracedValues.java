@@ -39,10 +39,10 @@ final class TracedValues implements StateRecorder.Tagger {
     static final int INDEX = 1;
 
     private static final Pattern COMMIT_INDEX =
-            Pattern.compile("(?i)^[\\w.]*commit(ted)?(Index|Number|Slot)?(\\.(index|value))?$");
+            Pattern.compile("(?i)(^[\\w.]*commit(ted)?(Index|Number|Slot)?|matchIndex(\\[\\w+])?)(\\.(index|value))?$");
     private static final int MAX_COMMANDS = 4;
 
-    /** A shorter value could occur in unrelated bytes. */
+    /** A shorter value could occur in unrelated bytes and strings. */
     private static final int MIN_SEARCHED_LENGTH = 4;
 
     /**
@@ -200,7 +200,7 @@ final class TracedValues implements StateRecorder.Tagger {
         return ContentText.of("", message, maxLength, digests, element -> tags(element) != 0);
     }
 
-    /** Returns whether a write advances a node's commit index to or past a traced index. */
+    /** Returns whether a write advances a node's commit index, or the match index of a follower, to or past a traced index. */
     boolean commits(StateHistory.Write write) {
         if (indexes.isEmpty() || !COMMIT_INDEX.matcher(write.variable().path()).find()) {
             return false;
@@ -228,6 +228,6 @@ final class TracedValues implements StateRecorder.Tagger {
             return written.length() >= MIN_SEARCHED_LENGTH
                     && Bytes.indexOf(bytes, written.getBytes(StandardCharsets.UTF_8)) >= 0;
         }
-        return part instanceof String text && text.endsWith(written);
+        return part instanceof String text && (written.length() < MIN_SEARCHED_LENGTH ? text.equals(written) : text.endsWith(written));
     }
 }

@@ -200,7 +200,7 @@ final class ValueOrigins {
             }
         }
         boolean isCreated =
-                delivery == null || (strongest == Use.NONE && creation != null && creation.event() < delivery.event());
+                delivery == null || (isValue.test(TracedValues.INDEX) && strongest == Use.NONE && creation != null && creation.event() < delivery.event());
         return isCreated ? creation : delivery;
     }
 
