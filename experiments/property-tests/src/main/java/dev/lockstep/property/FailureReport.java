@@ -60,8 +60,8 @@ final class FailureReport {
     /** Adds the last runs of the shrunk try, and saves them as capsules. */
     void addRuns(List<TriedRun> original, ShrunkRuns simplest) {
         List<TriedRun> shrunk = simplest.runs();
-        int before = Iterables.getLast(original).scenario().faults().size();
-        FaultPlan faults = Iterables.getLast(shrunk).scenario().faults();
+        int before = original.get(original.size() - 1).scenario().faults().size();
+        FaultPlan faults = shrunk.get(shrunk.size() - 1).scenario().faults();
         counterexample.add("faults   " + (faults.size() == 0 ? "none" : String.valueOf(faults.size()))
                 + (faults.size() == before ? "" : " of " + before + " left after shrinking")
                 + (simplest.isCutShort() ? "; shrinking did not finish" : ""));

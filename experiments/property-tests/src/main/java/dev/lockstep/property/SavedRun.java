@@ -58,7 +58,7 @@ record SavedRun(List<String> trace, List<String> links) {
             }
             return new SavedRun(recording.story(SENTENCES).text().lines().toList(), links);
         } catch (InvalidInputException e) {
-            return unsaved(e.getMessage());
+            return unsaved(String.valueOf(e.getMessage()));
         }
     }
 

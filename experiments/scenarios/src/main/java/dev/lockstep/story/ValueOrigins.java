@@ -182,8 +182,8 @@ final class ValueOrigins {
     }
 
     /**
-     * Returns the event that brought a value to a node: the last delivery with the strongest use of it, or else the first
-     * one that carried it. If there is none, the node created the value, in the first event that stored it.
+     * Returns the event that brought a value to a node: the last delivery with the strongest use of it, or for a client
+     * the first one. If there is none, the node created the value, in the first event that stored it.
      */
     private @Nullable Dispatch source(int node, long before, IntPredicate isValue) {
         boolean isClient = recording.cluster().isClient(node);
@@ -194,7 +194,7 @@ final class ValueOrigins {
             Use use = isClient ? Use.NONE : use(event, before, isValue);
             if (!carries(event, isValue)) {
                 creation = use == Use.NONE || event.kind() == Dispatch.Kind.START ? creation : event;
-            } else if (strongest == Use.NONE || use.compareTo(strongest) > 0) {
+            } else if (delivery == null || isClient || use.compareTo(strongest) > 0) {
                 strongest = use;
                 delivery = event;
             }
