@@ -318,7 +318,8 @@ public final class FieldTree {
     }
 
     private void enqueue(Slot slot, Object value) {
-        Slot first = seen.putIfAbsent(value, slot);
+        // unrelated fields often refer to the same empty list
+Slot first = isSame(value, List.of()) ? null : seen.putIfAbsent(value, slot);
         if (first != null) {
             set(slot, "same as " + (first.path.isEmpty() ? "the node" : first.path), null);
             return;

@@ -127,6 +127,11 @@ public final class StateHistory {
         return variables.values();
     }
 
+    /** Returns a field of a node, or null if it never had a value. */
+    public @Nullable Variable field(int node, String path) {
+        return variables.get(new Key(node, Section.FIELD, path));
+    }
+
     /** Returns the writes that an event is known to have made. */
     public List<Write> writesOf(long event) {
         return events.getOrDefault(event, List.of());
@@ -181,7 +186,7 @@ public final class StateHistory {
     }
 
     void markAsReference(int node, String path) {
-        Objects.requireNonNull(variables.get(new Key(node, Section.FIELD, path))).isReference = true;
+        Objects.requireNonNull(field(node, path)).isReference = true;
     }
 
     private String interned(String text) {

@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import java.util.Optional;
 import com.google.common.collect.Iterables;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.node.Message;
@@ -54,7 +55,9 @@ final class CausalSlice {
     /** How many events of a node are searched for a quorum or a request. */
     private static final int MAX_SEARCHED = 300;
 
-    private record Candidate(long event, int distance) {}
+    private static final int MAX_CONTRIBUTIONS = 4;
+
+private record Candidate(long event, int distance) {}
 
     private final Recording recording;
     private final EventGraph graph;
@@ -225,6 +228,7 @@ final class CausalSlice {
         offer(sending.event(), distance + TRIGGER + 2 * ROUTINE + (isOnClient(sending) ? IN_TRACE : 0));
         if (significant.contains(event.event())) {
             quorum(event).forEach(other -> offer(other.event(), distance + QUORUM));
+ contributions(event).forEach(other -> offer(other, distance + QUORUM));
         }
     }
 
@@ -264,6 +268,37 @@ final class CausalSlice {
             }
         }
         return bySender.values();
+    }
+
+    /**
+     * Returns the earlier messages in the tallies that an event adds to, whatever their type or term. A tally is a set or
+     * array of numbers, or a collection whose key is the sender.
+     */
+    private List<Long> contributions(Dispatch event) {
+        TreeSet<Long> events = new TreeSet<>();
+        String key = "[" + event.from() + "]";
+        for (Write write : state.writesOf(event.event())) {
+            Variable changed = write.variable();
+            if (changed.section() == Section.FIELD && changed.path().endsWith(key)) {
+                String prefix = changed.path().substring(0, changed.path().length() - key.length());
+                for (int peer = 0; peer < Math.min(MAX_SEARCHED, recording.cluster().replicas()); peer++) {
+                    Dispatch writer = writerOf(state.field(changed.node(), prefix + "[" + peer + "]"), event);
+                    if (writer != null && writer.from() == peer) {
+                        events.add(writer.event());
+                    }
+                }
+            } else if (KeyFields.isTally(write)) {
+                Optional.ofNullable(writerOf(changed, event)).ifPresent(writer -> events.add(writer.event()));
+            }
+        }
+        return events.descendingSet().stream().limit(MAX_CONTRIBUTIONS).toList();
+    }
+
+    /** Returns the message that wrote the value that a field has before an event, or null. */
+    private @Nullable Dispatch writerOf(@Nullable Variable field, Dispatch event) {
+        Write write = field == null ? null : field.at(event.event() - 1);
+        Dispatch writer = write == null || write.text() == null || !write.isExact() ? null : graph.event(write.event());
+        return writer != null && writer.kind() == Dispatch.Kind.MESSAGE ? writer : null;
     }
 
     /** Returns false if two messages name different log entries or operations. */

@@ -1,5 +1,7 @@
 package dev.lockstep.story;
 
+import com.google.common.collect.Iterables;
+import java.util.Objects;
 import com.google.common.base.Strings;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.Invoke;
@@ -29,7 +31,8 @@ final class DataFlowText {
     static final String BLOCKING_SYNC = "waits for a sync before it sends";
 
     private static final int MAX_CHANGES = 3;
-    private static final int MAX_EMITTED = 4;
+    private static final int MAX_LOST = 6;
+private static final int MAX_EMITTED = 4;
     private static final int MAX_MESSAGES = 3;
     private static final int MAX_RECEIVERS = 7;
     private static final int MAX_VALUE_LENGTH = 160;
@@ -116,6 +119,7 @@ final class DataFlowText {
         }
         keyFields(event).ifPresent(line -> details.add(0, line));
         details.addAll(changes(event));
+details.addAll(notRestored(event));
         if (flow.state().blockingSyncs().contains(event.event())) {
             details.add(BLOCKING_SYNC);
         }
@@ -207,6 +211,22 @@ final class DataFlowText {
                 "change");
     }
 
+    /** Lists the fields that had a traced value before a crash, and do not have it after the restart. */
+    List<String> notRestored(Dispatch event) {
+        Dispatch last = Iterables.getFirst(graph.backFrom(event.node(), event.event() - 1), null);
+        if (event.kind() != Dispatch.Kind.START || last == null || !flow.state().events().contains(event.event())) {
+            return List.of();
+        }
+        List<String> lost = new ArrayList<>();
+        for (Variable field : flow.state().variables()) {
+            Write before = field.node() == event.node() && field.section() == Section.FIELD ? field.at(last.event()) : null;
+            if (before != null && before.tags() != 0 && !Objects.equals(before.text(), field.textAt(event.event()))) {
+                lost.add("does not restore " + field.path() + ", which was " + ContentText.truncated(String.valueOf(before.text()), MAX_VALUE_LENGTH));
+            }
+        }
+        return withRest(lost.stream().limit(MAX_LOST).toList(), lost.size(), "field");
+    }
+
     private int rank(Write write) {
         if (flow.values().commits(write)) {
             return -1;
@@ -215,8 +235,7 @@ final class DataFlowText {
         if (write.variable().section() == Section.STORAGE) {
             return isTraced ? 0 : write.variable().path().startsWith("cell") ? 1 : 4;
         }
-        return isTraced
-                ? 2
+        return isTraced || (KeyFields.isTally(write) && write.variable().textAt(write.event() - 1) != null) ? 2
                 : KeyFields.isBookkeeping(write.variable().path())
                         ? 6
                         : write.variable().textAt(write.event() - 1) != null ? 3 : 5;
@@ -284,7 +303,7 @@ final class DataFlowText {
                 .limit(MAX_RECEIVERS)
                 .map(count -> count.getKey() + (count.getValue() == 1 ? "" : " (" + count.getValue() + " times)"))
                 .toList();
-        return "sends " + flow.values().text(copies.get(0).message(), MAX_VALUE_LENGTH) + " to "
+        return "sends " + flow.values().text(copies.get(0).message(), ContentText.MAX_LENGTH) + " to "
                 + String.join(", ", withRest(receivers, counts.size(), "node"));
     }
 

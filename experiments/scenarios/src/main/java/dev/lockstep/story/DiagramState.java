@@ -86,7 +86,11 @@ record DiagramState(
         Map<Long, List<String>> notes = new TreeMap<>();
         for (long number : events) {
             Dispatch event = recording.graph().event(number);
-            List<String> clauses = new ArrayList<>(event == null ? List.of() : text.emitted(event));
+            List<String> clauses = new ArrayList<>();
+if (event != null) {
+clauses.addAll(text.emitted(event));
+clauses.addAll(text.notRestored(event));
+}
             if (state.blockingSyncs().contains(number)) {
                 clauses.add(DataFlowText.BLOCKING_SYNC);
             }

@@ -27,7 +27,8 @@ final class KeyFields {
     private static final Pattern POSITION =
             Pattern.compile("(?i).*(commit|appl|execut|leader|primary|config|members|lastIndex|lastTerm|slot).*");
     private static final Pattern BOOKKEEPING = Pattern.compile(".*(Nanos|Millis|Ms|Time|[dD]eadline|[mM]etrics.*)");
-    private static final int MAX_PER_NODE = 5;
+    private static final Pattern NUMBERS = Pattern.compile("[\\[{][-\\d, ]+[\\]}]");
+private static final int MAX_PER_NODE = 5;
     private static final int MAX_VALUE_LENGTH = 40;
 
     private final List<String> best;
@@ -76,6 +77,11 @@ final class KeyFields {
     /** Returns whether a field is named like a term, a promise or a role. */
     static boolean isControlState(String path) {
         return CONTROL_STATE.matcher(name(path)).matches();
+    }
+
+    /** Returns whether a write is to a set or array of numbers, such as votes or match indexes. */
+    static boolean isTally(StateHistory.Write write) {
+        return write.text() != null && NUMBERS.matcher(write.text()).matches() && !isBookkeeping(write.variable().path());
     }
 
     static boolean isBookkeeping(String path) {

@@ -76,10 +76,11 @@ async function describe(view) {
   }
   const delay = cause >= 0 && isRemote(run, selected) ? ", sent " + duration(run.time[selected] - run.time[cause]) + " before" : "";
   const isMessage = run.kinds[run.kind[selected]].type === "MESSAGE";
+  const ending = run.violation && selected === run.focus && selected === run.count - 1 ? ["✗ The violation ends the run, possibly before this handler has finished."] : [];
   byId("event").hidden = false;
   byId("event-name").textContent = nameOf(run, selected);
   byId("event-time").textContent = "event " + run.number[selected] + " at " + (run.time[selected] / 1e9).toFixed(9) + " s" + delay;
-  byId("event-text").textContent = [...(isMessage ? [content || "(content left out)"] : []), ...run.notes(selected)].join("\n");
+  byId("event-text").textContent = [...(isMessage ? [content || "(content left out)"] : []), ...run.notes(selected), ...ending].join("\n");
   byId("links").replaceChildren(...(cause < 0 ? [] : [lineOf(view, cause, "caused by", nameOf(run, cause))]), ...sentLines);
   const isComplete = selected >= run.earlier && run.state.recorded.has(run.number[selected]);
   byId("flight-title").textContent = (isComplete ? "" : "At least ") + counted(inFlight.length, "message") + " in flight";
@@ -98,7 +99,7 @@ function listOrigins(view) {
   }
 }
 
-/** Searches event names, contents and protocol events. A newer search supersedes an older one. */
+/** Searches event names, contents, protocol events and writes. A newer search supersedes an older one. */
 async function search(view, text) {
   const { run } = view;
   const wanted = text.trim().toLowerCase();
@@ -114,6 +115,12 @@ async function search(view, text) {
       found.add(run.indexOf(Number(number)));
     }
   }
+  for (const [number, writes] of run.state.writesOf) {
+    if (writes.some((write) => write.text !== undefined && (write.variable.path + " " + write.text).toLowerCase().includes(wanted))) {
+      found.add(run.indexOf(number));
+    }
+  }
+  found.add(run.indexOf(Number(/^#(\d+)$/.exec(wanted)?.[1])));
   found.delete(-1);
   const named = run.kinds.map((kind) => kind.name.toLowerCase().includes(wanted));
   for (let start = 0; start < run.count && found.size < 100000; start += run.block) {

@@ -42,6 +42,9 @@ function changeSummary(run, event) {
   const writes = run.state.writesOf.get(run.number[event]) ?? [];
   const fields = writes.filter((write) => write.variable.section === "FIELD" && rank(write) < Infinity && write.text !== undefined).sort((a, b) => rank(a) - rank(b));
   const data = writes.filter((write) => write.variable.section === "STORAGE" || write.isTraced);
+  if (fields.length + data.length === 0) {
+    data.push(...writes.filter((write) => write.variable.section === "FIELD" && run.node[event] >= 0));
+  }
   return [
     ...fields.map((write) => write.variable.path.split(".").at(-1) + " " + (write.before === undefined ? "" : write.before + " → ") + write.text),
     ...data.sort((a, b) => a.variable.path.length - b.variable.path.length).slice(0, 2).map((write) => (run.node[event] < 0 ? "loses " : write.text === undefined ? "removes " : "writes ") + (write.variable.section === "STORAGE" ? "storage " : "") + write.variable.path),
@@ -69,7 +72,7 @@ function groupsAt(state, number, nodes, filter) {
     const onDisk = variable.section === "STORAGE" ? writeAt(state.unsynced.get(variable.node + variable.path), number)?.text : undefined;
     const name = groupName(state, variable);
     if (variable.section === "STATUS") {
-      roles.set(variable.node, { write, isChanged });
+      roles.set(variable.node, { write, isChanged: isChanged && (write.text !== "up" || write.before === "down") });
     } else if ((write.text !== undefined || isChanged || onDisk) && (name + " " + variable.path + " " + write.text).toLowerCase().includes(filter)) {
       const group = entry(groups, name, { name, rows: new Map(), sizes: new Map() });
       if (variable.section === "SIZE" && variable.path === name) {

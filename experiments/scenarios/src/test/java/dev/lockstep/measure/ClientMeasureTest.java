@@ -39,7 +39,7 @@ class ClientMeasureTest {
         });
 
         assertThatThrownBy(() -> grouped.observe(0, 3, new ClientEvent.Failed(0, "wrong id")))
-                .hasMessage("node 3 reported operation 0 of another group");
+                .hasMessage("client 3 reported operation 0 of another group");
     }
 
     @Test

@@ -110,7 +110,7 @@ class PreloadTest {
         String unchecked = "clients: 2\nduration: 3s\nchecks: {invariants: false, linearizability: true}\n" + wipe;
 
         assertThat(Runner.run(Scenario.fromYaml(unchecked), 1).violations().toString())
-                .contains("linearizability", "value=null");
+                .contains("linearizability", ": no value");
         assertThat(Runner.run(Scenario.fromYaml(unchecked + "preload: {records: 0}"), 1)
                         .violations())
                 .isEmpty();
