@@ -9,6 +9,7 @@ import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.SyncedData;
+import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -71,14 +72,14 @@ final class DataHandlers {
         }
 
         @Override
-        public String began(DataFault.RestoreBackup fault) {
-            return subject(fault.node()) + " is restored from a backup that is "
+        public String began(DataFault.RestoreBackup fault, Cluster cluster) {
+            return subject(fault.node(), cluster) + " is restored from a backup that is "
                     + DurationText.format(fault.at().minus(fault.backupTime())) + " old";
         }
 
         @Override
-        public String ended(DataFault.RestoreBackup fault) {
-            return "the downtime of " + subject(fault.node()) + " ends";
+        public String ended(DataFault.RestoreBackup fault, Cluster cluster) {
+            return "the downtime of " + subject(fault.node(), cluster) + " ends";
         }
     }
 
@@ -123,14 +124,14 @@ final class DataHandlers {
         }
 
         @Override
-        public String began(DataFault.CorruptDisk fault) {
-            return subject(fault.node()) + " finds its " + part(fault) + " corrupted and "
+        public String began(DataFault.CorruptDisk fault, Cluster cluster) {
+            return subject(fault.node(), cluster) + " finds its " + part(fault) + " corrupted and "
                     + (fault.recovery() == DataFault.Recovery.REFUSE ? "refuses to start" : "discards synced data");
         }
 
         @Override
-        public String ended(DataFault.CorruptDisk fault) {
-            return "the disk of " + subject(fault.node()) + " is repaired";
+        public String ended(DataFault.CorruptDisk fault, Cluster cluster) {
+            return "the disk of " + subject(fault.node(), cluster) + " is repaired";
         }
 
         private static String part(DataFault.CorruptDisk fault) {

@@ -1,7 +1,9 @@
 package dev.lockstep.fault;
 
 import dev.lockstep.host.TriggerPoint;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
+import java.util.function.IntFunction;
 
 /** A lifecycle event of a fault, published to observers. */
 public sealed interface FaultEvent extends ProtocolEvent {
@@ -29,9 +31,15 @@ public sealed interface FaultEvent extends ProtocolEvent {
 
         /** Describes the match as a clause, such as {@code node 0 sends Vote to node 2}. */
         public String cause() {
-            String direction = fault.when() == TriggerPoint.SEND ? " to node " : " from node ";
-            return "node " + node + " " + TriggerHandler.action(fault.when(), type)
-                    + (peer < 0 ? "" : direction + peer);
+            return cause(id -> "node " + id);
+        }
+
+        /** Describes the match with the given names for node ids. */
+        @Internal
+        public String cause(IntFunction<String> names) {
+            String direction = fault.when() == TriggerPoint.SEND ? " to " : " from ";
+            return names.apply(node) + " " + TriggerHandler.action(fault.when(), type)
+                    + (peer < 0 ? "" : direction + names.apply(peer));
         }
     }
 

@@ -48,10 +48,10 @@ public abstract class FaultHandler<F extends Fault> {
     abstract String text(F fault);
 
     /** Describes the start of the fault as a clause of a causal trace, without the time. */
-    public abstract String began(F fault);
+    public abstract String began(F fault, Cluster cluster);
 
     /** Describes the end of the fault as a clause of a causal trace. */
-    public abstract String ended(F fault);
+    public abstract String ended(F fault, Cluster cluster);
 
     /** See {@link FaultType#subjects}. */
     List<NodeTarget> subjects(F fault) {

@@ -4,6 +4,7 @@ import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Suggestions;
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.TypeNames;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -36,20 +37,27 @@ final class FaultText {
     }
 
     /** Formats a node for use in a sentence. */
-    static String subject(NodeTarget target) {
+    static String subject(NodeTarget target, Cluster cluster) {
+        if (isClient(target, cluster)) {
+            return cluster.nameOf(target.id());
+        }
         return MachineTargets.isUnresolved(target) ? "the " + target : name(target);
     }
 
-    static String subjectList(List<NodeTarget> targets) {
+    static String subjectList(List<NodeTarget> targets, Cluster cluster) {
         if (targets.size() == 1) {
-            return subject(targets.get(0));
+            return subject(targets.get(0), cluster);
         }
-        if (targets.stream().anyMatch(MachineTargets::isMachine)) {
-            return targets.stream().map(FaultText::subject).collect(Collectors.joining(", "));
+        if (targets.stream().anyMatch(target -> MachineTargets.isMachine(target) || isClient(target, cluster))) {
+            return targets.stream().map(target -> subject(target, cluster)).collect(Collectors.joining(", "));
         }
         return targets.stream()
-                .map(target -> target.isRole() ? subject(target) : target.toString())
+                .map(target -> target.isRole() ? subject(target, cluster) : target.toString())
                 .collect(Collectors.joining(", ", "nodes ", ""));
+    }
+
+    private static boolean isClient(NodeTarget target, Cluster cluster) {
+        return !target.isRole() && cluster.isClient(target.id());
     }
 
     static String names(List<NodeTarget> targets) {

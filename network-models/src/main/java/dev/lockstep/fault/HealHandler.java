@@ -1,5 +1,7 @@
 package dev.lockstep.fault;
 
+import dev.lockstep.protocol.Cluster;
+
 /** Handles {@link Fault.Heal}, which ends other faults. */
 final class HealHandler extends FaultHandler<Fault.Heal> {
 
@@ -18,12 +20,12 @@ final class HealHandler extends FaultHandler<Fault.Heal> {
     }
 
     @Override
-    public String began(Fault.Heal fault) {
+    public String began(Fault.Heal fault, Cluster cluster) {
         return "all faults end";
     }
 
     @Override
-    public String ended(Fault.Heal fault) {
+    public String ended(Fault.Heal fault, Cluster cluster) {
         return "all faults have ended";
     }
 }

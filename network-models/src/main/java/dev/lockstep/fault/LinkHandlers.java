@@ -64,13 +64,13 @@ final class LinkHandlers {
         }
 
         @Override
-        public String began(LinkFault.Partition fault) {
+        public String began(LinkFault.Partition fault, Cluster cluster) {
             return "the network is partitioned" + lasting(fault) + ": "
-                    + fault.groups().stream().map(FaultText::subjectList).collect(Collectors.joining(" | "));
+                    + fault.groups().stream().map(group -> subjectList(group, cluster)).collect(Collectors.joining(" | "));
         }
 
         @Override
-        public String ended(LinkFault.Partition fault) {
+        public String ended(LinkFault.Partition fault, Cluster cluster) {
             return "the partition heals";
         }
 
@@ -155,13 +155,13 @@ final class LinkHandlers {
         }
 
         @Override
-        public String began(LinkFault.Isolate fault) {
-            return subject(fault.node()) + " is isolated" + lasting(fault);
+        public String began(LinkFault.Isolate fault, Cluster cluster) {
+            return subject(fault.node(), cluster) + " is isolated" + lasting(fault);
         }
 
         @Override
-        public String ended(LinkFault.Isolate fault) {
-            return subject(fault.node()) + " is reconnected";
+        public String ended(LinkFault.Isolate fault, Cluster cluster) {
+            return subject(fault.node(), cluster) + " is reconnected";
         }
 
         @Override
@@ -188,13 +188,13 @@ final class LinkHandlers {
         }
 
         @Override
-        public String began(LinkFault.OneWay fault) {
-            return "all messages from " + side(fault.from()) + " to " + side(fault.to()) + " are dropped"
+        public String began(LinkFault.OneWay fault, Cluster cluster) {
+            return "all messages from " + side(fault.from(), cluster) + " to " + side(fault.to(), cluster) + " are dropped"
                     + lasting(fault);
         }
 
         @Override
-        public String ended(LinkFault.OneWay fault) {
+        public String ended(LinkFault.OneWay fault, Cluster cluster) {
             return FaultText.MESSAGES_FLOW;
         }
 
@@ -237,8 +237,8 @@ final class LinkHandlers {
                     (from, to) -> new LinkFault.OneWay(fault.at(), fault.lasts(), from, to));
         }
 
-        private static String side(List<NodeTarget> targets) {
-            return targets.isEmpty() ? "anybody" : subjectList(targets);
+        private static String side(List<NodeTarget> targets, Cluster cluster) {
+            return targets.isEmpty() ? "anybody" : subjectList(targets, cluster);
         }
     }
 
@@ -266,16 +266,16 @@ final class LinkHandlers {
 
         @Override
         String text(LinkFault.Degrade fault) {
-            return "degrade " + links(fault) + window(fault) + details(fault);
+            return "degrade " + links(ends(fault.from(), fault.to())) + window(fault) + details(fault);
         }
 
         @Override
-        public String began(LinkFault.Degrade fault) {
-            return links(fault) + " are degraded" + lasting(fault) + details(fault);
+        public String began(LinkFault.Degrade fault, Cluster cluster) {
+            return links(ends(fault.from(), fault.to(), cluster)) + " are degraded" + lasting(fault) + details(fault);
         }
 
         @Override
-        public String ended(LinkFault.Degrade fault) {
+        public String ended(LinkFault.Degrade fault, Cluster cluster) {
             return FaultText.MESSAGES_FLOW;
         }
 
@@ -289,8 +289,7 @@ final class LinkHandlers {
             return fault.delay();
         }
 
-        private static String links(LinkFault.Degrade fault) {
-            String ends = ends(fault.from(), fault.to());
+        private static String links(String ends) {
             return ends.isEmpty() ? "all links" : "links" + ends;
         }
 
@@ -327,7 +326,7 @@ final class LinkHandlers {
         }
 
         @Override
-        public final String ended(F fault) {
+        public final String ended(F fault, Cluster cluster) {
             return "delivery of " + type(fault) + " returns to normal";
         }
 
@@ -369,8 +368,8 @@ final class LinkHandlers {
         }
 
         @Override
-        public String began(LinkFault.DropMessages fault) {
-            return fault.type() + " messages" + ends(fault.from(), fault.to()) + " are dropped" + lasting(fault)
+        public String began(LinkFault.DropMessages fault, Cluster cluster) {
+            return fault.type() + " messages" + ends(fault.from(), fault.to(), cluster) + " are dropped" + lasting(fault)
                     + details(fault);
         }
 
@@ -423,8 +422,8 @@ final class LinkHandlers {
         }
 
         @Override
-        public String began(LinkFault.DelayMessages fault) {
-            return fault.type() + " messages" + ends(fault.from(), fault.to()) + " are delayed" + lasting(fault)
+        public String began(LinkFault.DelayMessages fault, Cluster cluster) {
+            return fault.type() + " messages" + ends(fault.from(), fault.to(), cluster) + " are delayed" + lasting(fault)
                     + details(fault);
         }
 
@@ -480,5 +479,10 @@ final class LinkHandlers {
 
     private static List<Integer> ids(List<NodeTarget> targets) {
         return targets.stream().map(NodeTarget::id).toList();
+    }
+
+    private static String ends(List<NodeTarget> from, List<NodeTarget> to, Cluster cluster) {
+        return (from.isEmpty() ? "" : " from " + subjectList(from, cluster))
+                + (to.isEmpty() ? "" : " to " + subjectList(to, cluster));
     }
 }

@@ -59,8 +59,8 @@ final class NodeHandlers {
         }
 
         @Override
-        public String began(NodeFault.Crash fault) {
-            return subject(fault.node())
+        public String began(NodeFault.Crash fault, Cluster cluster) {
+            return subject(fault.node(), cluster)
                     + switch (fault.disk()) {
                         case KEEP -> " crashes";
                         case LOSE_UNSYNCED -> " crashes and loses its unsynced writes";
@@ -70,8 +70,8 @@ final class NodeHandlers {
         }
 
         @Override
-        public String ended(NodeFault.Crash fault) {
-            return "the downtime of " + subject(fault.node()) + " ends";
+        public String ended(NodeFault.Crash fault, Cluster cluster) {
+            return "the downtime of " + subject(fault.node(), cluster) + " ends";
         }
     }
 
@@ -95,13 +95,13 @@ final class NodeHandlers {
         }
 
         @Override
-        public String began(NodeFault.Kill fault) {
-            return subject(fault.node()) + " is killed";
+        public String began(NodeFault.Kill fault, Cluster cluster) {
+            return subject(fault.node(), cluster) + " is killed";
         }
 
         @Override
-        public String ended(NodeFault.Kill fault) {
-            return "the downtime of " + subject(fault.node()) + " ends";
+        public String ended(NodeFault.Kill fault, Cluster cluster) {
+            return "the downtime of " + subject(fault.node(), cluster) + " ends";
         }
     }
 
@@ -130,14 +130,14 @@ final class NodeHandlers {
         }
 
         @Override
-        public String began(NodeFault.ResetConnection fault) {
-            return "the connections of " + subject(fault.node())
-                    + (fault.peers().isEmpty() ? "" : " with " + subjectList(fault.peers())) + " are reset";
+        public String began(NodeFault.ResetConnection fault, Cluster cluster) {
+            return "the connections of " + subject(fault.node(), cluster)
+                    + (fault.peers().isEmpty() ? "" : " with " + subjectList(fault.peers(), cluster)) + " are reset";
         }
 
         @Override
-        public String ended(NodeFault.ResetConnection fault) {
-            return subject(fault.node()) + " can connect again";
+        public String ended(NodeFault.ResetConnection fault, Cluster cluster) {
+            return subject(fault.node(), cluster) + " can connect again";
         }
 
         @Override
@@ -169,13 +169,13 @@ final class NodeHandlers {
         }
 
         @Override
-        public String began(NodeFault.Stop fault) {
-            return subject(fault.node()) + " is asked to stop";
+        public String began(NodeFault.Stop fault, Cluster cluster) {
+            return subject(fault.node(), cluster) + " is asked to stop";
         }
 
         @Override
-        public String ended(NodeFault.Stop fault) {
-            return "the downtime of " + subject(fault.node()) + " ends";
+        public String ended(NodeFault.Stop fault, Cluster cluster) {
+            return "the downtime of " + subject(fault.node(), cluster) + " ends";
         }
     }
 
@@ -206,13 +206,13 @@ final class NodeHandlers {
         }
 
         @Override
-        public String began(NodeFault.Restart fault) {
-            return "restart " + subject(fault.node());
+        public String began(NodeFault.Restart fault, Cluster cluster) {
+            return "restart " + subject(fault.node(), cluster);
         }
 
         @Override
-        public String ended(NodeFault.Restart fault) {
-            return subject(fault.node()) + " is up";
+        public String ended(NodeFault.Restart fault, Cluster cluster) {
+            return subject(fault.node(), cluster) + " is up";
         }
     }
 
@@ -237,13 +237,13 @@ final class NodeHandlers {
         }
 
         @Override
-        public String began(NodeFault.Reboot fault) {
-            return subject(fault.node()) + " is rebooted";
+        public String began(NodeFault.Reboot fault, Cluster cluster) {
+            return subject(fault.node(), cluster) + " is rebooted";
         }
 
         @Override
-        public String ended(NodeFault.Reboot fault) {
-            return "the reboot of " + subject(fault.node()) + " ends";
+        public String ended(NodeFault.Reboot fault, Cluster cluster) {
+            return "the reboot of " + subject(fault.node(), cluster) + " ends";
         }
     }
 
@@ -264,13 +264,13 @@ final class NodeHandlers {
         }
 
         @Override
-        public String began(NodeFault.Pause fault) {
-            return subject(fault.node()) + " freezes" + lasting(fault);
+        public String began(NodeFault.Pause fault, Cluster cluster) {
+            return subject(fault.node(), cluster) + " freezes" + lasting(fault);
         }
 
         @Override
-        public String ended(NodeFault.Pause fault) {
-            return "the pause of " + subject(fault.node()) + " ends";
+        public String ended(NodeFault.Pause fault, Cluster cluster) {
+            return "the pause of " + subject(fault.node(), cluster) + " ends";
         }
     }
 
@@ -291,13 +291,13 @@ final class NodeHandlers {
         }
 
         @Override
-        public String began(NodeFault.MemoryPressure fault) {
-            return subject(fault.node()) + " is under memory pressure" + lasting(fault) + details(fault);
+        public String began(NodeFault.MemoryPressure fault, Cluster cluster) {
+            return subject(fault.node(), cluster) + " is under memory pressure" + lasting(fault) + details(fault);
         }
 
         @Override
-        public String ended(NodeFault.MemoryPressure fault) {
-            return subject(fault.node()) + " is no longer under memory pressure";
+        public String ended(NodeFault.MemoryPressure fault, Cluster cluster) {
+            return subject(fault.node(), cluster) + " is no longer under memory pressure";
         }
 
         private static String details(NodeFault.MemoryPressure fault) {
@@ -323,14 +323,14 @@ final class NodeHandlers {
         }
 
         @Override
-        public String began(NodeFault.Slow fault) {
-            return subject(fault.node()) + " slows down" + lasting(fault)
+        public String began(NodeFault.Slow fault, Cluster cluster) {
+            return subject(fault.node(), cluster) + " slows down" + lasting(fault)
                     + factors(fault.cpuFactor(), fault.diskFactor());
         }
 
         @Override
-        public String ended(NodeFault.Slow fault) {
-            return "the slowdown of " + subject(fault.node()) + " ends";
+        public String ended(NodeFault.Slow fault, Cluster cluster) {
+            return "the slowdown of " + subject(fault.node(), cluster) + " ends";
         }
     }
 
@@ -354,12 +354,12 @@ final class NodeHandlers {
         }
 
         @Override
-        public String began(Fault.Overload fault) {
+        public String began(Fault.Overload fault, Cluster cluster) {
             return "other work slows " + nodes(fault) + lasting(fault) + factors(fault.cpuFactor(), fault.diskFactor());
         }
 
         @Override
-        public String ended(Fault.Overload fault) {
+        public String ended(Fault.Overload fault, Cluster cluster) {
             return "the competing load ends";
         }
 
@@ -439,8 +439,8 @@ final class NodeHandlers {
         }
 
         @Override
-        public String began(NodeFault.Clock fault) {
-            String clock = "the clock of " + subject(fault.node());
+        public String began(NodeFault.Clock fault, Cluster cluster) {
+            String clock = "the clock of " + subject(fault.node(), cluster);
             if (!fault.step().isZero()) {
                 return clock + " is skewed" + lasting(fault) + details(fault);
             }
@@ -450,8 +450,8 @@ final class NodeHandlers {
         }
 
         @Override
-        public String ended(NodeFault.Clock fault) {
-            return "the clock fault of " + subject(fault.node()) + " ends";
+        public String ended(NodeFault.Clock fault, Cluster cluster) {
+            return "the clock fault of " + subject(fault.node(), cluster) + " ends";
         }
 
         private static FaultText.Details details(NodeFault.Clock fault) {
@@ -479,13 +479,13 @@ final class NodeHandlers {
         }
 
         @Override
-        public String began(NodeFault.DiskErrors fault) {
-            return "the disk of " + subject(fault.node()) + " has errors" + lasting(fault);
+        public String began(NodeFault.DiskErrors fault, Cluster cluster) {
+            return "the disk of " + subject(fault.node(), cluster) + " has errors" + lasting(fault);
         }
 
         @Override
-        public String ended(NodeFault.DiskErrors fault) {
-            return "the disk of " + subject(fault.node()) + " works again";
+        public String ended(NodeFault.DiskErrors fault, Cluster cluster) {
+            return "the disk of " + subject(fault.node(), cluster) + " works again";
         }
     }
 
@@ -506,13 +506,13 @@ final class NodeHandlers {
         }
 
         @Override
-        public String began(NodeFault.DiskFull fault) {
-            return "the disk of " + subject(fault.node()) + " is full" + lasting(fault);
+        public String began(NodeFault.DiskFull fault, Cluster cluster) {
+            return "the disk of " + subject(fault.node(), cluster) + " is full" + lasting(fault);
         }
 
         @Override
-        public String ended(NodeFault.DiskFull fault) {
-            return "the disk of " + subject(fault.node()) + " has free space again";
+        public String ended(NodeFault.DiskFull fault, Cluster cluster) {
+            return "the disk of " + subject(fault.node(), cluster) + " has free space again";
         }
     }
 
@@ -533,12 +533,12 @@ final class NodeHandlers {
         }
 
         @Override
-        public String began(NodeFault.Stall fault) {
-            return "messages from and to " + subject(fault.node()) + " are stalled" + lasting(fault);
+        public String began(NodeFault.Stall fault, Cluster cluster) {
+            return "messages from and to " + subject(fault.node(), cluster) + " are stalled" + lasting(fault);
         }
 
         @Override
-        public String ended(NodeFault.Stall fault) {
+        public String ended(NodeFault.Stall fault, Cluster cluster) {
             return FaultText.MESSAGES_FLOW;
         }
     }
@@ -563,14 +563,14 @@ final class NodeHandlers {
         }
 
         @Override
-        public String began(NodeFault.Byzantine fault) {
-            return subject(fault.node()) + " turns Byzantine" + lasting(fault) + ": " + fault.behaviour()
-                    + (fault.victims().isEmpty() ? "" : ", towards " + subjectList(fault.victims()));
+        public String began(NodeFault.Byzantine fault, Cluster cluster) {
+            return subject(fault.node(), cluster) + " turns Byzantine" + lasting(fault) + ": " + fault.behaviour()
+                    + (fault.victims().isEmpty() ? "" : ", towards " + subjectList(fault.victims(), cluster));
         }
 
         @Override
-        public String ended(NodeFault.Byzantine fault) {
-            return subject(fault.node()) + " stops its Byzantine behaviour";
+        public String ended(NodeFault.Byzantine fault, Cluster cluster) {
+            return subject(fault.node(), cluster) + " stops its Byzantine behaviour";
         }
 
         @Override

@@ -58,14 +58,14 @@ final class TriggerHandler extends FaultHandler<Trigger> {
     }
 
     @Override
-    public String began(Trigger fault) {
+    public String began(Trigger fault, Cluster cluster) {
         return fault.healthTimeout() != null
                 ? "a rolling restart begins"
                 : "a trigger is armed" + FaultText.lasting(fault) + " " + rule(fault);
     }
 
     @Override
-    public String ended(Trigger fault) {
+    public String ended(Trigger fault, Cluster cluster) {
         return fault.healthTimeout() != null ? "the rolling restart stops no more nodes" : "the trigger is disarmed";
     }
 

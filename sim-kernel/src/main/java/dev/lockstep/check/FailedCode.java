@@ -140,11 +140,17 @@ public final class FailedCode {
      * @param activity the activity of the node, such as {@code starting}
      */
     public static InvariantViolation ofNode(int node, String activity, Throwable failure) {
+        return ofNode(node, "node " + node, activity, failure);
+    }
+
+    /** Returns the violation for a failed node with the given name, such as {@code client 3}. */
+    @Internal
+    public static InvariantViolation ofNode(int node, String name, String activity, Throwable failure) {
         if (isDeadlock(failure)) {
             InvariantViolation deadlock = (InvariantViolation) failure;
             return deadlock.facts().nodes().isEmpty() ? deadlock.nodes(node) : deadlock;
         }
-        String subject = "node " + node + ", " + activity + ",";
+        String subject = name + ", " + activity + ",";
         if (failure instanceof ProcessExit exit) {
             if (exit.getCause() != null) {
                 return thrown(NODE, subject, exit.getCause()).nodes(node);
@@ -167,7 +173,7 @@ public final class FailedCode {
      * @param frames the stable part of its thread's stack, innermost first
      */
     @Internal
-    public static InvariantViolation ofBusyNode(int node, String activity, List<StackTraceElement> frames) {
+    public static InvariantViolation ofBusyNode(int node, String name, String activity, List<StackTraceElement> frames) {
         String locations = frames.stream()
                 .filter(FailedCode::isUnderTest)
                 .map(frame -> frame.getClassName() + "." + frame.getMethodName())
@@ -176,7 +182,7 @@ public final class FailedCode {
                 .collect(Collectors.joining(", called by "));
         return new InvariantViolation(
                         NODE,
-                        "node " + node + ", " + activity + ", does not return"
+                        name + ", " + activity + ", does not return"
                                 + (locations.isEmpty() ? "" : ": it is in " + locations))
                 .ruleAt("callback-never-returns", locations)
                 .nodes(node);

@@ -3,6 +3,7 @@ package dev.lockstep.kernel;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.host.NodeFailures;
 import dev.lockstep.host.NodeLifecycle;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the {@link NodeFailures} policy when a node's code throws: either the run ends or the node crashes. */
@@ -12,6 +13,7 @@ final class NodeFailureHandler {
     private final long restartAfterNanos;
     private final Agenda agenda;
     private final Observers observers;
+    private final IntFunction<String> names;
 
     /**
      * Creates a handler.
@@ -19,7 +21,8 @@ final class NodeFailureHandler {
      * @param policy the meaning of a failure; null to propagate the exception unchanged
      * @param restartAfterNanos how long a failed node stays down; {@link Long#MAX_VALUE} for the rest of the run
      */
-    NodeFailureHandler(@Nullable NodeFailures policy, long restartAfterNanos, Agenda agenda, Observers observers) {
+    NodeFailureHandler(@Nullable NodeFailures policy, long restartAfterNanos, Agenda agenda, Observers observers, IntFunction<String> names) {
+        this.names = names;
         this.policy = policy;
         this.restartAfterNanos = restartAfterNanos;
         this.agenda = agenda;
@@ -37,7 +40,7 @@ final class NodeFailureHandler {
         if (policy == null || !FailedCode.isViolation(failure)) {
             throw observers.firstFailure().recordAndThrow(failure);
         }
-        var violation = FailedCode.ofNode(node, activity, failure);
+        var violation = FailedCode.ofNode(node, names.apply(node), activity, failure);
         if (policy == NodeFailures.VIOLATION || !FailedCode.isCrash(failure)) {
             throw observers.firstFailure().recordAndThrow(observers.at(violation, nowNanos, node));
         }

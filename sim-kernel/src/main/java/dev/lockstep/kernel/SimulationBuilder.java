@@ -10,6 +10,7 @@ import dev.lockstep.trace.DispatchListener;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +33,7 @@ public final class SimulationBuilder {
     NodeFailures nodeFailures;
 
     long restartAfterNanos = Long.MAX_VALUE;
+    IntFunction<String> nodeNames = node -> "node " + node;
     boolean shuffleTies;
     int runtimeRevision = RuntimeRevision.LATEST;
     long checkpointEvery = 1 << 16;
@@ -89,6 +91,13 @@ public final class SimulationBuilder {
      */
     public SimulationBuilder nodeFailures(NodeFailures failures) {
         nodeFailures = failures;
+        return this;
+    }
+
+    /** Sets the names of nodes in failure messages. */
+    @Internal
+    public SimulationBuilder nodeNames(IntFunction<String> names) {
+        nodeNames = names;
         return this;
     }
 

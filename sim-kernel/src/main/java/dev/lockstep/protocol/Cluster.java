@@ -93,6 +93,12 @@ public record Cluster(
         return replicas / 2 + 1;
     }
 
+    /** Returns the name of a node in messages to the user, such as {@code node 0} or {@code client 3}. */
+    @Internal
+    public String nameOf(int node) {
+        return (isClient(node) ? "client " : "node ") + node;
+    }
+
     /** Sends a message to every replica. If the sender is one, it receives its copy after the current callback. */
     public void broadcast(NodeContext context, Message message) {
         for (int replica = 0; replica < replicas; replica++) {

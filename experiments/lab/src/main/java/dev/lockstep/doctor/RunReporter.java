@@ -10,7 +10,7 @@ import dev.lockstep.scenario.RunFailedException;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.state.ContentText;
+import dev.lockstep.story.EventWords;
 import dev.lockstep.story.Recording;
 import dev.lockstep.story.Sentence;
 import dev.lockstep.trace.Dispatch;
@@ -24,7 +24,6 @@ public final class RunReporter {
     private static final int BLOCK = 1 << 12;
     private static final long PRIOR_RUN_EVENTS = 200_000;
     private static final int SENTENCES = 12;
-    private static final int MAX_LENGTH = 300;
 
     private final Scenario scenario;
     private final long seed;
@@ -106,7 +105,7 @@ public final class RunReporter {
         return new EventReport(
                 text(reported),
                 reported.timeNanos(),
-                cause.map(RunReporter::text).orElse(null),
+                cause.map(this::text).orElse(null),
                 story.subList(0, story.size() - 1).stream()
                         .map(sentence -> sentence.seconds() + "  " + sentence.text())
                         .toList(),
@@ -128,18 +127,8 @@ public final class RunReporter {
     }
 
     /** Describes an event in plain English. */
-    private static String text(Dispatch event) {
-        String content = ContentText.of(event.content(), MAX_LENGTH);
-        return switch (event.kind()) {
-            case START -> "node " + event.node() + " starts";
-            case MESSAGE ->
-                "node " + event.node() + " receives " + content + " from "
-                        + (event.from() < 0
-                                ? "outside"
-                                : event.from() == event.node() ? "itself" : "node " + event.from());
-            case TIMER -> "node " + event.node() + ": timer " + content + " expires";
-            case ACTION -> content;
-        };
+    private String text(Dispatch event) {
+        return EventWords.of(scenario).describe(event);
     }
 
     /** Serializes the result without its wall-clock and CPU times. */

@@ -181,7 +181,7 @@ record DiagramHeader(
                 continue;
             }
             bands.add(new Band(
-                    FaultType.handler(fault).began(fault),
+                    FaultType.handler(fault).began(fault, recording.cluster()),
                     from,
                     to,
                     FaultType.subjects(fault).stream()

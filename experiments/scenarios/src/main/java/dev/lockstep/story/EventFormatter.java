@@ -83,7 +83,7 @@ final class EventFormatter {
 
     /** Returns the display name of a node. */
     String name(int node) {
-        return (cluster.isClient(node) ? "client " : "node ") + node;
+        return cluster.nameOf(node);
     }
 
     /** Describes a protocol event with its node. An event without a description is shown by its name and fields. */
@@ -135,13 +135,13 @@ final class EventFormatter {
         return Telling.DETAIL;
     }
 
-    private static Description fault(FaultEvent event) {
+    private Description fault(FaultEvent event) {
         Fault fault = event.fault();
         if (event instanceof FaultEvent.Began) {
             Weight weight = fault instanceof Trigger ? Weight.DETAIL : Weight.TURN;
-            return new Description(weight, FaultType.handler(fault).began(fault), false);
+            return new Description(weight, FaultType.handler(fault).began(fault, cluster), false);
         } else if (event instanceof FaultEvent.Fired fired) {
-            return new Description(Weight.TURN, "a trigger fires: " + fired.cause(), false);
+            return new Description(Weight.TURN, "a trigger fires: " + fired.cause(cluster::nameOf), false);
         } else if (event instanceof FaultEvent.Skipped) {
             return new Description(Weight.DETAIL, "", false);
         }
@@ -151,7 +151,7 @@ final class EventFormatter {
         };
         return new Description(
                 affectsNetwork ? Weight.STEP : Weight.DETAIL,
-                FaultType.handler(fault).ended(fault),
+                FaultType.handler(fault).ended(fault, cluster),
                 false);
     }
 

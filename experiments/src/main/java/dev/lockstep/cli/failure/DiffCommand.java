@@ -8,13 +8,13 @@ import dev.lockstep.kernel.DivergenceFinder;
 import dev.lockstep.scenario.CheckpointText;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.store.RecordedRun;
+import dev.lockstep.story.EventWords;
 import dev.lockstep.trace.Dispatch;
 import dev.lockstep.trace.Divergence;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
@@ -27,8 +27,6 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Exit codes: 0 the runs are the same, 1 they differ, 2 bad input."})
 public final class DiffCommand extends Subcommand {
 
-    private static final Pattern CAUSE = Pattern.compile(" \\(caused by #\\d+\\)$");
-    private static final Pattern NANOS = Pattern.compile("(?<= at )(\\d{1,18}) ns");
 
     @Parameters(
             paramLabel = "RUN_A",
@@ -61,7 +59,7 @@ public final class DiffCommand extends Subcommand {
                         Runner.prepare(b.resolvedScenario(), b.seed()).simulation())
                 .find();
         divergence.ifPresentOrElse(
-                this::print,
+                found -> print(found, EventWords.of(a.resolvedScenario()), EventWords.of(b.resolvedScenario())),
                 () -> out.println(
                         "the runs do not differ when replayed by this version: a different version or JDK wrote the files"));
         return ExitCode.FAILED;
@@ -87,27 +85,27 @@ public final class DiffCommand extends Subcommand {
         }
     }
 
-    private void print(Divergence divergence) {
+    private void print(Divergence divergence, EventWords a, EventWords b) {
         session.out().println("the first event that differs:");
-        print("A", divergence.left(), divergence.leftCauses());
-        print("B", divergence.right(), divergence.rightCauses());
+        print("A", a, divergence.left(), divergence.leftCauses());
+        print("B", b, divergence.right(), divergence.rightCauses());
     }
 
     /** Formats an event without its cause, which is printed on a separate line. */
-    private static String text(Dispatch event) {
-        String text = CAUSE.matcher(event.toString()).replaceFirst("");
-        return NANOS.matcher(text).replaceFirst(time -> DurationText.formatNanos(Long.parseLong(time.group(1))));
+    private static String text(Dispatch event, EventWords words) {
+        return "#" + event.event() + " at " + DurationText.formatNanos(event.timeNanos()) + ": "
+                + words.describe(event);
     }
 
-    private void print(String name, @Nullable Dispatch event, List<Dispatch> causes) {
+    private void print(String name, EventWords words, @Nullable Dispatch event, List<Dispatch> causes) {
         PrintStream out = session.out();
         if (event == null) {
             out.println("  " + name + " has ended");
             return;
         }
-        out.println("  " + name + "  " + text(event));
+        out.println("  " + name + "  " + text(event, words));
         for (int i = causes.size() - 1; i >= 0; i--) {
-            out.println("       caused by " + text(causes.get(i)));
+            out.println("       caused by " + text(causes.get(i), words));
         }
     }
 }

@@ -10,6 +10,7 @@ import dev.lockstep.fault.FaultGenerator;
 import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.Observer;
 import dev.lockstep.protocol.Cluster;
@@ -20,6 +21,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.story.EventWords;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -132,8 +134,8 @@ class FaultTypeTest {
         String began = words.sentence(0, -1, new FaultEvent.Began(0, fault));
 
         assertThat(fault.text()).contains(" at 317ms").doesNotContain("PT0", "null");
-        assertThat(began).contains(FaultType.handler(fault).began(fault)).doesNotContain("317ms", "PT0", "null");
-        assertThat(FaultType.handler(fault).ended(fault)).isNotBlank().isNotEqualTo(began);
+        assertThat(began).contains(FaultType.handler(fault).began(fault, new Cluster(5, 2))).doesNotContain("317ms", "PT0", "null");
+        assertThat(FaultType.handler(fault).ended(fault, new Cluster(5, 2))).isNotBlank().isNotEqualTo(began);
         assertThat(FaultPlan.fromYaml(FaultPlan.of(fault).toYaml()).faults()).containsExactly(fault);
     }
 
@@ -144,7 +146,7 @@ class FaultTypeTest {
 
         assertThat(all).extracting(Fault::text).doesNotHaveDuplicates();
         assertThat(all)
-                .extracting(fault -> FaultType.handler(fault).began(fault))
+                .extracting(fault -> FaultType.handler(fault).began(fault, new Cluster(5, 2)))
                 .doesNotHaveDuplicates();
     }
 
@@ -191,5 +193,14 @@ class FaultTypeTest {
         return type.isSealed()
                 ? Stream.of(type.getPermittedSubclasses()).flatMap(FaultTypeTest::records)
                 : Stream.of(type);
+    }
+
+    @Test
+    void namesClientsInSentences() {
+        Fault fault = new LinkFault.OneWay(
+                Duration.ZERO, null, List.of(NodeTarget.node(4), NodeTarget.node(2)), List.of(NodeTarget.node(3)));
+
+        assertThat(FaultType.handler(fault).began(fault, new Cluster(3, 2)))
+                .isEqualTo("all messages from client 4, node 2 to client 3 are dropped");
     }
 }

@@ -7,6 +7,7 @@ import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.kernel.SimulationHooks;
+import dev.lockstep.protocol.Cluster;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
@@ -46,6 +47,7 @@ final class CallbackWatchdog implements AutoCloseable {
     private static final int INTERRUPTS = 3;
 
     private final Simulation simulation;
+    private final Cluster cluster;
     private final Consumer<InvariantViolation> onStuck;
     private final Thread thread = Thread.currentThread();
     private final long budgetNanos;
@@ -62,8 +64,9 @@ final class CallbackWatchdog implements AutoCloseable {
 
     private volatile @Nullable InvariantViolation violation;
 
-    private CallbackWatchdog(Simulation simulation, Duration budget, Consumer<InvariantViolation> onStuck) {
+    private CallbackWatchdog(Simulation simulation, Cluster cluster, Duration budget, Consumer<InvariantViolation> onStuck) {
         this.simulation = simulation;
+        this.cluster = cluster;
         this.onStuck = onStuck;
         this.budgetNanos = budget.toNanos();
         this.pollNanos = Math.max(1, budgetNanos / POLLS_PER_BUDGET);
@@ -76,8 +79,8 @@ final class CallbackWatchdog implements AutoCloseable {
      * @param onStuck called if a callback cannot be aborted. Since Java 20 that is the case unless it responds to an
      *     interrupt
      */
-    static CallbackWatchdog start(Simulation simulation, Duration budget, Consumer<InvariantViolation> onStuck) {
-        CallbackWatchdog watch = new CallbackWatchdog(simulation, budget, onStuck);
+    static CallbackWatchdog start(Simulation simulation, Cluster cluster, Duration budget, Consumer<InvariantViolation> onStuck) {
+        CallbackWatchdog watch = new CallbackWatchdog(simulation, cluster, budget, onStuck);
         watch.schedulePoll();
         return watch;
     }
@@ -189,7 +192,7 @@ final class CallbackWatchdog implements AutoCloseable {
         }
     }
 
-    private static InvariantViolation describe(int node, List<StackTraceElement> frames) {
+    private InvariantViolation describe(int node, List<StackTraceElement> frames) {
         int caller = 0;
         while (caller < frames.size() - 1 && !isCallback(frames.get(caller + 1))) {
             caller++;
@@ -204,7 +207,7 @@ final class CallbackWatchdog implements AutoCloseable {
         };
         List<StackTraceElement> nodeFrames = new ArrayList<>(frames.subList(caller + 1, frames.size()));
         Collections.reverse(nodeFrames);
-        return FailedCode.ofBusyNode(node, activity, nodeFrames);
+        return FailedCode.ofBusyNode(node, cluster.nameOf(node), activity, nodeFrames);
     }
 
     private static boolean isCallback(StackTraceElement frame) {

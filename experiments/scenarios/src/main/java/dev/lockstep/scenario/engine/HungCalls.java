@@ -5,6 +5,7 @@ import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.hosting.WaitingThread;
 import dev.lockstep.measure.Watchdog;
+import dev.lockstep.protocol.Cluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,8 +25,10 @@ final class HungCalls {
     private static final int MAX_THREADS_PER_NODE = 6;
 
     private final SortedMap<Integer, List<WaitingThread>> byNode;
+    private final Cluster cluster;
 
-    HungCalls(SortedMap<Integer, List<WaitingThread>> byNode) {
+    HungCalls(SortedMap<Integer, List<WaitingThread>> byNode, Cluster cluster) {
+        this.cluster = cluster;
         this.byNode = byNode;
     }
 
@@ -34,7 +37,7 @@ final class HungCalls {
         return firstStalled(0)
                 .map(call -> new InvariantViolation(
                                 FailedCode.DEADLOCK,
-                                "node " + call.getKey() + " has a call that waits forever: no thread, timer or message"
+                                cluster.nameOf(call.getKey()) + " has a call that waits forever: no thread, timer or message"
                                         + " is left that could wake it" + stacksOf(call.getKey()))
                         .rule(siteOf(call.getValue()))
                         .nodes(call.getKey()));
@@ -46,7 +49,7 @@ final class HungCalls {
             WaitingThread thread = call.getValue();
             return new Undecided(
                     FailedCode.DEADLOCK,
-                    "node " + call.getKey(),
+                    cluster.nameOf(call.getKey()),
                     0,
                     "a call was still waiting in " + siteOf(thread) + " when the run ended, and may never return");
         });
@@ -91,11 +94,11 @@ final class HungCalls {
             }
         }
         int omitted = seen.size() - MAX_THREADS_PER_NODE;
-        return omitted > 0 ? text + "\n  ... and " + omitted + " more stacks on node " + node : text.toString();
+        return omitted > 0 ? text + "\n  ... and " + omitted + " more stacks on " + cluster.nameOf(node) : text.toString();
     }
 
-    private static String describe(int node, WaitingThread thread) {
-        return "\n  \"" + thread.name() + "\" of node " + node + " waits"
+    private String describe(int node, WaitingThread thread) {
+        return "\n  \"" + thread.name() + "\" of " + cluster.nameOf(node) + " waits"
                 + thread.stack().get().frames();
     }
 

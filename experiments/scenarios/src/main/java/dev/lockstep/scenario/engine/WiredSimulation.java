@@ -103,6 +103,7 @@ record WiredSimulation(
                 .eventLimit(scenario.eventLimit())
                 .shuffleTies(scenario.shuffleTies())
                 .checkpointEvery(CHECKPOINT_EVERY)
+                .nodeNames(scenario.cluster()::nameOf)
                 .nodeFailures(scenario.checks().nodeFailurePolicy());
         if (!components.isStepped()) {
             builder.timeLimit(scenario.duration().plus(components.deployment().finalPhase()));
