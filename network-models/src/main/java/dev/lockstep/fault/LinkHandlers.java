@@ -66,7 +66,9 @@ final class LinkHandlers {
         @Override
         public String began(LinkFault.Partition fault, Cluster cluster) {
             return "the network is partitioned" + lasting(fault) + ": "
-                    + fault.groups().stream().map(group -> subjectList(group, cluster)).collect(Collectors.joining(" | "));
+                    + fault.groups().stream()
+                            .map(group -> subjectList(group, cluster))
+                            .collect(Collectors.joining(" | "));
         }
 
         @Override
@@ -189,8 +191,8 @@ final class LinkHandlers {
 
         @Override
         public String began(LinkFault.OneWay fault, Cluster cluster) {
-            return "all messages from " + side(fault.from(), cluster) + " to " + side(fault.to(), cluster) + " are dropped"
-                    + lasting(fault);
+            return "all messages from " + side(fault.from(), cluster) + " to " + side(fault.to(), cluster)
+                    + " are dropped" + lasting(fault);
         }
 
         @Override
@@ -369,8 +371,8 @@ final class LinkHandlers {
 
         @Override
         public String began(LinkFault.DropMessages fault, Cluster cluster) {
-            return fault.type() + " messages" + ends(fault.from(), fault.to(), cluster) + " are dropped" + lasting(fault)
-                    + details(fault);
+            return fault.type() + " messages" + ends(fault.from(), fault.to(), cluster) + " are dropped"
+                    + lasting(fault) + details(fault);
         }
 
         /**
@@ -423,8 +425,8 @@ final class LinkHandlers {
 
         @Override
         public String began(LinkFault.DelayMessages fault, Cluster cluster) {
-            return fault.type() + " messages" + ends(fault.from(), fault.to(), cluster) + " are delayed" + lasting(fault)
-                    + details(fault);
+            return fault.type() + " messages" + ends(fault.from(), fault.to(), cluster) + " are delayed"
+                    + lasting(fault) + details(fault);
         }
 
         @Override

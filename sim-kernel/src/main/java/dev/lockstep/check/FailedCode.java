@@ -173,7 +173,8 @@ public final class FailedCode {
      * @param frames the stable part of its thread's stack, innermost first
      */
     @Internal
-    public static InvariantViolation ofBusyNode(int node, String name, String activity, List<StackTraceElement> frames) {
+    public static InvariantViolation ofBusyNode(
+            int node, String name, String activity, List<StackTraceElement> frames) {
         String locations = frames.stream()
                 .filter(FailedCode::isUnderTest)
                 .map(frame -> frame.getClassName() + "." + frame.getMethodName())

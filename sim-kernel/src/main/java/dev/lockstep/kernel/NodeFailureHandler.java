@@ -21,7 +21,12 @@ final class NodeFailureHandler {
      * @param policy the meaning of a failure; null to propagate the exception unchanged
      * @param restartAfterNanos how long a failed node stays down; {@link Long#MAX_VALUE} for the rest of the run
      */
-    NodeFailureHandler(@Nullable NodeFailures policy, long restartAfterNanos, Agenda agenda, Observers observers, IntFunction<String> names) {
+    NodeFailureHandler(
+            @Nullable NodeFailures policy,
+            long restartAfterNanos,
+            Agenda agenda,
+            Observers observers,
+            IntFunction<String> names) {
         this.names = names;
         this.policy = policy;
         this.restartAfterNanos = restartAfterNanos;

@@ -52,8 +52,8 @@ final class Partition implements EventLoop, Host {
         int partitions = builder.partitioning == null ? 1 : builder.partitioning.count();
         prefetcher = new Prefetcher(agenda, slab, nodes, timers, callback, partitions);
         sender = new VirtualTimeSender(seed, network, agenda, slab);
-        NodeFailureHandler failureHandler =
-                new NodeFailureHandler(builder.nodeFailures, builder.restartAfterNanos, agenda, observers, builder.nodeNames);
+        NodeFailureHandler failureHandler = new NodeFailureHandler(
+                builder.nodeFailures, builder.restartAfterNanos, agenda, observers, builder.nodeNames);
         processor =
                 new Processor(nodes, timers, slab, agenda, sender, callback, observers, fingerprint, failureHandler);
         processor.listen(builder.listener);

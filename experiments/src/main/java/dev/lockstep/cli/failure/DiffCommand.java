@@ -27,7 +27,6 @@ import picocli.CommandLine.Parameters;
         footer = {"", "Exit codes: 0 the runs are the same, 1 they differ, 2 bad input."})
 public final class DiffCommand extends Subcommand {
 
-
     @Parameters(
             paramLabel = "RUN_A",
             index = "0",

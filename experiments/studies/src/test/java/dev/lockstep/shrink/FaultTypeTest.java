@@ -134,8 +134,12 @@ class FaultTypeTest {
         String began = words.sentence(0, -1, new FaultEvent.Began(0, fault));
 
         assertThat(fault.text()).contains(" at 317ms").doesNotContain("PT0", "null");
-        assertThat(began).contains(FaultType.handler(fault).began(fault, new Cluster(5, 2))).doesNotContain("317ms", "PT0", "null");
-        assertThat(FaultType.handler(fault).ended(fault, new Cluster(5, 2))).isNotBlank().isNotEqualTo(began);
+        assertThat(began)
+                .contains(FaultType.handler(fault).began(fault, new Cluster(5, 2)))
+                .doesNotContain("317ms", "PT0", "null");
+        assertThat(FaultType.handler(fault).ended(fault, new Cluster(5, 2)))
+                .isNotBlank()
+                .isNotEqualTo(began);
         assertThat(FaultPlan.fromYaml(FaultPlan.of(fault).toYaml()).faults()).containsExactly(fault);
     }
 

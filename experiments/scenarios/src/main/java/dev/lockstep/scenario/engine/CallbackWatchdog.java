@@ -64,7 +64,8 @@ final class CallbackWatchdog implements AutoCloseable {
 
     private volatile @Nullable InvariantViolation violation;
 
-    private CallbackWatchdog(Simulation simulation, Cluster cluster, Duration budget, Consumer<InvariantViolation> onStuck) {
+    private CallbackWatchdog(
+            Simulation simulation, Cluster cluster, Duration budget, Consumer<InvariantViolation> onStuck) {
         this.simulation = simulation;
         this.cluster = cluster;
         this.onStuck = onStuck;
@@ -79,7 +80,8 @@ final class CallbackWatchdog implements AutoCloseable {
      * @param onStuck called if a callback cannot be aborted. Since Java 20 that is the case unless it responds to an
      *     interrupt
      */
-    static CallbackWatchdog start(Simulation simulation, Cluster cluster, Duration budget, Consumer<InvariantViolation> onStuck) {
+    static CallbackWatchdog start(
+            Simulation simulation, Cluster cluster, Duration budget, Consumer<InvariantViolation> onStuck) {
         CallbackWatchdog watch = new CallbackWatchdog(simulation, cluster, budget, onStuck);
         watch.schedulePoll();
         return watch;

@@ -37,7 +37,8 @@ final class HungCalls {
         return firstStalled(0)
                 .map(call -> new InvariantViolation(
                                 FailedCode.DEADLOCK,
-                                cluster.nameOf(call.getKey()) + " has a call that waits forever: no thread, timer or message"
+                                cluster.nameOf(call.getKey())
+                                        + " has a call that waits forever: no thread, timer or message"
                                         + " is left that could wake it" + stacksOf(call.getKey()))
                         .rule(siteOf(call.getValue()))
                         .nodes(call.getKey()));
@@ -94,7 +95,9 @@ final class HungCalls {
             }
         }
         int omitted = seen.size() - MAX_THREADS_PER_NODE;
-        return omitted > 0 ? text + "\n  ... and " + omitted + " more stacks on " + cluster.nameOf(node) : text.toString();
+        return omitted > 0
+                ? text + "\n  ... and " + omitted + " more stacks on " + cluster.nameOf(node)
+                : text.toString();
     }
 
     private String describe(int node, WaitingThread thread) {

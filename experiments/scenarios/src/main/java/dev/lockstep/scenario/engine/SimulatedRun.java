@@ -287,7 +287,8 @@ public final class SimulatedRun {
 
     /** Dispatches events while watching for callbacks that never return, and for threads that nodes start. */
     public <T> T watched(Supplier<T> dispatching) {
-        CallbackWatchdog watch = CallbackWatchdog.start(kernel(), scenario().cluster(), callbackBudget, this::reportStuckCallback);
+        CallbackWatchdog watch =
+                CallbackWatchdog.start(kernel(), scenario().cluster(), callbackBudget, this::reportStuckCallback);
         ThreadStartDetector threads = ThreadStartDetector.start();
         try {
             T result = dispatching.get();
@@ -351,7 +352,8 @@ public final class SimulatedRun {
 
     /** Runs a task on a worker thread, with a callback watchdog for that thread. */
     private void supervise(Runnable task) {
-        CallbackWatchdog watch = CallbackWatchdog.start(kernel(), scenario().cluster(), callbackBudget, this::reportStuckCallback);
+        CallbackWatchdog watch =
+                CallbackWatchdog.start(kernel(), scenario().cluster(), callbackBudget, this::reportStuckCallback);
         try (watch) {
             task.run();
         }

@@ -56,6 +56,9 @@ class FailedCodeTest {
         assertThat(result.violations()).singleElement().satisfies(violation -> {
             assertThat(violation.invariant()).isEqualTo(invariant);
             assertThat(violation.detail()).contains(detail);
+            if (bug == Bug.CLIENT) {
+                assertThat(violation.detail()).startsWith("client ");
+            }
         });
         assertThat(result.verdicts()).containsOnlyKeys(invariant).containsValue(CheckVerdict.BROKEN);
         Capsule capsule =
