@@ -112,8 +112,8 @@ class DoctorCommandTest {
         assertThat(execute("--with", folder.toString(), "doctor", scenario.toString(), "--seed", "3"))
                 .startsWith("1seed 3   scenario leaky")
                 .contains("The runs diverge at event ")
-                .contains("JVM 2  node 3 receives Answer[operationId=0, leaked=")
-                .contains("because node 0 receives Request[operationId=0] from node 3")
+                .contains("JVM 2  client 3 receives Answer[operationId=0, leaked=")
+                .contains("because node 0 receives Request[operationId=0] from client 3")
                 .containsPattern("LeakyProtocol\\$Replica.leaked:\\d+ +order of a Set.of +\\d+ +just before")
                 .contains("pass a LinkedHashSet");
     }
