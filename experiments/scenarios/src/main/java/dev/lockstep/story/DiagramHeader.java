@@ -188,7 +188,7 @@ record DiagramHeader(
                 continue;
             }
             bands.add(new Band(
-                    FaultType.handler(fault).began(fault),
+                    FaultType.handler(fault).began(fault, recording.cluster()),
                     from,
                     to,
                     FaultType.subjects(fault).stream()
