@@ -240,7 +240,7 @@ final class LinkHandlers {
         }
 
         private static String side(List<NodeTarget> targets, Cluster cluster) {
-            return targets.isEmpty() ? "anybody" : subjectList(targets, cluster);
+            return targets.isEmpty() ? "the other replicas" : subjectList(targets, cluster);
         }
     }
 

@@ -19,7 +19,8 @@ import java.util.TreeMap;
 @Internal
 public final class FirstReports<V> {
 
-    static final int CAPACITY = 4096;
+    /** Small, because each of thousands of groups has its own. */
+    static final int CAPACITY = 512;
 
     private static final int MAX_ALTERNATIVES_PER_INDEX = 16;
 

@@ -14,7 +14,8 @@ import java.util.stream.IntStream;
 @Internal
 public final class RecentInvocations {
 
-    static final int CAPACITY = 4096;
+    /** Small, because each of thousands of groups has its own. */
+    static final int CAPACITY = 512;
 
     private Invoked[] invocations = {};
     private int[] clients = {};

@@ -30,7 +30,7 @@ public record LastWrite(String path, long event, List<String> changes) {
     /**
      * Searches the events up to the debugger's position, in a separate execution.
      *
-     * @param name a path, an unambiguous end of one, or {@code storage} and the name of an item
+     * @param name a path, an unambiguous end of one, or {@code storage} and the name of an item. The parts of an object count only if the path ends in {@code .*}
      * @throws InvalidInputException if the node has no such field
      */
     public static LastWrite find(Debugger debugger, int node, String name) {
@@ -38,7 +38,7 @@ public record LastWrite(String path, long event, List<String> changes) {
         try {
             return name.startsWith(STORAGE)
                     ? inStorage(execution, debugger, node, name.substring(STORAGE.length()))
-                    : inFields(execution, debugger, node, resolve(name, debugger.fields(node)));
+                    : inFields(execution, debugger, node, name);
         } finally {
             execution.close();
         }
@@ -62,13 +62,17 @@ public record LastWrite(String path, long event, List<String> changes) {
         throw new InvalidInputException("field=" + name + " must be a field of the node: 'show' lists them");
     }
 
-    private static LastWrite inFields(RunExecution execution, Debugger debugger, int node, String path) {
-        Map<String, String> values = new HashMap<>();
+    private static LastWrite inFields(RunExecution execution, Debugger debugger, int node, String name) {
+FieldTree current = debugger.fields(node);
+String path = resolve(name.replaceFirst("\\.\\*$", ""), current);
+FieldTree.Slot target = current.values().get(path);
+boolean includesParts = name.endsWith(".*") || path.endsWith("]") || target == null || target.isContainer();
+Map<String, String> values = new HashMap<>();
         List<String> changes = new ArrayList<>();
         FieldTree tree = new FieldTree(FieldTree.Limits.along(path), debugger.digests(), (slot, leaf, isCertain) -> {
             String text = slot.text();
             String before = text == null ? values.remove(slot.path()) : values.put(slot.path(), text);
-            if (FieldTree.isWithin(slot.path(), path)) {
+            if (slot.path().equals(path) || (includesParts && FieldTree.isWithin(slot.path(), path))) {
                 changes.add(change(slot.path(), before, text));
             }
         });

@@ -1,5 +1,6 @@
 package dev.lockstep.story;
 
+import java.util.HashSet;
 import com.google.common.collect.Iterables;
 import java.util.Objects;
 import com.google.common.base.Strings;
@@ -202,9 +203,9 @@ details.addAll(notRestored(event));
                 })
                 .sorted(Comparator.comparingInt(this::rank))
                 .toList();
-        return withRest(
-                writes.stream()
-                        .limit(MAX_CHANGES)
+        // derived fields repeat the change of the field that they derive from
+Set<String> transitions = new HashSet<>();
+return withRest(writes.stream().filter(write -> write.tags() != 0 || transitions.add(write.variable().textAt(write.event() - 1) + " " + write.text())).limit(MAX_CHANGES)
                         .map(write -> change(write, event))
                         .toList(),
                 writes.size(),

@@ -177,7 +177,7 @@ final class DebugConsole {
         word(words, 2, "a node and a field, as in: last-write 0 commitIndex, or: last-write 0 storage log[3]");
         LastWrite write = LastWrite.find(debugger, node(words, 1), rest(words, 2));
         if (write.event() == 0) {
-            out.println("no event up to this one wrote " + write.path());
+            out.println("no event up to this one wrote " + write.path() + ": 'show' and 'storage' list the names");
             return;
         }
         debugger.toEvent(write.event());
