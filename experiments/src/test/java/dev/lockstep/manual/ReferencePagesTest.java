@@ -35,6 +35,7 @@ class ReferencePagesTest {
                 .toList();
 
         Stream<String> documented = page("protocol-reference.md").prose().stream()
+                .takeWhile(line -> !line.equals("## Nodes"))
                 .flatMap(line -> METHOD_ROW.matcher(line).results())
                 .map(row -> row.group(1) + "/"
                         + PARAMETER.matcher(row.group(2)).results().count());

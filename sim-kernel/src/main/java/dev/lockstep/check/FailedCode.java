@@ -17,6 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FailedCode {
 
+    /** The rule that a callback violates by not returning. */
+    @Internal
+    public static final String NEVER_RETURNS = "callback-never-returns";
+
     /** The name of the violation for an exception in a replica or client. */
     public static final String NODE = "node-failed";
     /** The name of the violation for an exception in an invariant, a measure or another observer. */
@@ -183,7 +187,7 @@ public final class FailedCode {
                         NODE,
                         name + ", " + activity + ", does not return"
                                 + (locations.isEmpty() ? "" : ": it is in " + locations))
-                .ruleAt("callback-never-returns", locations)
+                .ruleAt(NEVER_RETURNS, locations)
                 .nodes(node);
     }
 

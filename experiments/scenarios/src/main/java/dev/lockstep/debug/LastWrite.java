@@ -63,11 +63,11 @@ public record LastWrite(String path, long event, List<String> changes) {
     }
 
     private static LastWrite inFields(RunExecution execution, Debugger debugger, int node, String name) {
-FieldTree current = debugger.fields(node);
-String path = resolve(name.replaceFirst("\\.\\*$", ""), current);
-FieldTree.Slot target = current.values().get(path);
-boolean includesParts = name.endsWith(".*") || path.endsWith("]") || target == null || target.isContainer();
-Map<String, String> values = new HashMap<>();
+        FieldTree current = debugger.fields(node);
+        String path = resolve(name.replaceFirst("\\.\\*$", ""), current);
+        FieldTree.Slot target = current.values().get(path);
+        boolean includesParts = name.endsWith(".*") || path.endsWith("]") || target == null || target.isContainer();
+        Map<String, String> values = new HashMap<>();
         List<String> changes = new ArrayList<>();
         FieldTree tree = new FieldTree(FieldTree.Limits.along(path), debugger.digests(), (slot, leaf, isCertain) -> {
             String text = slot.text();

@@ -56,7 +56,8 @@ record ClassShape(
 
     /** Prefixes of class names. The built-in replicas share one execution of their state machine, which no node owns. */
     private static final List<String> INFRASTRUCTURE_NAMES = List.of(
-            "dev.lockstep.statemachine.ReplicatedMachine", "dev.lockstep.statemachine.SharedExecution",
+            "dev.lockstep.statemachine.ReplicatedMachine",
+            "dev.lockstep.statemachine.SharedExecution",
             THREAD_RUNTIME,
             "dev.lockstep.hosting.",
             "org.slf4j.",

@@ -319,7 +319,7 @@ public final class FieldTree {
 
     private void enqueue(Slot slot, Object value) {
         // unrelated fields often refer to the same empty list
-Slot first = isSame(value, List.of()) ? null : seen.putIfAbsent(value, slot);
+        Slot first = isSame(value, List.of()) ? null : seen.putIfAbsent(value, slot);
         if (first != null) {
             set(slot, "same as " + (first.path.isEmpty() ? "the node" : first.path), null);
             return;

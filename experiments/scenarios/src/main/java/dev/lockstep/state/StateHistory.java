@@ -1,6 +1,5 @@
 package dev.lockstep.state;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Lists;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -169,9 +168,7 @@ public final class StateHistory {
     void add(int node, Section section, String path, @Nullable String text, boolean isExact, int tags) {
         Key key = new Key(node, section, path);
         Variable variable = variables.get(key);
-        if (Objects.equals(
-                text,
-                variable == null ? null : variable.textAt(Long.MAX_VALUE))) {
+        if (Objects.equals(text, variable == null ? null : variable.textAt(Long.MAX_VALUE))) {
             return;
         } else if (variable == null) {
             variable = new Variable(node, section, interned(path));

@@ -1,6 +1,5 @@
 package dev.lockstep.story;
 
-import java.util.Optional;
 import com.google.common.collect.Iterables;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.node.Message;
@@ -21,6 +20,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
@@ -57,7 +57,7 @@ final class CausalSlice {
 
     private static final int MAX_CONTRIBUTIONS = 4;
 
-private record Candidate(long event, int distance) {}
+    private record Candidate(long event, int distance) {}
 
     private final Recording recording;
     private final EventGraph graph;
@@ -228,7 +228,7 @@ private record Candidate(long event, int distance) {}
         offer(sending.event(), distance + TRIGGER + 2 * ROUTINE + (isOnClient(sending) ? IN_TRACE : 0));
         if (significant.contains(event.event())) {
             quorum(event).forEach(other -> offer(other.event(), distance + QUORUM));
- contributions(event).forEach(other -> offer(other, distance + QUORUM));
+            contributions(event).forEach(other -> offer(other, distance + QUORUM));
         }
     }
 
@@ -281,7 +281,9 @@ private record Candidate(long event, int distance) {}
             Variable changed = write.variable();
             if (changed.section() == Section.FIELD && changed.path().endsWith(key)) {
                 String prefix = changed.path().substring(0, changed.path().length() - key.length());
-                for (int peer = 0; peer < Math.min(MAX_SEARCHED, recording.cluster().replicas()); peer++) {
+                for (int peer = 0;
+                        peer < Math.min(MAX_SEARCHED, recording.cluster().replicas());
+                        peer++) {
                     Dispatch writer = writerOf(state.field(changed.node(), prefix + "[" + peer + "]"), event);
                     if (writer != null && writer.from() == peer) {
                         events.add(writer.event());

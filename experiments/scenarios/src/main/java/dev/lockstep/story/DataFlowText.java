@@ -1,9 +1,7 @@
 package dev.lockstep.story;
 
-import java.util.HashSet;
-import com.google.common.collect.Iterables;
-import java.util.Objects;
 import com.google.common.base.Strings;
+import com.google.common.collect.Iterables;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.Telling;
@@ -16,10 +14,12 @@ import dev.lockstep.story.EventGraph.Transmission;
 import dev.lockstep.trace.Dispatch;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +33,7 @@ final class DataFlowText {
 
     private static final int MAX_CHANGES = 3;
     private static final int MAX_LOST = 6;
-private static final int MAX_EMITTED = 4;
+    private static final int MAX_EMITTED = 4;
     private static final int MAX_MESSAGES = 3;
     private static final int MAX_RECEIVERS = 7;
     private static final int MAX_VALUE_LENGTH = 160;
@@ -120,7 +120,7 @@ private static final int MAX_EMITTED = 4;
         }
         keyFields(event).ifPresent(line -> details.add(0, line));
         details.addAll(changes(event));
-details.addAll(notRestored(event));
+        details.addAll(notRestored(event));
         if (flow.state().blockingSyncs().contains(event.event())) {
             details.add(BLOCKING_SYNC);
         }
@@ -204,8 +204,12 @@ details.addAll(notRestored(event));
                 .sorted(Comparator.comparingInt(this::rank))
                 .toList();
         // derived fields repeat the change of the field that they derive from
-Set<String> transitions = new HashSet<>();
-return withRest(writes.stream().filter(write -> write.tags() != 0 || transitions.add(write.variable().textAt(write.event() - 1) + " " + write.text())).limit(MAX_CHANGES)
+        Set<String> transitions = new HashSet<>();
+        return withRest(
+                writes.stream()
+                        .filter(write -> write.tags() != 0
+                                || transitions.add(write.variable().textAt(write.event() - 1) + " " + write.text()))
+                        .limit(MAX_CHANGES)
                         .map(write -> change(write, event))
                         .toList(),
                 writes.size(),
@@ -215,14 +219,18 @@ return withRest(writes.stream().filter(write -> write.tags() != 0 || transitions
     /** Lists the fields that had a traced value before a crash, and do not have it after the restart. */
     List<String> notRestored(Dispatch event) {
         Dispatch last = Iterables.getFirst(graph.backFrom(event.node(), event.event() - 1), null);
-        if (event.kind() != Dispatch.Kind.START || last == null || !flow.state().events().contains(event.event())) {
+        if (event.kind() != Dispatch.Kind.START
+                || last == null
+                || !flow.state().events().contains(event.event())) {
             return List.of();
         }
         List<String> lost = new ArrayList<>();
         for (Variable field : flow.state().variables()) {
-            Write before = field.node() == event.node() && field.section() == Section.FIELD ? field.at(last.event()) : null;
+            Write before =
+                    field.node() == event.node() && field.section() == Section.FIELD ? field.at(last.event()) : null;
             if (before != null && before.tags() != 0 && !Objects.equals(before.text(), field.textAt(event.event()))) {
-                lost.add("does not restore " + field.path() + ", which was " + ContentText.truncated(String.valueOf(before.text()), MAX_VALUE_LENGTH));
+                lost.add("does not restore " + field.path() + ", which was "
+                        + ContentText.truncated(String.valueOf(before.text()), MAX_VALUE_LENGTH));
             }
         }
         return withRest(lost.stream().limit(MAX_LOST).toList(), lost.size(), "field");
@@ -236,7 +244,8 @@ return withRest(writes.stream().filter(write -> write.tags() != 0 || transitions
         if (write.variable().section() == Section.STORAGE) {
             return isTraced ? 0 : write.variable().path().startsWith("cell") ? 1 : 4;
         }
-        return isTraced || (KeyFields.isTally(write) && write.variable().textAt(write.event() - 1) != null) ? 2
+        return isTraced || (KeyFields.isTally(write) && write.variable().textAt(write.event() - 1) != null)
+                ? 2
                 : KeyFields.isBookkeeping(write.variable().path())
                         ? 6
                         : write.variable().textAt(write.event() - 1) != null ? 3 : 5;

@@ -87,10 +87,10 @@ record DiagramState(
         for (long number : events) {
             Dispatch event = recording.graph().event(number);
             List<String> clauses = new ArrayList<>();
-if (event != null) {
-clauses.addAll(text.emitted(event));
-clauses.addAll(text.notRestored(event));
-}
+            if (event != null) {
+                clauses.addAll(text.emitted(event));
+                clauses.addAll(text.notRestored(event));
+            }
             if (state.blockingSyncs().contains(number)) {
                 clauses.add(DataFlowText.BLOCKING_SYNC);
             }

@@ -28,7 +28,7 @@ final class KeyFields {
             Pattern.compile("(?i).*(commit|appl|execut|leader|primary|config|members|lastIndex|lastTerm|slot).*");
     private static final Pattern BOOKKEEPING = Pattern.compile(".*(Nanos|Millis|Ms|Time|[dD]eadline|[mM]etrics.*)");
     private static final Pattern NUMBERS = Pattern.compile("[\\[{][-\\d, ]+[\\]}]");
-private static final int MAX_PER_NODE = 5;
+    private static final int MAX_PER_NODE = 5;
     private static final int MAX_VALUE_LENGTH = 40;
 
     private final List<String> best;
@@ -81,7 +81,9 @@ private static final int MAX_PER_NODE = 5;
 
     /** Returns whether a write is to a set or array of numbers, such as votes or match indexes. */
     static boolean isTally(StateHistory.Write write) {
-        return write.text() != null && NUMBERS.matcher(write.text()).matches() && !isBookkeeping(write.variable().path());
+        return write.text() != null
+                && NUMBERS.matcher(write.text()).matches()
+                && !isBookkeeping(write.variable().path());
     }
 
     static boolean isBookkeeping(String path) {

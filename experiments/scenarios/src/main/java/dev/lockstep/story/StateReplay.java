@@ -1,11 +1,12 @@
 package dev.lockstep.story;
 
-import com.google.common.collect.Iterables;
 import com.google.common.collect.Streams;
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.Violation;
 import dev.lockstep.state.StateHistory;
 import dev.lockstep.state.StateRecorder;
 import dev.lockstep.trace.Dispatch;
@@ -34,6 +35,9 @@ final class StateReplay implements DispatchListener {
     private final Set<Long> slice;
     private final long last;
 
+    /** Whether the event after the last one never ends, and so must not be repeated. */
+    private final boolean endsInHang;
+
     /** The first of the consecutive events to record. It advances if the budget would not last until the end. */
     private long first;
 
@@ -48,7 +52,9 @@ final class StateReplay implements DispatchListener {
         this.recorder = recorder;
         this.slice = slice.stream().limit(limit).map(Dispatch::event).collect(Collectors.toSet());
         this.first = window.get(0).event();
-        this.last = window.get(window.size() - 1).event();
+        Violation violation = recording.violation();
+        this.endsInHang = violation != null && violation.facts().rule().equals(FailedCode.NEVER_RETURNS);
+        this.last = window.get(window.size() - 1).event() - (endsInHang ? 1 : 0);
     }
 
     /**
@@ -136,6 +142,8 @@ final class StateReplay implements DispatchListener {
             stop();
         } else if (next.event() > last) {
             stop();
+        } else if (next.event() == last && endsInHang) {
+            run.simulation().stop();
         }
         current = next;
     }

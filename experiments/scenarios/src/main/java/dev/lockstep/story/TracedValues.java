@@ -228,6 +228,7 @@ final class TracedValues implements StateRecorder.Tagger {
             return written.length() >= MIN_SEARCHED_LENGTH
                     && Bytes.indexOf(bytes, written.getBytes(StandardCharsets.UTF_8)) >= 0;
         }
-        return part instanceof String text && (written.length() < MIN_SEARCHED_LENGTH ? text.equals(written) : text.endsWith(written));
+        return part instanceof String text
+                && (written.length() < MIN_SEARCHED_LENGTH ? text.equals(written) : text.endsWith(written));
     }
 }

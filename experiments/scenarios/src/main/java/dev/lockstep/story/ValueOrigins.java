@@ -125,7 +125,7 @@ final class ValueOrigins {
         return uses.isEmpty() ? List.of(lastResponse(command)) : uses;
     }
 
-    /** Returns the last traced response that is to a command or contains its value, or else its invocation. */
+    /** Returns the last traced read of a command's value, or else its response, or else its invocation. */
     private long lastResponse(TracedValues.Command command) {
         if (graph.emittedBy(end).stream().anyMatch(event -> (values.tags(event.payload()) & command.bit()) != 0)) {
             return end;
@@ -135,7 +135,7 @@ final class ValueOrigins {
                         && event.payload() instanceof ClientEvent.Succeeded done
                         && isTraced(done)
                         && (values.tags(done) & command.bit()) != 0)
-                .findFirst()
+                .min(Comparator.comparing(event -> ((ClientEvent) event.payload()).operationId() == command.id()))
                 .orElse(command.invocation())
                 .event();
     }
@@ -151,7 +151,7 @@ final class ValueOrigins {
             // a response need not repeat its request, but it leads to the replica that served it
             boolean isResponse = hops.isEmpty() && recording.cluster().isClient(at.node()) && EventGraph.isRemote(at);
             hops.put(at.event(), at);
-            Dispatch source = isResponse ? at : source(at.node(), at.event(), isValue);
+            Dispatch source = isResponse ? response(at, isValue) : source(at.node(), at.event(), isValue);
             if (source == null) {
                 break;
             }
@@ -161,6 +161,17 @@ final class ValueOrigins {
             at = isReceived ? graph.event(source.cause()) : null;
         }
         return List.copyOf(hops.values());
+    }
+
+    /** Returns the response that brought a value to a client. It need not be the one that completed the quorum. */
+    private Dispatch response(Dispatch completion, IntPredicate isValue) {
+        return graph.backFrom(completion.node(), completion.event()).stream()
+                .limit(recording.cluster().replicas())
+                .takeWhile(event ->
+                        event.content().getClass() == completion.content().getClass())
+                .filter(event -> carries(event, isValue))
+                .findFirst()
+                .orElse(completion);
     }
 
     /** Returns the event that gave a value its index, which may be after the value arrived. */
@@ -199,8 +210,11 @@ final class ValueOrigins {
                 delivery = event;
             }
         }
-        boolean isCreated =
-                delivery == null || (isValue.test(TracedValues.INDEX) && strongest == Use.NONE && creation != null && creation.event() < delivery.event());
+        boolean isCreated = delivery == null
+                || (isValue.test(TracedValues.INDEX)
+                        && strongest == Use.NONE
+                        && creation != null
+                        && creation.event() < delivery.event());
         return isCreated ? creation : delivery;
     }
 

@@ -36,6 +36,8 @@ public final class PbftInvariants implements Invariant {
     private final List<Class<? extends ProtocolEvent>> interests = new ArrayList<>(List.of(
             NodeLifecycle.class,
             ClientEvent.Invoked.class,
+            PbftEvent.Accepted.class,
+            PbftEvent.Executed.class,
             PbftEvent.Recovered.class,
             PbftEvent.RecoveryCompleted.class,
             PbftEvent.Asked.class,

@@ -43,7 +43,8 @@ final class Choices {
             return unkeyed.nextLong();
         }
         if (thread.randomNumbers == null) {
-            thread.randomNumbers = byThreadName.computeIfAbsent(key(thread.getName()), seed -> new SplittableRandom(seed));
+            thread.randomNumbers =
+                    byThreadName.computeIfAbsent(key(thread.getName()), seed -> new SplittableRandom(seed));
         }
         return thread.randomNumbers.nextLong();
     }
