@@ -127,7 +127,7 @@ final class ValueOrigins {
 
     /** Returns the last traced read of a command's value, or else its response, or else its invocation. */
     private long lastResponse(TracedValues.Command command) {
-        if (graph.emittedBy(end).stream().anyMatch(event -> (values.tags(event.payload()) & command.bit()) != 0)) {
+        if (recording.conflict().isEmpty() && graph.emittedBy(end).stream().anyMatch(event -> (values.tags(event.payload()) & command.bit()) != 0)) {
             return end;
         }
         return Lists.reverse(graph.observed()).stream()
