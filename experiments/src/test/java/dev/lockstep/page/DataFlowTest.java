@@ -1,5 +1,6 @@
 package dev.lockstep.page;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.page.ForgetfulLog.Ballast;
@@ -56,6 +57,15 @@ class DataFlowTest {
     void aStateThatChangesWhenItIsReadIsReportedAndDoesNotChangeTheExplanation() {
         assertThat(explained(Ballast.FRAGILE, 1))
                 .contains("origin of put k0 \"second\"", "reading its state changes it");
+    }
+
+    @Test
+    void theSliceOfAPassingRunHasTheQuorumsOfItsElectionAndOfItsFirstWrite() {
+        Scenario scenario = Scenario.fromYaml("{protocol: raft, nodes: 5, clients: 1, duration: 4s, workload: {script: [{at: 3s, client: 0, kind: PUT, value: a}]}}");
+        List<String> lines = Recording.of(scenario, 1, null, 1_000, ProgressListener.NONE).dataFlow(120);
+        assertThat(lines).filteredOn(line -> line.contains("receives Vote[")).hasSizeGreaterThanOrEqualTo(2);
+        assertThat(lines).filteredOn(line -> line.matches(".*receives Appended.*matchIndex=3.*")).hasSizeGreaterThanOrEqualTo(2);
+        assertThat(lines).anyMatch(line -> line.contains("storage log[2] = (term 1: put k0 \"a\""));
     }
 
     @Test

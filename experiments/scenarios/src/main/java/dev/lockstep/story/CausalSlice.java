@@ -116,10 +116,8 @@ final class CausalSlice {
             } else if (payload instanceof FaultEvent) {
                 faults.add(event);
             } else if (recording.isMajor(event)) {
-                majorEvents
-                        .computeIfAbsent(event.node(), first -> new TreeSet<>())
-                        .add(event.event());
-                significant.add(event.event());
+                majorEvents.computeIfAbsent(event.node(), first -> new TreeSet<>()).add(event.event());
+start(event.event(), recording.violation() == null ? IN_TRACE : MAX_DISTANCE);
             }
             boolean isRelated = scope.indexes().isEmpty()
                     ? scope.sharedWith(payload) > 0

@@ -198,11 +198,16 @@ final class ValueOrigins {
      */
     private @Nullable Dispatch source(int node, long before, IntPredicate isValue) {
         boolean isClient = recording.cluster().isClient(node);
+        // a command does not exist before its invocation
+        long earliest = values.commands().stream().filter(command -> isValue.test(command.bit())).mapToLong(command -> command.invocation().event()).min().orElse(0);
         Use strongest = Use.NONE;
         Dispatch delivery = null;
         Dispatch creation = null;
         for (Dispatch event : Iterables.limit(graph.backFrom(node, before), MAX_SEARCHED)) {
-            Use use = isClient ? Use.NONE : use(event, before, isValue);
+            if (event.event() < earliest) {
+break;
+}
+Use use = isClient ? Use.NONE : use(event, before, isValue);
             if (!carries(event, isValue)) {
                 creation = use == Use.NONE || event.kind() == Dispatch.Kind.START ? creation : event;
             } else if (delivery == null || isClient || use.compareTo(strongest) > 0) {
