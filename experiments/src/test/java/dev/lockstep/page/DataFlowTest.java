@@ -1,6 +1,5 @@
 package dev.lockstep.page;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.page.ForgetfulLog.Ballast;
@@ -11,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -61,10 +61,14 @@ class DataFlowTest {
 
     @Test
     void theSliceOfAPassingRunHasTheQuorumsOfItsElectionAndOfItsFirstWrite() {
-        Scenario scenario = Scenario.fromYaml("{protocol: raft, nodes: 5, clients: 1, duration: 4s, workload: {script: [{at: 3s, client: 0, kind: PUT, value: a}]}}");
-        List<String> lines = Recording.of(scenario, 1, null, 1_000, ProgressListener.NONE).dataFlow(120);
+        Scenario scenario = Scenario.fromYaml(
+                "{protocol: raft, nodes: 5, clients: 1, duration: 4s, workload: {script: [{at: 3s, client: 0, kind: PUT, value: a}]}}");
+        List<String> lines =
+                Recording.of(scenario, 1, null, 1_000, ProgressListener.NONE).dataFlow(120);
         assertThat(lines).filteredOn(line -> line.contains("receives Vote[")).hasSizeGreaterThanOrEqualTo(2);
-        assertThat(lines).filteredOn(line -> line.matches(".*receives Appended.*matchIndex=3.*")).hasSizeGreaterThanOrEqualTo(2);
+        assertThat(lines)
+                .filteredOn(line -> line.matches(".*receives Appended.*matchIndex=3.*"))
+                .hasSizeGreaterThanOrEqualTo(2);
         assertThat(lines).anyMatch(line -> line.contains("storage log[2] = (term 1: put k0 \"a\""));
     }
 

@@ -1,7 +1,7 @@
 package dev.lockstep.raft;
 
-import dev.lockstep.protocol.OperationText;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.OperationText;
 import dev.lockstep.random.Mix;
 import dev.lockstep.statemachine.Command;
 import java.util.Objects;
@@ -99,7 +99,8 @@ public final class LogEntry {
     @Override
     public String toString() {
         if (command instanceof Command.Execute execute) {
-            return "(term " + term + ": " + OperationText.of(execute.operation()) + ", session " + execute.session() + "/" + execute.sequence() + ")";
+            return "(term " + term + ": " + OperationText.of(execute.operation()) + ", session " + execute.session()
+                    + "/" + execute.sequence() + ")";
         }
         return "(term " + term + ": " + (configuration == null ? command : configuration) + ")";
     }

@@ -116,8 +116,10 @@ final class CausalSlice {
             } else if (payload instanceof FaultEvent) {
                 faults.add(event);
             } else if (recording.isMajor(event)) {
-                majorEvents.computeIfAbsent(event.node(), first -> new TreeSet<>()).add(event.event());
-start(event.event(), recording.violation() == null ? IN_TRACE : MAX_DISTANCE);
+                majorEvents
+                        .computeIfAbsent(event.node(), first -> new TreeSet<>())
+                        .add(event.event());
+                start(event.event(), recording.violation() == null ? IN_TRACE : MAX_DISTANCE);
             }
             boolean isRelated = scope.indexes().isEmpty()
                     ? scope.sharedWith(payload) > 0

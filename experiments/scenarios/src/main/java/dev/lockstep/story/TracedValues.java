@@ -116,7 +116,9 @@ final class TracedValues implements StateRecorder.Tagger {
         for (ObservedEvent event : recording.graph().observed()) {
             if (event.payload() instanceof ClientEvent.Succeeded done) {
                 ObservedEvent invocation = invocations.get(done.operationId());
-                if (invocation != null && recording.graph().event(invocation.event()) != null && !operationOf(invocation).isReadOnly()) {
+                if (invocation != null
+                        && recording.graph().event(invocation.event()) != null
+                        && !operationOf(invocation).isReadOnly()) {
                     return Collections.singleton(done.operationId());
                 }
             }

@@ -127,7 +127,9 @@ final class ValueOrigins {
 
     /** Returns the last traced read of a command's value, or else its response, or else its invocation. */
     private long lastResponse(TracedValues.Command command) {
-        if (recording.conflict().isEmpty() && graph.emittedBy(end).stream().anyMatch(event -> (values.tags(event.payload()) & command.bit()) != 0)) {
+        if (recording.conflict().isEmpty()
+                && graph.emittedBy(end).stream()
+                        .anyMatch(event -> (values.tags(event.payload()) & command.bit()) != 0)) {
             return end;
         }
         return Lists.reverse(graph.observed()).stream()
@@ -199,15 +201,19 @@ final class ValueOrigins {
     private @Nullable Dispatch source(int node, long before, IntPredicate isValue) {
         boolean isClient = recording.cluster().isClient(node);
         // a command does not exist before its invocation
-        long earliest = values.commands().stream().filter(command -> isValue.test(command.bit())).mapToLong(command -> command.invocation().event()).min().orElse(0);
+        long earliest = values.commands().stream()
+                .filter(command -> isValue.test(command.bit()))
+                .mapToLong(command -> command.invocation().event())
+                .min()
+                .orElse(0);
         Use strongest = Use.NONE;
         Dispatch delivery = null;
         Dispatch creation = null;
         for (Dispatch event : Iterables.limit(graph.backFrom(node, before), MAX_SEARCHED)) {
             if (event.event() < earliest) {
-break;
-}
-Use use = isClient ? Use.NONE : use(event, before, isValue);
+                break;
+            }
+            Use use = isClient ? Use.NONE : use(event, before, isValue);
             if (!carries(event, isValue)) {
                 creation = use == Use.NONE || event.kind() == Dispatch.Kind.START ? creation : event;
             } else if (delivery == null || isClient || use.compareTo(strongest) > 0) {
