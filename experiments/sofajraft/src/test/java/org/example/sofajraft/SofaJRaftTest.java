@@ -91,9 +91,11 @@ class SofaJRaftTest {
         passes("snapshotInterval: 1s", POWER_FAILURE);
         // a torn disk may keep the whole log, from which the other servers then recover
         String totalLoss = POWER_FAILURE.replace("TORN_TAIL", "LOSE_UNSYNCED");
+        // the term is lost too, which is detected first if another server wins that term again
         assertThat(run("sync: false", totalLoss).violations())
                 .extracting(Violation::invariant)
-                .containsExactly("same-entries-everywhere");
+                .singleElement()
+                .isIn("same-entries-everywhere", "one-leader-per-term");
     }
 
     @Test
