@@ -126,7 +126,7 @@ class ArchitectureTest {
 
     @Test
     void aDependencyOnAHigherSubpackageIsFound() {
-        ArchRule rule = ours.layers("explore", List.of("guided", "generate", "store", "exhaustive"));
+        ArchRule rule = ours.layers("explore", List.of("guided", "generate", "enumerate", "store", "exhaustive"));
 
         assertThat(rule.evaluate(OUR_CLASSES).getFailureReport().getDetails())
                 .anyMatch(line -> line.contains("explore.guided.") && line.contains("explore.generate."));
@@ -134,7 +134,7 @@ class ArchitectureTest {
 
     @Test
     void aSubpackageWithoutALayerIsFound() {
-        ArchRule rule = ours.layers("explore", List.of("generate", "store", "guided"));
+        ArchRule rule = ours.layers("explore", List.of("generate", "enumerate", "store", "guided"));
 
         assertThat(rule.evaluate(OUR_CLASSES).getFailureReport().getDetails())
                 .isNotEmpty()

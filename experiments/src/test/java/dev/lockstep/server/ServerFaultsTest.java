@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.cluster.TestCluster;
 import dev.lockstep.explore.Pins;
+import dev.lockstep.explore.generate.ClusterGenerator;
 import dev.lockstep.explore.generate.SwarmStrategy;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.Faults;
@@ -173,7 +174,7 @@ final class ServerFaultsTest {
     }
 
     private static List<Class<?>> generated(String yaml) {
-        SwarmStrategy strategy = new SwarmStrategy(scenario(yaml), Pins.NONE, false);
+        SwarmStrategy strategy = new SwarmStrategy(new ClusterGenerator(scenario(yaml), Pins.NONE), false);
         return LongStream.range(0, 20)
                 .mapToObj(strategy::scenario)
                 .flatMap(scenario -> scenario.faults().faults().stream())

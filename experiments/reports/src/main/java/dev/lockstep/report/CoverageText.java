@@ -1,5 +1,7 @@
 package dev.lockstep.report;
 
+import com.google.common.collect.ImmutableMap;
+import dev.lockstep.coverage.CombinationCoverage;
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.coverage.CoverageSummary.Branches;
 import dev.lockstep.coverage.CoverageSummary.Items;
@@ -14,6 +16,9 @@ final class CoverageText {
 
     /** The maximum total length of the names on one line. The first name is always shown. */
     private static final int NAMES_WIDTH = 60;
+
+    /** There may be a million untried triples, so JSON names only the first combinations of each strength. */
+    private static final int LISTED_COMBINATIONS = 200;
 
     private CoverageText() {}
 
@@ -42,7 +47,13 @@ final class CoverageText {
             rows.add(row("other options", numbers - constant.size() + " of " + numbers + " varied", "fixed", constant));
         }
         add(rows, "fault kinds", coverage.faults());
-        rows.add("--json lists everything that was not reached" + measuredIn(coverage.runs(), allRuns));
+        CombinationCoverage combinations = coverage.combinations();
+        if (combinations != null) {
+            add(rows, "single faults", combinations.singles());
+            rows.add(row("pairs", combinations, 2));
+            rows.add(row("triples", combinations, 3));
+        }
+        rows.add("--json lists what was not reached" + measuredIn(coverage.runs(), allRuns));
         List<String> lines = new ArrayList<>();
         rows.forEach(row -> lines.add(String.format(Locale.ROOT, "%-13s%s", lines.isEmpty() ? "coverage" : "", row)));
         lines.addAll(warnings(coverage));
@@ -76,8 +87,25 @@ final class CoverageText {
         json.put("options", coverage.options());
         json.put("neverVaried", coverage.neverVaried());
         json.put("faults", coverage.faults());
+        CombinationCoverage combinations = coverage.combinations();
+        if (combinations != null) {
+            json.put("singleFaults", combinations.singles());
+            json.put("pairs", toJson(combinations, 2));
+            json.put("triples", toJson(combinations, 3));
+        }
         json.put("notes", coverage.notes());
         return json;
+    }
+
+    private static Map<String, Object> toJson(CombinationCoverage combinations, int strength) {
+        CombinationCoverage.Tuples tuples = combinations.tuples(strength);
+        return ImmutableMap.of(
+                "total",
+                tuples.total(),
+                "tried",
+                tuples.tried(),
+                "firstUntried",
+                combinations.untriedNames(strength, LISTED_COMBINATIONS));
     }
 
     /** Rounds down, so that 100% means complete coverage. */
@@ -95,6 +123,12 @@ final class CoverageText {
         if (items.total() > 0) {
             rows.add(row(kind, items.reached().size() + " of " + items.total(), "never", items.unreached()));
         }
+    }
+
+    private static String row(String kind, CombinationCoverage combinations, int strength) {
+        CombinationCoverage.Tuples tuples = combinations.tuples(strength);
+        String value = String.format(Locale.ROOT, "%,d of %,d", tuples.tried(), tuples.total());
+        return row(kind, value, "never, for example", combinations.untriedNames(strength, tuples.tried() == 0 ? 0 : 1));
     }
 
     private static String row(String kind, String value, String label, List<String> missed) {

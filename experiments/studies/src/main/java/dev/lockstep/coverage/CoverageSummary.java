@@ -2,6 +2,7 @@ package dev.lockstep.coverage;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param numbers the value of every other option, or {@value #VARIED} if it differed between runs
  * @param faults the fault kinds, each reached if it had an effect
  * @param notes the reasons why branches were not measured
+ * @param combinations the progress of the enumeration; null if there was none
  */
 public record CoverageSummary(
         long runs,
@@ -32,11 +34,12 @@ public record CoverageSummary(
         Items options,
         Map<String, String> numbers,
         Items faults,
-        List<String> notes) {
+        List<String> notes,
+        @Nullable CombinationCoverage combinations) {
 
     /** The summary of an empty set of runs. */
     public static final CoverageSummary EMPTY =
-            new CoverageSummary(0, null, Items.NONE, Items.NONE, Items.NONE, Map.of(), Items.NONE, List.of());
+            new CoverageSummary(0, null, Items.NONE, Items.NONE, Items.NONE, Map.of(), Items.NONE, List.of(), null);
 
     private static final String VARIED = "(varied)";
 
@@ -83,7 +86,17 @@ public record CoverageSummary(
             return reached.size() + unreached.size();
         }
 
-        private Items plus(Items other) {
+        private boolean includes(Items other) {
+            return other.reached.stream().allMatch(goal -> Collections.binarySearch(reached, goal) >= 0)
+                    && other.unreached.stream()
+                            .allMatch(goal -> Collections.binarySearch(reached, goal) >= 0
+                                    || Collections.binarySearch(unreached, goal) >= 0);
+        }
+
+        Items plus(Items other) {
+            if (includes(other)) {
+                return this;
+            }
             return of(concat(unreached, other.unreached), concat(reached, other.reached));
         }
     }
@@ -107,7 +120,19 @@ public record CoverageSummary(
                 options.plus(later.options),
                 values,
                 faults.plus(later.faults),
-                List.copyOf(new TreeSet<>(concat(notes, later.notes))));
+                List.copyOf(new TreeSet<>(concat(notes, later.notes))),
+                combinations == null
+                        ? later.combinations
+                        : later.combinations == null ? combinations : combinations.plus(later.combinations));
+    }
+
+    /** Returns the progress of the enumeration, unless it is known to be that of other code. */
+    public @Nullable CombinationCoverage combinationsOf(@Nullable String codeHash) {
+        return branches == null || codeHash == null || branches.codeHash.equals(codeHash) ? combinations : null;
+    }
+
+    public CoverageSummary withCombinations(@Nullable CombinationCoverage other) {
+        return new CoverageSummary(runs, branches, assertions, messages, options, numbers, faults, notes, other);
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.lockstep.coverage;
 
+import com.google.common.collect.Sets;
 import dev.lockstep.coverage.CoverageSummary.Branches;
 import dev.lockstep.coverage.CoverageSummary.Items;
 import dev.lockstep.data.DurationText;
@@ -63,11 +64,16 @@ public final class RunCoverage {
         return features;
     }
 
+    /** Returns the kinds of the faults that have had an effect. */
+    public Set<FaultType> effectiveFaults() {
+        return run.effectiveFaults().faults().stream().map(FaultType::of).collect(Sets.toImmutableEnumSet());
+    }
+
     /** Returns the summary of the finished run. */
     public CoverageSummary summary(List<String> notes) {
         run.observedSimulation().traffic().kinds().forEach(kind -> created.add(kind.name()));
-        List<String> faults = run.effectiveFaults().faults().stream()
-                .map(fault -> kind(fault.getClass()))
+        List<String> faults = effectiveFaults().stream()
+                .map(type -> FAULT_KINDS.get(type.ordinal()))
                 .toList();
         return new CoverageSummary(
                 1,
@@ -77,7 +83,8 @@ public final class RunCoverage {
                 Items.of(choices, chosen),
                 numbers,
                 Items.of(FAULT_KINDS, faults),
-                notes);
+                notes,
+                null);
     }
 
     private void addOptions(String prefix, Record group) {

@@ -94,6 +94,13 @@ final class CoverageRunner {
         }
     }
 
+    /** Returns the hash of the instrumented code, or null if there is none. */
+    @Nullable
+    String codeHash() {
+        InstrumentedProtocol protocol = instrumented;
+        return protocol == null ? null : protocol.codeHash();
+    }
+
     /** Executes a run on a worker thread. */
     Attempt attempt(Scenario scenario, long seed) {
         InstrumentedProtocol protocol = instrumented;
@@ -178,6 +185,7 @@ final class CoverageRunner {
                 watch.cpuSeconds(),
                 features,
                 steps.steps(),
+                coverage.effectiveFaults(),
                 checked.violation().map(violation -> Capsule.of(run, violation)).orElse(null));
         return new Finished(tried, states.states(), checked.checks(), coverage.summary(notes), run.fingerprint());
     }

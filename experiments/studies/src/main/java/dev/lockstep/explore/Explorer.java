@@ -4,6 +4,8 @@ import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.sweep.RunPlace;
 import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +20,7 @@ final class Explorer implements Hunter {
     private static final int RUNS_PER_WINDOW_SLOT = 8;
 
     private final HuntPlan plan;
+    private final CoverageRunner runner;
     private final Strategy strategy;
     private final HuntListener listener;
     private final ResultAccumulator results;
@@ -28,11 +31,18 @@ final class Explorer implements Hunter {
     /** Creates an explorer that resumes from {@code before}. */
     Explorer(HuntPlan plan, Trail before, CorpusStore corpus, @Nullable RunPlace place, HuntListener listener) {
         this.plan = plan;
-        this.strategy = plan.strategy().on(plan.scenario(), plan.pins(), corpus);
+
         this.listener = listener;
         this.results = new ResultAccumulator(before, listener);
         this.schedule = plan.schedule(before.mergedRuns());
         this.remote = place == null ? null : new RemoteRunner(place, plan);
+        this.runner = new CoverageRunner(plan, this::isOver);
+        this.strategy = plan.strategy()
+                .on(
+                        plan.scenario(),
+                        plan.pins(),
+                        corpus,
+                        before.hunt().coverage().combinationsOf(runner.codeHash()));
     }
 
     @Override
@@ -46,19 +56,20 @@ final class Explorer implements Hunter {
     @Override
     public Hunt run() {
         int next = Math.toIntExact(results.runs());
-        CoverageRunner runner = new CoverageRunner(plan, this::isOver);
+        Queue<Draft> inFlight = new ArrayDeque<>();
         try (OrderedExecutor<CoverageRunner.Attempt> pool = new OrderedExecutor<>("explore-worker", workers())) {
             while (!isOver() && (next < plan.runs() || pool.pending() > 0)) {
                 if (next < plan.runs() && pool.pending() < window(next)) {
-                    PlannedRun run = strategy.plan(schedule.seed(next++));
+                    Draft draft = strategy.draft(schedule.seed(next++));
+                    inFlight.add(draft);
                     pool.growTo(workers());
-                    pool.submit(() -> attempt(runner, run));
+                    pool.submit(() -> attempt(draft.builder().get()));
                 } else {
                     CoverageRunner.Finished finished = runner.confirm(pool.takeUnless(this::isOver));
                     if (!isOver()) {
-                        strategy.learn(finished.tried());
+                        inFlight.remove().feedback().accept(finished.tried());
                         results.add(finished);
-                        listener.ran(result());
+                        listener.ran(results.hunt(isStopped, null));
                     }
                 }
             }
@@ -78,7 +89,7 @@ final class Explorer implements Hunter {
         return remote == null ? plan.workers() : remote.slots();
     }
 
-    private CoverageRunner.Attempt attempt(CoverageRunner runner, PlannedRun run) {
+    private CoverageRunner.Attempt attempt(PlannedRun run) {
         if (remote == null) {
             return runner.attempt(run.scenario(), run.seed());
         }
@@ -100,7 +111,8 @@ final class Explorer implements Hunter {
     }
 
     private Hunt result() {
-        return results.hunt(isStopped, null);
+        Hunt hunt = results.hunt(isStopped, null);
+        return hunt.withCoverage(hunt.coverage().withCombinations(strategy.combinations()));
     }
 
     private boolean isOver() {

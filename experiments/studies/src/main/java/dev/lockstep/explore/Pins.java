@@ -80,6 +80,14 @@ public record Pins(List<String> assignments) {
                 .anyMatch(assignment -> assignment.startsWith(field + "=") || assignment.startsWith(field + "."));
     }
 
+    /** Returns whether a field is pinned: as a whole, in part, or as a part of another. */
+    @Internal
+    public boolean fixes(String field) {
+        return has(field)
+                || assignments.stream()
+                        .anyMatch(assignment -> field.startsWith(assignment.split("=", 2)[0] + "."));
+    }
+
     /** Returns only the pins of one field and its parts. */
     @Internal
     public Pins only(String field) {

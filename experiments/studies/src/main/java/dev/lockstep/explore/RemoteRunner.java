@@ -7,9 +7,10 @@ import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.explore.CoverageRunner.Attempt;
 import dev.lockstep.explore.CoverageRunner.Finished;
+import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.explore.guided.BranchPoint;
-import dev.lockstep.explore.guided.StepType;
 import dev.lockstep.explore.guided.Steps;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Scenario;
@@ -74,6 +75,7 @@ public final class RemoteRunner {
             Set<Long> features,
             List<StepCount> stepCounts,
             List<BranchPoint> moments,
+            Set<FaultType> effectiveFaults,
             @Nullable Capsule failure,
             Set<Long> states,
             List<CheckResult> checks,
@@ -91,6 +93,7 @@ public final class RemoteRunner {
                     tried.states(),
                     counts,
                     tried.steps().branchPoints(),
+                    tried.effectiveFaults(),
                     tried.failure(),
                     run.states(),
                     run.checks(),
@@ -102,7 +105,14 @@ public final class RemoteRunner {
             SortedMap<StepType, Integer> counts = new TreeMap<>(StepType.ORDER);
             stepCounts.forEach(step -> counts.put(step.type, step.count));
             Tried tried = new Tried(
-                    run.scenario(), run.seed(), events, cpuSeconds, features, new Steps(counts, moments), failure);
+                    run.scenario(),
+                    run.seed(),
+                    events,
+                    cpuSeconds,
+                    features,
+                    new Steps(counts, moments),
+                    effectiveFaults,
+                    failure);
             return new Finished(tried, states, checks, coverage, fingerprint);
         }
     }

@@ -1,26 +1,25 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.coverage.CombinationCoverage;
 import dev.lockstep.scenario.Scenario;
+import org.jspecify.annotations.Nullable;
 
 /** Plans the runs of an exploration. */
 public interface Strategy {
 
     /**
-     * Returns the scenario to run with a seed. It depends only on the seed and on the runs passed to {@link #learn}.
+     * Decides on the run for a seed. It depends only on the seeds and the results so far. A run that repeats or branches from an
+     * earlier one has that run's seed instead.
      */
-    Scenario scenario(long seed);
+    Draft draft(long seed);
 
-    /**
-     * Returns the run for a seed. A strategy that repeats or branches from an earlier run returns that run's seed
-     * instead.
-     */
-    default PlannedRun plan(long seed) {
-        return new PlannedRun(scenario(seed), seed);
+    /** Returns the scenario of the next run, for a caller that gives no feedback. */
+    default Scenario scenario(long seed) {
+        return draft(seed).builder().get().scenario();
     }
 
-    /**
-     * Receives the result of a run. Results arrive in seed order and lag behind planning by a deterministic number of
-     * runs, so an exploration does not depend on the number of workers.
-     */
-    default void learn(Tried tried) {}
+    /** Returns how far the enumeration has got, or null if this strategy has none. */
+    default @Nullable CombinationCoverage combinations() {
+        return null;
+    }
 }

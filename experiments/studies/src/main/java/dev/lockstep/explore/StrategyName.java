@@ -1,10 +1,15 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.coverage.CombinationCoverage;
+import dev.lockstep.explore.generate.ClusterGenerator;
 import dev.lockstep.explore.generate.SwarmStrategy;
 import dev.lockstep.explore.guided.GuidedStrategy;
+import dev.lockstep.explore.guided.RunFamily;
 import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.scenario.Scenario;
+import java.util.EnumSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The exploration strategies that users can select. */
 public enum StrategyName {
@@ -14,51 +19,43 @@ public enum StrategyName {
     SWARM,
     /** Generates clusters and workloads like {@link #SWARM}, but uses link priorities instead of faults. */
     PRIORITIES,
-    /** Adds triggers to swarm runs, and mutates the runs that increased coverage. */
+    /** Combines {@link #SHORT} runs, swarm runs with triggers, and mutants of the runs that increased coverage. */
     GUIDED,
     /** Runs the scenario in every order in which its first messages and timers can be handled. */
     EXHAUSTIVE,
     /** Alternates between {@link #SWARM}, {@link #GUIDED} and {@link #PRIORITIES}. */
-    MIXED;
+    MIXED,
+    /** Enumerates single faults, pairs and triples on small clusters, and samples runs of up to ten steps. */
+    SHORT;
 
     /** Returns this strategy for a starting scenario and its pinned fields. */
     public Strategy on(Scenario base, Pins pins) {
-        return on(base, pins, CorpusStore.NONE);
+        return on(base, pins, CorpusStore.NONE, null);
     }
 
-    /** Returns this strategy with a store for its corpus. */
-    Strategy on(Scenario given, Pins all, CorpusStore store) {
+    /** Returns this strategy with a store for its corpus, and the enumeration from which to resume. */
+    Strategy on(Scenario given, Pins all, CorpusStore store, @Nullable CombinationCoverage before) {
         // controllers are fitted to each generated run, which a pin would undo
         Scenario base = all.only("controllers").applyTo(given, given);
-        Pins pins = all.except("controllers");
-        Strategy swarm = new SwarmStrategy(base, pins, false);
+        ClusterGenerator clusters = new ClusterGenerator(base, all.except("controllers"));
+        Strategy swarm = new SwarmStrategy(clusters, false);
         return switch (this) {
-            case RANDOM, EXHAUSTIVE -> seed -> base;
+            case RANDOM, EXHAUSTIVE -> seed -> Draft.of(() -> new PlannedRun(base, seed));
             case SWARM -> swarm;
-            case PRIORITIES -> new SwarmStrategy(base, pins, true);
-            case GUIDED -> new GuidedStrategy(swarm, pins, store);
+            case PRIORITIES -> new SwarmStrategy(clusters, true);
+            case SHORT ->
+                new GuidedStrategy(clusters, EnumSet.of(RunFamily.ENUMERATED, RunFamily.SHORT), store, before);
+            case GUIDED -> new GuidedStrategy(clusters, EnumSet.allOf(RunFamily.class), store, before);
             case MIXED ->
-                new MixedStrategy(List.of(
-                        swarm, new GuidedStrategy(swarm, pins, store), swarm, new SwarmStrategy(base, pins, true)));
+                inTurn(List.of(
+                        swarm,
+                        new GuidedStrategy(clusters, EnumSet.of(RunFamily.LONG, RunFamily.MUTATED), store, null),
+                        swarm,
+                        new SwarmStrategy(clusters, true)));
         };
     }
 
-    /** Selects one of several strategies for each seed, in round-robin order. */
-    private record MixedStrategy(List<Strategy> strategies) implements Strategy {
-
-        @Override
-        public Scenario scenario(long seed) {
-            return plan(seed).scenario();
-        }
-
-        @Override
-        public PlannedRun plan(long seed) {
-            return strategies.get(Math.floorMod(seed, strategies.size())).plan(seed);
-        }
-
-        @Override
-        public void learn(Tried tried) {
-            strategies.forEach(strategy -> strategy.learn(tried));
-        }
+    private static Strategy inTurn(List<Strategy> strategies) {
+        return seed -> strategies.get(Math.floorMod(seed, strategies.size())).draft(seed);
     }
 }

@@ -1,6 +1,7 @@
 package dev.lockstep.explore;
 
 import dev.lockstep.explore.guided.Steps;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.Capsule;
 import java.util.Set;
@@ -16,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param states its coverage features: abstract states, branches with their hit-count buckets, and "sometimes"
  *     assertions
  * @param steps the steps of its replicas during the fault-injection phase
+ * @param effectiveFaults the kinds of its faults that had an effect
  * @param failure replays the failed check; null if no check failed
  */
 public record Tried(
@@ -25,4 +27,5 @@ public record Tried(
         double cpuSeconds,
         Set<Long> states,
         Steps steps,
+        Set<FaultType> effectiveFaults,
         @Nullable Capsule failure) {}

@@ -87,6 +87,10 @@ public final class FaultModel {
         this.environment = new Environment(scenario);
     }
 
+    public Scenario scenario() {
+        return scenario;
+    }
+
     public Environment environment() {
         return environment;
     }

@@ -209,6 +209,7 @@ public final class OrderSearch implements Hunter {
                 watch.cpuSeconds(),
                 Set.of(),
                 Steps.NONE,
+                Set.of(),
                 checked.violation().map(violation -> Capsule.of(run, violation)).orElse(null));
         return () -> {
             results.add(tried, checked.checks());

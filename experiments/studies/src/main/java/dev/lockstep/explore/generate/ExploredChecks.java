@@ -13,6 +13,7 @@ import dev.lockstep.scenario.Liveness;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.FaultModel;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -179,25 +180,41 @@ final class ExploredChecks {
                 : model.recoveryBound(healed);
     }
 
-    /**
-     * Chooses how a run on this cluster ends.
-     *
-     * @param isSynchronous whether the duration of a hop is bounded; if not, neither is the latency of a bare quorum
-     */
-    Ending ending(KeyedDraw draw, Scenario cluster, boolean isSynchronous) {
+    /** Returns the ways in which a run on a cluster may end. */
+    List<Ending> endings(FaultModel model) {
+        Scenario cluster = model.scenario();
         Deployment<?> deployment = cluster.deployment();
-        double choice = draw.unit("ending");
+        List<Ending> quiet = mustBeDecided() ? List.of(Ending.QUIET) : List.of(Ending.QUIET, Ending.SILENT);
         boolean servesClients = deployment.isLinearizable() || deployment.quorum() > 1;
         if (endsQuietly || cluster.clients() == 0 || !servesClients) {
-            return Ending.QUIET;
+            return quiet;
         }
-        Ending usual = isExternalSystem ? Ending.LOADED : Ending.QUIET;
-        if (choice >= CORE_ONLY) {
-            return choice < CORE_ONLY + LOADED ? Ending.LOADED : usual;
+        List<Ending> endings = new ArrayList<>(isExternalSystem ? List.of() : quiet);
+        endings.add(Ending.LOADED);
+        // if the duration of a hop is not bounded, neither is the latency of a bare quorum
+        if (model.environment().synchronousHop().isPresent()
+                && deployment.quorum() > 1
+                && !deployment.toleratedFaults().isEmpty()
+                && cluster.overrides() == null) {
+            endings.add(Ending.CORE_ONLY);
         }
-        boolean toleratesFaults =
-                deployment.quorum() > 1 && !deployment.toleratedFaults().isEmpty() && cluster.overrides() == null;
-        return isSynchronous && toleratesFaults ? Ending.CORE_ONLY : usual;
+        return endings;
+    }
+
+    /** Chooses one of the {@link #endings}. */
+    Ending ending(KeyedDraw draw, FaultModel model) {
+        List<Ending> allowed = endings(model);
+        double choice = draw.unit("ending");
+        Ending loaded = choice < CORE_ONLY ? Ending.CORE_ONLY : Ending.LOADED;
+        if (choice < CORE_ONLY + LOADED && allowed.contains(loaded)) {
+            return loaded;
+        }
+        return allowed.contains(Ending.QUIET) ? quietEnding(draw) : Ending.LOADED;
+    }
+
+    /** Chooses an ending in which the load stops. */
+    Ending quietEnding(KeyedDraw draw) {
+        return !mustBeDecided() && draw.happens("silent", 0.3) ? Ending.SILENT : Ending.QUIET;
     }
 
     /**
@@ -259,11 +276,17 @@ final class ExploredChecks {
 
     /** The phase that follows fault injection in a generated run. */
     enum Ending {
-        /** All faults heal and the load soon stops, so replicas must converge without new requests. */
+        /** All faults heal and the load soon stops. */
         QUIET,
+        /** The load stops when the faults heal, so replicas must converge without new requests. */
+        SILENT,
         /** All faults heal and the load continues for a long time. */
         LOADED,
         /** Only a quorum heals, and the load continues to the end: the liveness mode of TigerBeetle's simulator. */
-        CORE_ONLY
+        CORE_ONLY;
+
+        boolean isLoaded() {
+            return this == LOADED || this == CORE_ONLY;
+        }
     }
 }

@@ -115,10 +115,8 @@ record FaultSchedule(
         }
         faults.addAll(new ByzantineFaultGenerator(draw, deployment).permanent(from));
         faults.addAll(bursts.faults());
-        faults.addAll(MachineFaultGenerator.inAdditionTo(faults, random, draw, deployment, times, from));
-        if (usesSockets) {
-            faults.addAll(MachineFaultGenerator.ofSockets(draw, deployment, times, from));
-        }
+        faults.addAll(
+                new MachineFaultGenerator(draw, deployment, times, from, usesSockets).inAdditionTo(faults, random));
         // a client that requests an administrative action must survive to see its outcome
         if (administration == null) {
             faults.addAll(clientCrashes(draw, deployment, from, times));
@@ -177,14 +175,16 @@ record FaultSchedule(
         return crashes;
     }
 
-    /** Returns permanent crashes or shutdowns just after the healing. Only protocols that need no quorum get them. */
-    private static List<Fault> permanentCrashes(KeyedDraw draw, Deployment<?> deployment, Duration healAt) {
-        int replicas = deployment.cluster().replicas();
+    /** Returns whether the remaining nodes meet all guarantees, however many stay down. */
+    static boolean survivesAnyCrashes(Deployment<?> deployment) {
         // a consensus group of one also has a quorum of 1, and does not survive its only voter
-        if (replicas == 1
-                || !deployment.needsNoQuorum()
-                || deployment.isLinearizable()
-                || draw.happens("all come back", HALF)) {
+        return deployment.cluster().replicas() > 1 && deployment.needsNoQuorum() && !deployment.isLinearizable();
+    }
+
+    /** Returns permanent crashes or shutdowns just after the healing. Only protocols that need no quorum get them. */
+    static List<Fault> permanentCrashes(KeyedDraw draw, Deployment<?> deployment, Duration healAt) {
+        int replicas = deployment.cluster().replicas();
+        if (!survivesAnyCrashes(deployment) || draw.happens("all come back", HALF)) {
             return List.of();
         }
         List<Fault> crashes = new ArrayList<>();
@@ -204,7 +204,7 @@ record FaultSchedule(
     /**
      * May return a fault that breaks one link just after the healing, for as long as the fault-injection phase lasted.
      */
-    private static List<Fault> brokenLink(KeyedDraw draw, Deployment<?> deployment, Duration from, Duration healAt) {
+    static List<Fault> brokenLink(KeyedDraw draw, Deployment<?> deployment, Duration from, Duration healAt) {
         int replicas = deployment.cluster().replicas();
         if (replicas < 2 || !deployment.toleratesBrokenLink() || !draw.happens("broken link", BROKEN_LINK)) {
             return List.of();

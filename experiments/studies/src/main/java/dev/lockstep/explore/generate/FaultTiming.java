@@ -29,6 +29,10 @@ public record FaultTiming(
                 environment.messageNanos());
     }
 
+    FaultTiming healingAt(Duration time) {
+        return new FaultTiming(scale, delayScale, time, syncNanos, messageNanos);
+    }
+
     /** Returns a short duration: a few message delays, or a fraction of a timeout. */
     public Duration brief(KeyedDraw draw, String purpose) {
         return draw.happens("soon " + purpose, HALF)

@@ -6,12 +6,14 @@ import dev.lockstep.fault.GroupRole;
 import dev.lockstep.fault.MachineTargets;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.fault.Trigger;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.scenario.checks.FaultModel;
+import java.util.List;
 
 /**
  * The group at which a run aims its listed faults. They are generated as for a single cluster and then moved to this group, so
@@ -44,14 +46,20 @@ record FocusGroup(GroupIds ids, int group, boolean hitsMachines) {
             return schedule;
         }
         return new FaultSchedule(
-                new FaultPlan(schedule.faults().faults().stream()
-                        .map(fault -> onMachines(fault.aimed(this::inRun)))
-                        .toList()),
+                new FaultPlan(place(schedule.faults().faults())),
                 schedule.randomFaults(),
                 schedule.actions().stream()
                         .map(action -> new ScheduledAction(action.at(), action.action(), group))
                         .toList(),
                 schedule.randomActions());
+    }
+
+    List<Fault> place(List<Fault> faults) {
+        return ids.groups() == 1
+                ? faults
+                : faults.stream()
+                        .map(fault -> onMachines(fault.aimed(this::inRun)))
+                        .toList();
     }
 
     private NodeTarget inRun(NodeTarget local) {
@@ -65,7 +73,7 @@ record FocusGroup(GroupIds ids, int group, boolean hitsMachines) {
         boolean hasBudget = fault instanceof NodeFault.Byzantine
                 || fault instanceof NodeFault.Clock
                 || (fault instanceof NodeFault onNode && FaultModel.mayLoseSyncedData(onNode));
-        return hitsMachines && !hasBudget ? fault.aimed(this::machineOf) : fault;
+        return hitsMachines && !hasBudget && !(fault instanceof Trigger) ? fault.aimed(this::machineOf) : fault;
     }
 
     private NodeTarget machineOf(NodeTarget node) {

@@ -14,14 +14,14 @@ import java.util.stream.IntStream;
  * Generates faults that isolate one replica from the others, in one or both directions, at once or link by link. The
  * replica stays connected to its clients, some of which may reach no other replica.
  */
-public final class IsolationGenerator {
+final class IsolationGenerator {
 
     private static final double HALF = 0.5;
 
     private final Cluster cluster;
     private final TimeoutScale scale;
 
-    public IsolationGenerator(Cluster cluster, TimeoutScale scale) {
+    IsolationGenerator(Cluster cluster, TimeoutScale scale) {
         this.cluster = cluster;
         this.scale = scale;
     }
@@ -31,7 +31,7 @@ public final class IsolationGenerator {
      *
      * @param cut distinguishes isolations that are generated with the same {@code draw}
      */
-    public List<Fault> cut(KeyedDraw draw, int cut, Duration at, Duration lasts, NodeTarget replica) {
+    List<Fault> cut(KeyedDraw draw, int cut, Duration at, Duration lasts, NodeTarget replica) {
         List<Fault> faults = new ArrayList<>();
         if (draw.happens("one by one " + cut, 0.3)) {
             faults.addAll(earlyLinkFailures(draw, at, lasts, replica));
@@ -81,7 +81,7 @@ public final class IsolationGenerator {
     }
 
     /** Returns the nodes with ids from {@code from}, inclusive, to {@code to}, exclusive. */
-    public static List<NodeTarget> nodes(int from, int to) {
+    static List<NodeTarget> nodes(int from, int to) {
         return IntStream.range(from, to).mapToObj(NodeTarget::node).toList();
     }
 }

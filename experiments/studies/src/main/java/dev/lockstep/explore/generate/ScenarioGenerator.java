@@ -37,7 +37,7 @@ public final class ScenarioGenerator {
 
     /** Returns the scenario with generated options and replica settings, and without faults, load or checks. */
     public Scenario cluster(Scenario base, Pins pins) {
-        return new SwarmStrategy(base, pins, false).cluster(draw, new Cluster(base.nodes(), base.clients()));
+        return new ClusterGenerator(base, pins).cluster(draw, new Cluster(base.nodes(), base.clients()));
     }
 
     /** Returns a network that suits the cluster's timeouts and has one of the given orderings. */

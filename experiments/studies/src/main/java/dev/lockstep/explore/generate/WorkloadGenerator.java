@@ -54,12 +54,14 @@ final class WorkloadGenerator {
     private final Scenario cluster;
     private final Environment environment;
     private final FaultTiming times;
+    private final int cost;
 
     WorkloadGenerator(KeyedDraw draw, Scenario cluster, Environment environment, FaultTiming times) {
         this.draw = draw;
         this.cluster = cluster;
         this.environment = environment;
         this.times = times;
+        this.cost = Math.max(1, cluster.deployment().protocol().simulationCost());
     }
 
     /**
@@ -83,12 +85,32 @@ final class WorkloadGenerator {
 
     /** Returns an open loop from {@code start} to {@code stop}. */
     Workload openBetween(Duration start, Duration stop, boolean isLight) {
+        Arrivals arrivals = draw.rarely("arrivals") ? Arrivals.CONSTANT : Arrivals.POISSON;
+        return new OpenLoop(
+                arrivals, shape(Math.min(rate(stop, isLight), rounded(maxOpenRate()))), start, stop, operations());
+    }
+
+    /** Returns an open loop with this many operations per group and longest timeout, or as many as are safe. */
+    Workload open(int perTimeout, Duration start, Duration stop, OperationMix mix, boolean isLight) {
+        double limit = Math.min(maxOpenRate(), (isLight ? 0.1 : 1) * maxRate(times.healAt()));
+        return new OpenLoop(Arrivals.POISSON, rounded(Math.min(perSecond(perTimeout), limit)), start, stop, mix);
+    }
+
+    /** Like {@link #open}, with one outstanding operation per client. */
+    Workload closed(int perTimeout, Duration start, Duration stop, OperationMix mix) {
+        double rate = Math.min(perSecond(perTimeout), maxRate(stop));
+        return new ClosedLoop(1, Duration.ofMillis((long) (1_000 * cluster.clients() / rate)), start, stop, mix);
+    }
+
+    private double perSecond(int perTimeout) {
+        return 1e9 * perTimeout * cluster.groups() / times.scale().longest().toNanos();
+    }
+
+    private double maxOpenRate() {
         // under loss, each operation of a backlog may take a timeout
-        double limit = isLossy()
+        return isLossy()
                 ? Math.min(maxRateWithRetries(), 1e9 / times.scale().longest().toNanos())
                 : maxRateWithRetries();
-        Arrivals arrivals = draw.rarely("arrivals") ? Arrivals.CONSTANT : Arrivals.POISSON;
-        return new OpenLoop(arrivals, shape(Math.min(rate(stop, isLight), rounded(limit))), start, stop, operations());
     }
 
     private double rate(Duration stop, boolean isLight) {
@@ -155,7 +177,7 @@ final class WorkloadGenerator {
 
     private double maxRate(Duration stop) {
         double sequential = 1e9 / (HOPS * (double) times.delayScale().longest().toNanos());
-        int cost = Math.max(1, cluster.deployment().protocol().simulationCost());
+
         double affordable = MAX_WORK / cost * cluster.groups() / cluster.nodes() / (stop.toNanos() / 1e9);
         return Math.min(Math.min(MAX_RATE, sequential), Math.min(affordable, UTILIZATION * environment.capacity()));
     }
@@ -176,20 +198,25 @@ final class WorkloadGenerator {
 
     /** Returns a mix of operations on few keys, so that their results constrain each other. */
     private OperationMix operations() {
+        return operations(
+                draw.oneOf("keys", List.of(1, 3, 20)),
+                draw.oneOf("reads", List.of(0.1, 0.5, 0.9)),
+                draw.oneOf("size", List.of(20, 100, 300)));
+    }
+
+    /** Returns a mix with this many keys per group, and values of about this size. */
+    OperationMix operations(int keys, double readFraction, int bytes) {
         KeyChoice choice = draw.mostly(
                 "key choice", KeyChoice.UNIFORM, List.of(KeyChoice.ZIPFIAN, KeyChoice.HOTSPOT, KeyChoice.LATEST));
         WriteMix writes = draw.oneOf(
                 "writes", List.of(new WriteMix(1, 0, 0, 0), new WriteMix(4, 1, 1, 1), new WriteMix(1, 4, 0, 1)));
-        int bytes = draw.oneOf("size", List.of(20, 100, 300));
+
         OperationMix mix = new OperationMix(
-                new Keys(
-                        cluster.groups() * draw.oneOf("keys", List.of(1, 3, 20)),
-                        choice,
-                        choice == KeyChoice.UNIFORM ? 0 : 1),
-                draw.oneOf("reads", List.of(0.1, 0.5, 0.9)),
+                new Keys(cluster.groups() * keys, choice, choice == KeyChoice.UNIFORM ? 0 : 1),
+                readFraction,
                 writes,
                 draw.rarely("sizes")
-                        ? new ValueSize.Uniform(new ByteSize(bytes / 20), new ByteSize(2L * bytes))
+                        ? new ValueSize.Uniform(new ByteSize(Math.max(1, bytes / 20)), new ByteSize(2L * bytes))
                         : new ValueSize.Fixed(new ByteSize(bytes)));
         // keep inserts rare because each grows the state, and omit them with groups because a new key has no group
         return draw.rarely("inserts") && cluster.groups() == 1 ? mix.withInserts(0.1) : mix;

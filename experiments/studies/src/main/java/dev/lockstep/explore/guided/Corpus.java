@@ -2,6 +2,7 @@ package dev.lockstep.explore.guided;
 
 import dev.lockstep.explore.PlannedRun;
 import dev.lockstep.explore.Tried;
+import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.protocol.KeyedDraw;
 import java.util.ArrayList;
@@ -14,8 +15,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Stream;
 
 /**
  * The runs that were the first to reach some feature: a branch, an assertion, the context of a step, or a pair of
@@ -27,9 +28,6 @@ final class Corpus {
 
     static final int CAPACITY = 256;
     private static final int BRANCH_POINTS_PER_ENTRY = 128;
-    /** The fixed cost of a run, in events. */
-    private static final double SETUP_EVENTS = 5_000;
-
     /** The number of runs in which each feature occurred. */
     private final Map<Long, Count> counts = new HashMap<>();
 
@@ -68,7 +66,7 @@ final class Corpus {
             for (Count count : discoveries) {
                 rarity += 1.0 / ((double) count.runs * count.runs);
             }
-            return Math.sqrt(rarity / (1 + chosen)) / (SETUP_EVENTS + events);
+            return Math.sqrt(rarity / (1 + chosen)) / (FamilyScheduler.SETUP_EVENTS + events);
         }
     }
 
@@ -83,23 +81,35 @@ final class Corpus {
     /**
      * Counts the features of a run, and adds the run to the corpus if any of them is new. Failed runs stop early and
      * are never added.
+     *
+     * @return the number of new features
      */
-    void offer(Tried tried) {
-        Steps steps = tried.steps();
-        List<Count> discoveries = new ArrayList<>();
-        Stream.concat(
-                        tried.states().stream().sorted(),
-                        steps.branchPoints().stream().map(BranchPoint::context))
-                .forEach(feature -> {
-                    Count count = counts.computeIfAbsent(feature, unused -> new Count());
-                    if (count.runs++ == 0) {
-                        discoveries.add(count);
-                    }
-                });
-        PlannedRun run = new PlannedRun(tried.scenario(), tried.seed());
-        if (tried.failure() != null) {
-            return;
+    int offer(Tried tried) {
+        // sorted, because the weight is a floating-point sum over them
+        SortedMap<Long, Count> discoveries = new TreeMap<>();
+        for (Long feature : tried.states()) {
+            count(feature, discoveries);
         }
+        for (BranchPoint point : tried.steps().branchPoints()) {
+            count(point.context(), discoveries);
+        }
+        if (tried.failure() == null) {
+            add(tried, List.copyOf(discoveries.values()));
+        }
+        return discoveries.size();
+    }
+
+    private void count(Long feature, Map<Long, Count> discoveries) {
+        Count count = counts.computeIfAbsent(feature, unused -> new Count());
+        if (count.runs++ == 0) {
+            discoveries.put(feature, count);
+        }
+    }
+
+    private void add(Tried tried, List<Count> discoveries) {
+        Steps steps = tried.steps();
+        PlannedRun run = new PlannedRun(tried.scenario(), tried.seed());
+
         if (discoveries.isEmpty()) {
             store.redundant(run);
             return;

@@ -1,93 +1,179 @@
 package dev.lockstep.explore.guided;
 
+import dev.lockstep.coverage.CombinationCoverage;
+import dev.lockstep.explore.Draft;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.PlannedRun;
 import dev.lockstep.explore.Strategy;
 import dev.lockstep.explore.Tried;
+import dev.lockstep.explore.enumerate.Enumeration;
+import dev.lockstep.explore.generate.ClusterGenerator;
+import dev.lockstep.explore.generate.FaultPhase;
 import dev.lockstep.explore.generate.PowerFailures;
+import dev.lockstep.explore.generate.ShortRunGenerator;
+import dev.lockstep.explore.generate.StepType;
+import dev.lockstep.explore.generate.SwarmStrategy;
 import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.protocol.KeyedDraw;
-import dev.lockstep.scenario.Run;
-import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.RunPlan;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.Iterator;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Coverage-guided search. Runs that reach something new form a {@link Corpus}. Each further run is either a mutant of a
- * corpus run or generated from scratch, usually with triggers on steps that earlier runs have taken.
+ * Combines several {@linkplain RunFamily families of runs}, with feedback. Runs that reach something new form a {@link Corpus}, and earn
+ * their family a larger part of the budget. Triggers and message faults name the steps that earlier runs have taken.
  */
 public final class GuidedStrategy implements Strategy {
 
-    // Conditional probabilities. Once the corpus is not empty, 24 % of the runs are plain swarm runs, 36 % are swarm
-    // runs with triggers, 24 % are branches, 5 % are splices and 11 % are variations with a new seed.
-    private static final double FRESH = 0.6;
+    /** The fraction of long runs that get triggers. */
     private static final double WITH_TRIGGERS = 0.6;
+
+    // conditional probabilities: 60 % of the mutants are branches, 12 % splices and 28 % variations with a new seed
     private static final double BRANCH = 0.6;
     private static final double SPLICE = 0.3;
 
-    private final Strategy source;
+    private final ClusterGenerator clusters;
+    private final Set<RunFamily> families;
+    private final Strategy swarm;
     private final Pins pins;
     private final Corpus corpus;
     private final Iterator<PlannedRun> stored;
+    private final @Nullable Enumeration enumeration;
+    private final FamilyScheduler scheduler = new FamilyScheduler();
     private long planned;
 
-    /** The number of steps of each type in the latest run that had any. */
-    private final SortedMap<StepType, Integer> stepCounts = new TreeMap<>(StepType.ORDER);
+    /** The number of steps of each type in the latest short run that had any. Drafts share it, so it is replaced, not modified. */
+    private SortedMap<StepType, Integer> shortSteps = new TreeMap<>(StepType.ORDER);
 
-    public GuidedStrategy(Strategy source, Pins pins, CorpusStore store) {
-        this.source = source;
-        this.pins = pins;
+    /** The same for long runs. */
+    private SortedMap<StepType, Integer> longSteps = shortSteps;
+
+    /**
+     * Creates the strategy for one exploration.
+     *
+     * @param families must include a family that is sampled from scratch
+     * @param before the enumeration from which to resume, or null
+     */
+    public GuidedStrategy(
+            ClusterGenerator clusters,
+            Set<RunFamily> families,
+            CorpusStore store,
+            @Nullable CombinationCoverage before) {
+        this.clusters = clusters;
+        this.families = families;
+        this.swarm = new SwarmStrategy(clusters, false);
+        this.pins = clusters.pins();
         this.corpus = new Corpus(store);
         this.stored = store.stored().iterator();
+        this.enumeration = families.contains(RunFamily.ENUMERATED) && !clusters.hasPinnedFaults()
+                ? new Enumeration(clusters, before)
+                : null;
     }
 
     @Override
-    public Scenario scenario(long seed) {
-        return plan(seed).scenario();
-    }
-
-    @Override
-    public PlannedRun plan(long seed) {
+    public Draft draft(long seed) {
         // alternate stored runs with new ones, so that a short exploration does more than repeat the corpus
-        if ((planned++ % 2 == 0) && stored.hasNext()) {
-            return stored.next();
+        if (planned++ % 2 == 0 && stored.hasNext()) {
+            PlannedRun run = stored.next();
+            return Draft.of(() -> run).notifying(corpus::offer);
         }
-        KeyedDraw draw = new KeyedDraw(seed, "explore", "guided", 0);
-        if (pins.has("faults") || pins.has("randomFaults")) {
-            return source.plan(seed);
+        if (clusters.hasPinnedFaults()) {
+            return swarm.draft(seed).notifying(corpus::offer);
         }
-        return (corpus.isEmpty() || draw.happens("fresh", FRESH) ? Optional.<PlannedRun>empty() : mutant(draw, seed))
-                .orElseGet(() -> fresh(draw, seed));
+        RunFamily family = scheduler.next(priorities());
+        return draft(family, seed).notifying(tried -> learn(family, tried));
     }
 
-    private PlannedRun fresh(KeyedDraw draw, long seed) {
-        PlannedRun generated = new PlannedRun(listed(source.scenario(seed), seed), seed);
+    private Draft draft(RunFamily family, long seed) {
+        KeyedDraw draw = new KeyedDraw(seed, "explore", "guided", 0);
+        SortedMap<StepType, Integer> steps = family == RunFamily.LONG ? longSteps : shortSteps;
+        return switch (family) {
+            case ENUMERATED -> Objects.requireNonNull(enumeration).next(seed, steps);
+            case SHORT -> Draft.of(() -> shortRun(draw, seed, steps));
+            case LONG -> Draft.of(() -> longRun(draw, seed, steps));
+            case MUTATED -> {
+                Supplier<Optional<PlannedRun>> mutant = mutant(draw, seed);
+                yield Draft.of(() -> mutant.get().orElseGet(() -> shortRun(draw, seed, steps)));
+            }
+        };
+    }
+
+    private Map<RunFamily, Double> priorities() {
+        Map<RunFamily, Double> priorities = new EnumMap<>(RunFamily.class);
+        families.forEach(family -> priorities.put(family, 1.0));
+        if (enumeration == null || !enumeration.hasNext()) {
+            priorities.remove(RunFamily.ENUMERATED);
+        }
+        if (corpus.isEmpty()) {
+            priorities.remove(RunFamily.MUTATED);
+        }
+        return priorities;
+    }
+
+    private void learn(RunFamily family, Tried tried) {
+
+        scheduler.record(family, tried.events(), corpus.offer(tried));
+        shortSteps = updated(shortSteps, tried, family == RunFamily.SHORT);
+        longSteps = updated(longSteps, tried, family == RunFamily.LONG);
+    }
+
+    /** A run of another length contributes only the types that are still unknown, as rare ones. */
+    private static SortedMap<StepType, Integer> updated(
+            SortedMap<StepType, Integer> known, Tried tried, boolean isOfSameLength) {
+        SortedMap<StepType, Integer> counts = tried.steps().counts();
+        if (!isOfSameLength && known.keySet().containsAll(counts.keySet())) {
+            return known;
+        }
+        SortedMap<StepType, Integer> updated = new TreeMap<>(known);
+        counts.forEach((type, count) -> updated.put(type, isOfSameLength ? count : known.getOrDefault(type, 1)));
+        return updated;
+    }
+
+    @Override
+    public @Nullable CombinationCoverage combinations() {
+        return enumeration == null ? null : enumeration.coverage();
+    }
+
+    private PlannedRun shortRun(KeyedDraw draw, long seed, SortedMap<StepType, Integer> steps) {
+        ShortRunGenerator generator = new ShortRunGenerator(clusters, draw);
+        return new PlannedRun(generator.scenario(generator.sample(seed), seed, steps), seed);
+    }
+
+    private PlannedRun longRun(KeyedDraw draw, long seed, SortedMap<StepType, Integer> steps) {
+        PlannedRun generated = new PlannedRun(listed(swarm.scenario(seed), seed), seed);
         if (!draw.happens("triggers", WITH_TRIGGERS)) {
             return generated;
         }
-        return mutate(generated, seed, draw, plan -> plan.thin(Duration.ZERO).addTriggers(stepCounts, Duration.ZERO))
+        return mutate(generated, seed, draw, plan -> plan.thin(Duration.ZERO).addTriggers(steps, Duration.ZERO))
                 .orElse(generated);
     }
 
-    private Optional<PlannedRun> mutant(KeyedDraw draw, long seed) {
+    /** Chooses from the corpus now, and returns the rest of the work. */
+    private Supplier<Optional<PlannedRun>> mutant(KeyedDraw draw, long seed) {
         Corpus.Entry entry = corpus.choose(draw, "parent");
         PlannedRun parent = entry.run();
         if (draw.happens("branch", BRANCH)) {
-            return corpus.chooseBranchPoint(entry, draw)
-                    .flatMap(point ->
-                            mutate(parent, parent.seed(), draw, plan -> plan.branch(point, entry.stepCounts())));
+            Optional<BranchPoint> chosen = corpus.chooseBranchPoint(entry, draw);
+            return () -> chosen.flatMap(
+                    point -> mutate(parent, parent.seed(), draw, plan -> plan.branch(point, entry.stepCounts())));
         }
         if (draw.happens("splice", SPLICE)) {
             Scenario donor = corpus.choose(draw, "donor").run().scenario();
-            return FaultPhase.of(donor)
+            return () -> FaultPhase.of(donor)
                     .flatMap(phase -> mutate(parent, parent.seed(), draw, plan -> plan.splice(donor, phase)));
         }
-        return mutate(
+        return () -> mutate(
                 parent, seed, draw, plan -> plan.thin(Duration.ZERO).addTriggers(entry.stepCounts(), Duration.ZERO));
     }
 
@@ -108,18 +194,12 @@ public final class GuidedStrategy implements Strategy {
 
     /** Returns an equivalent scenario that lists its random faults and actions explicitly. */
     private static Scenario listed(Scenario scenario, long seed) {
-        Run run = Runner.prepare(scenario.toBuilder().pauses(null).build(), seed);
+        RunPlan plan = RunPlan.of(scenario.toBuilder().pauses(null).unvalidated(), seed);
         return scenario.toBuilder()
-                .faults(run.resolvedFaults())
+                .faults(plan.faults())
                 .randomFaults(null)
-                .administration(run.administration())
+                .administration(plan.administration())
                 .randomAdministration(null)
                 .build();
-    }
-
-    @Override
-    public void learn(Tried tried) {
-        stepCounts.putAll(tried.steps().counts());
-        corpus.offer(tried);
     }
 }

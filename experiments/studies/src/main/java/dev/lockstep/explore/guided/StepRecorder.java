@@ -1,6 +1,8 @@
 package dev.lockstep.explore.guided;
 
 import com.google.common.collect.ImmutableSortedMap;
+import dev.lockstep.explore.generate.FaultPhase;
+import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.explore.generate.TimeoutScale;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.TriggerListener;

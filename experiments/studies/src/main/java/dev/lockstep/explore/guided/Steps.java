@@ -1,6 +1,7 @@
 package dev.lockstep.explore.guided;
 
 import com.google.common.collect.ImmutableSortedMap;
+import dev.lockstep.explore.generate.StepType;
 import java.util.List;
 import java.util.SortedMap;
 

@@ -9,6 +9,8 @@ import dev.lockstep.explore.StartingPoint;
 import dev.lockstep.explore.Strategy;
 import dev.lockstep.explore.StrategyName;
 import dev.lockstep.explore.Tried;
+import dev.lockstep.explore.generate.ClusterGenerator;
+import dev.lockstep.explore.generate.FaultPhase;
 import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultType;
@@ -29,6 +31,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.LongStream;
@@ -39,7 +42,7 @@ class GuidedStrategyTest {
 
     private static final Scenario BASE = StartingPoint.of("raft");
     private static final List<Tried> LEARNED = LongStream.rangeClosed(1, 4)
-            .mapToObj(seed -> execute(StrategyName.GUIDED.on(BASE, Pins.NONE).plan(seed), List.of()))
+            .mapToObj(seed -> execute(plan(guided(CorpusStore.NONE), seed), List.of()))
             .toList();
     private static final List<PlannedRun> PLANS = plans(Pins.NONE);
 
@@ -123,7 +126,7 @@ class GuidedStrategyTest {
     @Test
     void aStoredCorpusIsRunAgainAsFarAsItApplies(@TempDir Path out) throws IOException {
         HuntPlan plan = plan(Pins.NONE);
-        LEARNED.forEach(guided(CorpusStore.open(out, plan))::learn);
+        LEARNED.forEach(new Corpus(CorpusStore.open(out, plan))::offer);
         List<Path> files = CorpusStore.list(CorpusStore.in(out, BASE.name()));
         Files.writeString(
                 files.get(0), Files.readString(files.get(0)).replace("\"heartbeatInterval\"", "\"renamedSince\""));
@@ -137,7 +140,7 @@ class GuidedStrategyTest {
                 .isSubsetOf(LEARNED.stream()
                         .map(tried -> new PlannedRun(tried.scenario(), tried.seed()))
                         .toList());
-        assertThat(guided(store).plan(100)).isEqualTo(store.stored().get(0));
+        assertThat(plan(guided(store), 100)).isEqualTo(store.stored().get(0));
         assertThat(CorpusStore.open(out, plan(new Pins(List.of("nodes=9")))).stored())
                 .isEmpty();
         assertThat(files).allMatch(Files::exists);
@@ -145,15 +148,19 @@ class GuidedStrategyTest {
 
     @Test
     void aRunThatReachesNothingNewIsNotStored(@TempDir Path out) {
-        Strategy strategy = guided(CorpusStore.open(out, plan(Pins.NONE)));
+        Corpus corpus = new Corpus(CorpusStore.open(out, plan(Pins.NONE)));
         Tried first = LEARNED.get(0);
 
-        strategy.learn(first);
-        strategy.learn(new Tried(first.scenario(), 99, first.events(), 0, first.states(), first.steps(), null));
+        corpus.offer(first);
+        corpus.offer(new Tried(first.scenario(), 99, first.events(), 0, first.states(), first.steps(), Set.of(), null));
 
         assertThat(CorpusStore.open(out, plan(Pins.NONE)).stored())
                 .map(PlannedRun::seed)
                 .containsExactly(first.seed());
+    }
+
+    private static PlannedRun plan(Strategy strategy, long seed) {
+        return strategy.draft(seed).builder().get();
     }
 
     private static HuntPlan plan(Pins pins) {
@@ -163,9 +170,9 @@ class GuidedStrategyTest {
 
     private static List<PlannedRun> plans(Pins pins) {
         Strategy strategy = StrategyName.GUIDED.on(BASE, pins);
-        LEARNED.forEach(strategy::learn);
+        LEARNED.forEach(tried -> strategy.draft(tried.seed()).feedback().accept(tried));
         return LongStream.rangeClosed(5, pins.equals(Pins.NONE) ? 100 : 20)
-                .mapToObj(strategy::plan)
+                .mapToObj(seed -> plan(strategy, seed))
                 .toList();
     }
 
@@ -186,10 +193,17 @@ class GuidedStrategyTest {
         assertThat(run.findViolation(ProgressListener.NONE)).isEmpty();
         Set<Long> features = Set.of(planned.seed());
         return new Tried(
-                planned.scenario(), planned.seed(), run.simulation().events(), 0, features, steps.steps(), null);
+                planned.scenario(),
+                planned.seed(),
+                run.simulation().events(),
+                0,
+                features,
+                steps.steps(),
+                Set.of(),
+                null);
     }
 
     private static Strategy guided(CorpusStore store) {
-        return new GuidedStrategy(StrategyName.SWARM.on(BASE, Pins.NONE), Pins.NONE, store);
+        return new GuidedStrategy(new ClusterGenerator(BASE, Pins.NONE), EnumSet.of(RunFamily.LONG), store, null);
     }
 }

@@ -1,9 +1,6 @@
-package dev.lockstep.explore.guided;
+package dev.lockstep.explore.generate;
 
 import dev.lockstep.data.DurationDistribution;
-import dev.lockstep.explore.generate.DiskStalls;
-import dev.lockstep.explore.generate.FaultTiming;
-import dev.lockstep.explore.generate.IsolationGenerator;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
@@ -22,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * just after its predecessor begins or ends, or about one failover later. Their targets are the replica, the peer of its message, or
  * any other.
  */
-final class ReactionGenerator {
+public final class ReactionGenerator {
 
     private static final double HALF = 0.5;
     private static final int MAX_FAULTS = 4;
@@ -70,7 +67,7 @@ final class ReactionGenerator {
 
     /** Returns a disk stall, or empty if none is allowed at that time. */
     @FunctionalInterface
-    interface StallSource {
+    public interface StallSource {
         Optional<NodeFault.Slow> stall(NodeTarget node, Duration at, Duration lasts, Duration write);
     }
 
@@ -79,7 +76,7 @@ final class ReactionGenerator {
      *
      * @param peer the other end of the step's message, which may be a client; null if there is none
      */
-    ReactionGenerator(
+    public ReactionGenerator(
             FaultPhase phase,
             List<String> messageTypes,
             NodeTarget self,
@@ -93,7 +90,7 @@ final class ReactionGenerator {
         this.stalls = stalls;
     }
 
-    List<Fault> from(KeyedDraw sequence, Duration begin) {
+    public List<Fault> from(KeyedDraw sequence, Duration begin) {
         List<Fault> faults = new ArrayList<>();
         Duration at = begin;
         for (int i = 0; i < MAX_FAULTS && (i == 0 || sequence.happens("more " + i, HALF)); i++) {

@@ -1,4 +1,4 @@
-package dev.lockstep.explore.guided;
+package dev.lockstep.explore.generate;
 
 import dev.lockstep.host.TriggerPoint;
 import java.util.Comparator;

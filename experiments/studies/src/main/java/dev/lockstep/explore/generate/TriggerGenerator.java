@@ -1,6 +1,5 @@
-package dev.lockstep.explore.guided;
+package dev.lockstep.explore.generate;
 
-import dev.lockstep.explore.generate.DiskStalls;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
@@ -18,7 +17,7 @@ import java.util.SortedMap;
  * Generates faults that refer to the protocol's own steps: triggers, and faults for one message type. Each type of step is equally
  * likely however often it occurs, which favours the rare ones.
  */
-final class TriggerGenerator {
+public final class TriggerGenerator {
 
     private static final double HALF = 0.5;
     private static final NodeTarget ANY_REPLICA = NodeTarget.role("any");
@@ -36,14 +35,14 @@ final class TriggerGenerator {
      *
      * @param counts the expected number of steps of each type in the fault-injection phase; must not be empty
      */
-    TriggerGenerator(FaultPhase phase, SortedMap<StepType, Integer> counts, DiskStalls disks) {
+    public TriggerGenerator(FaultPhase phase, SortedMap<StepType, Integer> counts, DiskStalls disks) {
         this.phase = phase;
         this.counts = counts;
         this.messageTypes = messageTypes(counts.keySet());
         this.disks = disks;
     }
 
-    static List<String> messageTypes(Collection<StepType> types) {
+    public static List<String> messageTypes(Collection<StepType> types) {
         return types.stream()
                 .filter(TriggerGenerator::isMessage)
                 .map(StepType::name)
@@ -56,7 +55,7 @@ final class TriggerGenerator {
     }
 
     /** Returns faults between {@code begin} and the end of the phase. */
-    List<Fault> from(KeyedDraw all, Duration begin) {
+    public List<Fault> from(KeyedDraw all, Duration begin) {
         List<Fault> faults = new ArrayList<>();
         long triggers = 1 + all.below("triggers", MAX_TRIGGERS);
         for (int i = 0; i < triggers; i++) {
@@ -72,7 +71,8 @@ final class TriggerGenerator {
         return faults;
     }
 
-    private Optional<Fault> trigger(KeyedDraw draw, Duration begin) {
+    /** Returns one trigger that is armed at or after {@code begin}. */
+    Optional<Fault> trigger(KeyedDraw draw, Duration begin) {
         StepType type = draw.oneOf("type", List.copyOf(counts.keySet()));
         int firings = draw.oneOf("firings", FIRINGS);
         int spacing = Math.max(1, counts.getOrDefault(type, 1) / firings);

@@ -1,7 +1,5 @@
-package dev.lockstep.explore.guided;
+package dev.lockstep.explore.generate;
 
-import dev.lockstep.explore.generate.FaultTiming;
-import dev.lockstep.explore.generate.IsolationGenerator;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
@@ -26,10 +24,10 @@ import java.util.Optional;
  * @param roles the protocol's role names
  * @param hasDatagrams whether a link can lose or duplicate individual messages; in-order links only delay them
  */
-record FaultPhase(Cluster cluster, int groups, List<String> roles, FaultTiming times, boolean hasDatagrams) {
+public record FaultPhase(Cluster cluster, int groups, List<String> roles, FaultTiming times, boolean hasDatagrams) {
 
     /** Returns the phase of a scenario whose faults are listed explicitly, or empty if it has no such phase. */
-    static Optional<FaultPhase> of(Scenario scenario) {
+    public static Optional<FaultPhase> of(Scenario scenario) {
         return end(scenario.faults())
                 .map(end -> new FaultPhase(
                         scenario.cluster(),
@@ -40,7 +38,7 @@ record FaultPhase(Cluster cluster, int groups, List<String> roles, FaultTiming t
     }
 
     /** Returns the time of the first heal, or empty if there is none or it is at time 0. */
-    static Optional<Duration> end(FaultPlan plan) {
+    public static Optional<Duration> end(FaultPlan plan) {
         return plan.faults().stream()
                 .filter(Fault.Heal.class::isInstance)
                 .map(Fault::at)
@@ -48,19 +46,19 @@ record FaultPhase(Cluster cluster, int groups, List<String> roles, FaultTiming t
                 .filter(at -> at.toMillis() > 0);
     }
 
-    Duration end() {
+    public Duration end() {
         return times.healAt();
     }
 
     /** Returns whether a fault can be removed, moved or repeated without violating the fault model. */
-    boolean isMutable(Fault fault) {
+    public boolean isMutable(Fault fault) {
         return FaultType.of(fault).exploration() == FaultType.Exploration.MUTATED
                 && fault.window() != null
                 && fault.at().compareTo(end()) < 0;
     }
 
     /** Returns a uniformly distributed time in the phase. */
-    Duration anyTime(KeyedDraw draw, String purpose) {
+    public Duration anyTime(KeyedDraw draw, String purpose) {
         return Duration.ofMillis(draw.below(purpose, end().toMillis()));
     }
 

@@ -1,0 +1,171 @@
+package dev.lockstep.explore.generate;
+
+import com.google.common.base.Suppliers;
+import dev.lockstep.explore.Pins;
+import dev.lockstep.network.NetworkConfig;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.protocol.OperationKind;
+import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.checks.Environment;
+import dev.lockstep.scenario.checks.FaultModel;
+import dev.lockstep.workload.OperationKinds;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Generates the size, options and network of a run, within what the user has pinned. Safe for use by several threads. */
+public final class ClusterGenerator {
+
+    private static final List<Integer> SIZES = List.of(3, 3, 4, 4, 5, 5, 6, 7);
+    /** Cluster sizes for protocols without quorums. These include larger clusters, which expose slow convergence. */
+    private static final List<Integer> SIZES_WITHOUT_QUORUM = List.of(3, 4, 5, 7, 16, 32);
+
+    private static final int MAX_SMALL_SIZE = 5;
+
+    /** Two round trips, plus an allowance for queueing. */
+    private static final int HOPS_PER_TIMEOUT = 7;
+
+    private final Scenario base;
+    private final Pins pins;
+    private final boolean isLossy;
+    private final Supplier<Boolean> usesSockets;
+    private final ExploredChecks checks;
+    private final Map<Cluster, Boolean> allowedSizes = new ConcurrentHashMap<>();
+
+    /** The user's cluster without faults, load or checks. */
+    private final Scenario idle;
+
+    public ClusterGenerator(Scenario base, Pins pins) {
+        this.checks = new ExploredChecks(base, pins);
+        this.base = base.toBuilder()
+                .checks(pins.has("checks.linearizability") ? base.checks() : checks.asWritten())
+                .build();
+        this.idle = FaultSchedule.NONE
+                .addTo(base.toBuilder())
+                .pauses(null)
+                .workload(OperationKinds.IDLE)
+                .checks(Checks.none())
+                .build();
+
+        Environment environment = new Environment(idle);
+        this.isLossy = pins.has("network") && !environment.synchronousHop().equals(Optional.of(environment.hop()));
+        this.usesSockets = Suppliers.memoize(() -> Runner.usesSockets(idle));
+        this.pins = pins;
+    }
+
+    /** Returns the user's scenario, which runs instead of a generated one that conflicts with a pin. */
+    Scenario base() {
+        return base;
+    }
+
+    public Pins pins() {
+        return pins;
+    }
+
+    /** Returns whether the user has fixed the faults, so that none can be chosen or mutated. */
+    public boolean hasPinnedFaults() {
+        return pins.has("faults") || pins.has("randomFaults");
+    }
+
+    ExploredChecks checks() {
+        return checks;
+    }
+
+    boolean usesSockets() {
+        return usesSockets.get();
+    }
+
+    /** Returns the operations that the workload of a generated cluster may use. */
+    Set<OperationKind> operations(Scenario cluster) {
+        return OperationKinds.supported(Protocols.named(base.protocol()), cluster.options(), base.workload());
+    }
+
+    /** Returns a cluster of any size, without faults, load or checks. */
+    Scenario any(KeyedDraw draw) {
+        return cluster(draw, draw.oneOf("nodes", sizes(draw)));
+    }
+
+    /** Returns a cluster of a few replicas, most often as few as possible. */
+    Scenario small(KeyedDraw draw) {
+        List<Cluster> sizes = sizes(draw);
+        Cluster size = draw.oneOf("nodes", sizes);
+        boolean isSmall = size.replicas() <= MAX_SMALL_SIZE * base.groups();
+        return cluster(draw, isSmall && draw.happens("larger", 0.7) ? size : sizes.get(0));
+    }
+
+    /**
+     * Generates the options, network and replica settings of a run. Keeps the user's timeouts if any is pinned or if
+     * the generated ones are too short.
+     */
+    Scenario cluster(KeyedDraw draw, Cluster size) {
+        Record options = OptionGenerator.of(
+                idle.toBuilder()
+                        .nodes(size.replicas())
+                        .clients(size.clients())
+                        .unvalidated()
+                        .deployment(),
+                draw,
+                checks.hasDeadline() || isLossy || FaultSchedule.isAdministered(draw));
+        Scenario generated = cluster(draw, size, pins.options(options, idle, size));
+        if (!pins.hasTimeoutOf(base.options()) && new FaultModel(generated).timeoutsCover(HOPS_PER_TIMEOUT)) {
+            return generated;
+        }
+        Scenario ownTimeouts =
+                cluster(draw, size, pins.withTimeoutsOf(base.options()).options(options, idle, size));
+        // a generated option may enable a timeout that the user's options leave unused
+        FaultModel model = new FaultModel(ownTimeouts);
+        boolean addsShortTimeout = !model.timeoutsCover(HOPS_PER_TIMEOUT)
+                && model.shortestTimeout().compareTo(new FaultModel(base).shortestTimeout()) < 0;
+        return addsShortTimeout ? cluster(draw, size, base.options()) : ownTimeouts;
+    }
+
+    private Scenario cluster(KeyedDraw draw, Cluster size, Record options) {
+        Scenario ownNetwork = idle.toBuilder()
+                .nodes(size.replicas())
+                .clients(size.clients())
+                .options(options)
+                .unvalidated();
+        TimeoutScale scale = TimeoutScale.of(ownNetwork.deployment());
+        NetworkConfig network = NetworkGenerator.of(draw, scale, pins);
+        return pins.only("network")
+                .applyTo(
+                        ReplicaSettingsGenerator.addTo(ownNetwork, draw, pins)
+                                .network(network)
+                                .build(),
+                        ownNetwork);
+    }
+
+    /** Returns the possible sizes in ascending order, each repeated in proportion to its weight. */
+    private List<Cluster> sizes(KeyedDraw draw) {
+        int groups = base.groups();
+        int clients = pins.has("clients") || base.clients() == 0
+                ? base.clients()
+                : groups * draw.oneOf("clients", List.of(1, 2, 4));
+        List<Integer> sizes = base.deployment().needsNoQuorum() ? SIZES_WITHOUT_QUORUM : SIZES;
+        List<Cluster> allowed = (pins.has("nodes")
+                        ? Stream.of(base.nodes())
+                        : sizes.stream().map(size -> groups * size))
+                .map(nodes -> new Cluster(nodes, clients))
+                .filter(size -> allowedSizes.computeIfAbsent(size, this::isAllowed))
+                .toList();
+        return allowed.isEmpty() ? List.of(base.cluster()) : allowed;
+    }
+
+    /** Returns whether the scenario's options and network are valid for a cluster of this size. */
+    private boolean isAllowed(Cluster size) {
+        try {
+            idle.toBuilder().nodes(size.replicas()).clients(size.clients()).build();
+            return true;
+        } catch (IllegalArgumentException e) {
+            return false;
+        }
+    }
+}

@@ -1,0 +1,450 @@
+package dev.lockstep.explore.generate;
+
+import com.google.common.base.CaseFormat;
+import dev.lockstep.byzantine.Behaviours;
+import dev.lockstep.byzantine.StructuralMutation;
+import dev.lockstep.data.DurationDistribution;
+import dev.lockstep.explore.generate.FaultVariant.Budget;
+import dev.lockstep.explore.generate.FaultVariant.Slot;
+import dev.lockstep.explore.generate.FaultVariant.Target;
+import dev.lockstep.fault.DataFault;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.LinkFault;
+import dev.lockstep.fault.NodeFault;
+import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.host.DiskFate;
+import dev.lockstep.protocol.ByzantineBehaviour;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.checks.FaultModel;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The variants of each row of the fault table that a cluster must survive. Every protocol gets the faults that are indistinguishable
+ * from crashes, pauses or slow links. The others depend on its declarations.
+ */
+final class FaultCatalog {
+
+    private static final double HALF = 0.5;
+    private static final int RARE = 1;
+    private static final int COMMON = 4;
+    private static final int FREQUENT = 8;
+
+    private final Deployment<?> deployment;
+    private final Cluster cluster;
+    private final boolean hasDatagrams;
+    private final boolean usesSockets;
+    private final List<NodeTarget> replicas;
+
+    /** The first two replicas, for faults that cannot follow a role. */
+    private final List<Target> byId;
+
+    /** The holder of each role and a follower; without roles, {@link #byId}. */
+    private final List<Target> byRole;
+
+    private final List<Target> client;
+    private final List<Target> all;
+
+    /** Creates the catalog of one group. */
+    FaultCatalog(Deployment<?> deployment, boolean hasDatagrams, boolean usesSockets) {
+        this.deployment = deployment;
+        this.cluster = deployment.cluster();
+        this.hasDatagrams = hasDatagrams;
+        this.usesSockets = usesSockets;
+        this.replicas = IsolationGenerator.nodes(0, cluster.replicas());
+        this.byId = replicas.stream().limit(2).map(Target::of).toList();
+        List<String> roles = deployment.roles().names();
+        this.byRole = roles.isEmpty() || replicas.size() == 1
+                ? byId
+                : concat(roles, List.of("follower")).stream()
+                        .distinct()
+                        .map(NodeTarget::role)
+                        .map(Target::of)
+                        .toList();
+        this.client = cluster.clients() == 0
+                ? List.of()
+                : List.of(new Target("a client", List.of(NodeTarget.node(cluster.size() - 1)), List.of()));
+        this.all = List.of(new Target("all replicas", replicas, List.of()));
+    }
+
+    /** Returns the variants of all kinds. */
+    List<FaultVariant> variants() {
+        return Stream.of(FaultType.values())
+                .flatMap(type -> variants(type).stream())
+                .toList();
+    }
+
+    /** Returns the variants of a kind of fault; none if it is outside the fault model or could have no effect. */
+    List<FaultVariant> variants(FaultType type) {
+        Row row = new Row(type);
+        List<Target> machines = concat(byRole, all);
+        boolean mayFailWrites = deployment.protocol().survivesFailedWrites();
+        return switch (type) {
+            case CRASH -> crashes(row, machines);
+            case KILL ->
+                when(
+                        usesSockets,
+                        row.one(
+                                "",
+                                FREQUENT,
+                                machines,
+                                slot -> new NodeFault.Kill(slot.node(), slot.at(), slot.lasts())));
+            case STOP -> List.of(row.one("", RARE, machines, FaultCatalog::stop));
+            case RESTART -> List.of(row.many("", RARE, byId, FaultCatalog::earlyRestart));
+            case REBOOT ->
+                List.of(row.one(
+                        "",
+                        deployment.recoversByReboot() ? FREQUENT : RARE,
+                        byRole,
+                        slot -> new NodeFault.Reboot(slot.node(), slot.at(), slot.window())));
+            case PAUSE ->
+                List.of(row.one(
+                        "", COMMON, machines, slot -> new NodeFault.Pause(slot.node(), slot.at(), slot.lasts())));
+            case MEMORY_PRESSURE -> List.of(row.one("", RARE, byRole, FaultCatalog::memoryPressure));
+            case SLOW -> slowdowns(row, machines);
+            case OVERLOAD ->
+                List.of(row.one("", RARE, wholeCluster(), this::overload).using(Budget.SLOWDOWN));
+            case CLOCK -> clocks(row);
+            case DISK_ERRORS ->
+                when(
+                        mayFailWrites,
+                        row.one(
+                                "",
+                                RARE,
+                                machines,
+                                slot -> new NodeFault.DiskErrors(slot.node(), slot.at(), slot.lasts())));
+            case DISK_FULL ->
+                when(
+                        mayFailWrites,
+                        row.one(
+                                "",
+                                RARE,
+                                machines,
+                                slot -> new NodeFault.DiskFull(slot.node(), slot.at(), slot.lasts())));
+            case RESTORE_BACKUP -> dataLoss(row, "", FaultCatalog::oldBackup);
+            case CORRUPT_DISK ->
+                concat(
+                        List.of(row.one("REFUSE", RARE, byRole, slot -> corruption(slot, DataFault.Recovery.REFUSE))),
+                        dataLoss(row, "TRUNCATE", slot -> corruption(slot, DataFault.Recovery.TRUNCATE)));
+            case STALL -> List.of(row.one("", RARE, byRole, FaultCatalog::stall));
+            case BYZANTINE -> behaviours(row);
+            case RESET_CONNECTION ->
+                when(
+                        usesSockets,
+                        row.one(
+                                "",
+                                COMMON,
+                                links(),
+                                slot -> new NodeFault.ResetConnection(slot.node(), slot.at(), slot.peers())));
+            case PARTITION -> replicas.size() < 2 ? List.of() : partitions(row);
+            case ISOLATE ->
+                List.of(row.one(
+                        "", FREQUENT, machines, slot -> new LinkFault.Isolate(slot.node(), slot.at(), slot.lasts())));
+            case ONE_WAY -> oneWay(row);
+            case DEGRADE -> degradations(row);
+            case DROP_MESSAGES ->
+                when(hasDatagrams, row.many("", FREQUENT, concat(links(), all), slot -> ofOneType(slot, true)));
+            case DELAY_MESSAGES ->
+                List.of(row.many("", FREQUENT, concat(links(), all), slot -> ofOneType(slot, false)));
+            case TRIGGER -> List.of(row.many("", 3 * FREQUENT, wholeCluster(), this::trigger));
+            case HEAL -> List.of();
+        };
+    }
+
+    /** Creates the variants of one kind. Their names begin with its name in scenario files. */
+    private record Row(FaultType type) {
+
+        FaultVariant one(String detail, int weight, List<Target> targets, Function<Slot, Fault> generator) {
+            return many(detail, weight, targets, generator.andThen(List::of));
+        }
+
+        FaultVariant many(String detail, int weight, List<Target> targets, Function<Slot, List<Fault>> generator) {
+            String kind = CaseFormat.UPPER_UNDERSCORE.to(CaseFormat.LOWER_CAMEL, type.name());
+            return new FaultVariant(
+                    detail.isEmpty() ? kind : kind + " (" + detail + ")",
+                    type,
+                    Budget.NONE,
+                    weight,
+                    targets,
+                    generator);
+        }
+    }
+
+    /** Returns each role with all its links, with its link to each other role, and with its link to a client. */
+    private List<Target> links() {
+        List<Target> links = new ArrayList<>(byRole);
+        for (Target one : byRole) {
+            concat(byRole, client).stream()
+                    .filter(peer -> !peer.equals(one))
+                    .map(one::towards)
+                    .forEach(links::add);
+        }
+        return links;
+    }
+
+    /** Returns the target of a fault that selects its nodes itself. */
+    private List<Target> wholeCluster() {
+        return List.of(new Target("the cluster", replicas.subList(0, 1), List.of()));
+    }
+
+    private List<FaultVariant> crashes(Row row, List<Target> machines) {
+        List<Target> targets = deployment.protocol().survivesClientCrashes() ? concat(machines, client) : machines;
+        return concat(
+                DiskStalls.SURVIVABLE_FATES.stream()
+                        .map(disk -> row.one(disk.name(), COMMON, targets, slot -> crash(slot, disk)))
+                        .toList(),
+                dataLoss(row, "WIPE", slot -> crash(slot, DiskFate.WIPE)));
+    }
+
+    private static Fault crash(Slot slot, DiskFate disk) {
+        return new NodeFault.Crash(slot.node(), slot.at(), slot.lasts(), disk);
+    }
+
+    private static Fault stop(Slot slot) {
+        Duration timeout = slot.draw().happens("killed", HALF)
+                ? slot.times().brief(slot.draw(), "timeout")
+                : Objects.requireNonNullElse(slot.lasts(), slot.times().scale().longest());
+        return new NodeFault.Stop(slot.node(), slot.at(), slot.lasts(), timeout);
+    }
+
+    private static List<Fault> earlyRestart(Slot slot) {
+        return List.of(
+                crash(slot, DiskFate.LOSE_UNSYNCED),
+                new NodeFault.Restart(slot.node(), slot.at().plus(slot.window().dividedBy(2))));
+    }
+
+    private static Fault stall(Slot slot) {
+        return new NodeFault.Stall(
+                slot.node(), slot.at(), slot.lasts(), slot.draw().happens("block", HALF));
+    }
+
+    private static Fault memoryPressure(Slot slot) {
+        return new NodeFault.MemoryPressure(
+                slot.node(),
+                slot.at(),
+                slot.lasts(),
+                slot.timeouts("collection", 0.05, 1).plusMillis(1),
+                slot.timeouts("between", 0.05, 1));
+    }
+
+    private List<FaultVariant> slowdowns(Row row, List<Target> machines) {
+        Function<Slot, Fault> cpu =
+                slot -> new NodeFault.Slow(slot.node(), slot.at(), slot.lasts(), factor(slot, "cpu", 5), 1);
+        Function<Slot, Fault> disk = slot -> {
+            double factor = new DiskStalls(slot.times()).factor(slot.times().stalledWrite(slot.draw(), "write"));
+            return new NodeFault.Slow(slot.node(), slot.at(), slot.lasts(), 1, factor);
+        };
+        return List.of(
+                row.one("CPU", RARE, machines, cpu).using(Budget.SLOWDOWN),
+                row.one("disk", FREQUENT, machines, disk).using(Budget.SLOWDOWN));
+    }
+
+    private Fault overload(Slot slot) {
+        int count = 1 + (int) slot.draw().below("count", cluster.replicas());
+        return new Fault.Overload(
+                slot.at(), slot.lasts(), count, List.of(), factor(slot, "cpu", 5), factor(slot, "disk", 1));
+    }
+
+    private double factor(Slot slot, String purpose, double mild) {
+        return Math.min(
+                FaultIntensityGenerator.maxSlowdown(deployment, slot.times()),
+                slot.draw().oneOf(purpose, List.of(mild, 500.0)));
+    }
+
+    private List<FaultVariant> clocks(Row row) {
+        // drift matters most to a protocol whose guarantees depend on clocks
+        int weight = deployment.toleratedClockDrift() < 1 ? FREQUENT : RARE;
+        return Stream.of(
+                        row.one("ahead", RARE, byRole, slot -> clock(slot, 1)),
+                        row.one("behind", RARE, byRole, slot -> clock(slot, -1)),
+                        row.many(
+                                "drifting apart",
+                                weight,
+                                wholeCluster(),
+                                slot -> ClockDriftGenerator.between(
+                                        slot.draw(),
+                                        deployment,
+                                        Duration.ZERO,
+                                        slot.times().healAt())))
+                .map(variant -> variant.using(Budget.CLOCK_DRIFT))
+                .toList();
+    }
+
+    private Fault clock(Slot slot, int sign) {
+        return new NodeFault.Clock(
+                slot.node(),
+                slot.at(),
+                slot.lasts(),
+                slot.timeouts("step", HALF, 5).multipliedBy(sign),
+                sign * FaultModel.maxDriftPartsPerMillion(deployment, 1));
+    }
+
+    private List<FaultVariant> dataLoss(Row row, String detail, Function<Slot, Fault> generator) {
+        return when(
+                deployment.survivesDataLoss(),
+                row.one(detail, RARE, byId, generator).using(Budget.FAULTY_REPLICA));
+    }
+
+    private static Fault oldBackup(Slot slot) {
+        Duration age = Duration.ofMillis(slot.draw().below("age", slot.at().toMillis()));
+        return new DataFault.RestoreBackup(slot.node(), slot.at(), age, null, slot.window());
+    }
+
+    private static Fault corruption(Slot slot, DataFault.Recovery recovery) {
+        double position = slot.draw().oneOf("position", List.of(0.0, HALF, 1.0));
+        return new DataFault.CorruptDisk(slot.node(), slot.at(), slot.lasts(), recovery, position, null);
+    }
+
+    private List<FaultVariant> behaviours(Row row) {
+        if (deployment.survivedByzantine() == 0) {
+            return List.of();
+        }
+        Behaviours behaviours = new Behaviours(deployment.behaviours());
+        List<FaultVariant> variants = new ArrayList<>();
+        for (ByzantineBehaviour behaviour :
+                concat(behaviours.generated(), List.of(behaviours.named(StructuralMutation.NAME)))) {
+            boolean isStructural = behaviour.name().equals(StructuralMutation.NAME);
+            Function<Slot, Fault> generator = slot -> new NodeFault.Byzantine(
+                    slot.node(),
+                    slot.at(),
+                    slot.lasts(),
+                    behaviour.name(),
+                    isStructural || slot.draw().happens("all messages", 0.8) ? 1 : HALF,
+                    slot.peers());
+            if (!behaviour.isForClients()) {
+                variants.add(row.one(behaviour.name(), isStructural ? FREQUENT : RARE, links(), generator)
+                        .using(Budget.FAULTY_REPLICA));
+            } else if (cluster.clients() > 1) {
+                // a correct client remains, whose operations are checked
+                List<Target> targets = concat(
+                        client, byRole.stream().map(client.get(0)::towards).toList());
+                variants.add(row.one(behaviour.name(), RARE, targets, generator).using(Budget.FAULTY_CLIENT));
+            }
+        }
+        return variants;
+    }
+
+    private List<FaultVariant> partitions(Row row) {
+        Function<Slot, Fault> oneLink =
+                slot -> new LinkFault.Partition(slot.at(), slot.lasts(), List.of(slot.self(), slot.peers()));
+        return List.of(
+                row.one(
+                        "one link",
+                        COMMON,
+                        links().stream().filter(link -> !link.peers().isEmpty()).toList(),
+                        oneLink),
+                row.one("with clients", FREQUENT, byRole, slot -> split(slot, 0)),
+                row.one("with replicas and clients", COMMON, byRole, slot -> split(slot, replicas.size() / 2)));
+    }
+
+    /** Separates a replica, some clients and up to {@code companions} other replicas from the rest. */
+    private Fault split(Slot slot, int companions) {
+        Set<NodeTarget> side = new LinkedHashSet<>(slot.self());
+        for (int i = 0; i < Math.min(companions, replicas.size() - 2); i++) {
+            side.add(slot.draw().oneOf("companion " + i, replicas));
+        }
+        IsolationGenerator.nodes(cluster.replicas(), cluster.size()).stream()
+                .filter(node -> slot.draw().happens("client " + node, HALF))
+                .forEach(side::add);
+        List<NodeTarget> rest = new ArrayList<>(IsolationGenerator.nodes(0, cluster.size()));
+        rest.removeAll(side);
+        return new LinkFault.Partition(slot.at(), slot.lasts(), List.of(List.copyOf(side), rest));
+    }
+
+    private List<FaultVariant> oneWay(Row row) {
+        return List.of(
+                row.one(
+                        "outgoing",
+                        COMMON,
+                        links(),
+                        slot -> new LinkFault.OneWay(slot.at(), slot.lasts(), slot.self(), slot.peers())),
+                row.one(
+                        "incoming",
+                        COMMON,
+                        links(),
+                        slot -> new LinkFault.OneWay(slot.at(), slot.lasts(), slot.peers(), slot.self())));
+    }
+
+    private List<FaultVariant> degradations(Row row) {
+        List<Target> targets = concat(byRole, all);
+        return concat(
+                List.of(
+                        row.one("delay", FREQUENT, targets, slot -> degrade(slot, delay(slot), 0, 0)),
+                        row.one(
+                                "loss",
+                                COMMON,
+                                targets,
+                                slot -> degrade(
+                                        slot,
+                                        DurationDistribution.constant(Duration.ZERO),
+                                        slot.draw().oneOf("loss", List.of(0.2, HALF, 0.9)),
+                                        0))),
+                when(hasDatagrams, row.one("duplication", COMMON, targets, slot -> degrade(slot, delay(slot), 0, 1))));
+    }
+
+    private static Fault degrade(Slot slot, DurationDistribution delay, double loss, double duplicate) {
+        return new LinkFault.Degrade(
+                slot.at(), slot.lasts(), end(slot, true), end(slot, false), delay, loss, duplicate, 0, 0);
+    }
+
+    /** Returns the senders or the receivers of a link fault that acts in a random direction. */
+    private static List<NodeTarget> end(Slot slot, boolean isSender) {
+        return slot.draw().happens("outgoing", HALF) == isSender ? slot.self() : slot.peers();
+    }
+
+    private static DurationDistribution delay(Slot slot) {
+        Duration delay = slot.timeouts("delay", 0.3, 3);
+        return slot.draw().happens("reorders", HALF)
+                ? DurationDistribution.uniform(Duration.ZERO, delay)
+                : DurationDistribution.constant(delay);
+    }
+
+    private static List<Fault> ofOneType(Slot slot, boolean drops) {
+        List<String> types = TriggerGenerator.messageTypes(slot.stepCounts().keySet());
+        if (types.isEmpty()) {
+            return List.of();
+        }
+        String type = slot.draw().oneOf("type", types);
+        double fraction = slot.draw().oneOf("share", List.of(HALF, 1.0, 1.0));
+        return List.of(
+                drops
+                        ? new LinkFault.DropMessages(
+                                type, slot.at(), slot.lasts(), end(slot, true), end(slot, false), fraction)
+                        : new LinkFault.DelayMessages(
+                                type,
+                                slot.at(),
+                                slot.lasts(),
+                                end(slot, true),
+                                end(slot, false),
+                                delay(slot),
+                                fraction));
+    }
+
+    private List<Fault> trigger(Slot slot) {
+        if (slot.stepCounts().isEmpty()) {
+            return List.of();
+        }
+        FaultPhase phase = new FaultPhase(cluster, 1, deployment.roles().names(), slot.times(), hasDatagrams);
+        return new TriggerGenerator(
+                        phase, slot.stepCounts(), new DiskStalls(slot.times(), new FaultPlan(slot.others())))
+                .trigger(slot.draw(), slot.draw().happens("from the start", HALF) ? Duration.ZERO : slot.at()).stream()
+                        .toList();
+    }
+
+    private static List<FaultVariant> when(boolean applies, FaultVariant variant) {
+        return applies ? List.of(variant) : List.of();
+    }
+
+    private static <T> List<T> concat(List<T> first, List<T> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
+    }
+}

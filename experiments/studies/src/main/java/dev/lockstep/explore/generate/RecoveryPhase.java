@@ -1,0 +1,185 @@
+package dev.lockstep.explore.generate;
+
+import com.google.common.collect.Comparators;
+import dev.lockstep.explore.generate.ExploredChecks.Ending;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.scenario.checks.FaultModel;
+import dev.lockstep.scenario.checks.HealingTimes;
+import dev.lockstep.workload.OperationKinds;
+import dev.lockstep.workload.Phases;
+import dev.lockstep.workload.Workload;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Completes a run whose fault-injection phase has been generated. It adds the load, and the phase after the healing in which the
+ * protocol's liveness guarantees must hold.
+ */
+final class RecoveryPhase {
+
+    private static final double HALF = 0.5;
+
+    /** The number of timeouts for which the load continues after the healing, and the run after the last deadline. */
+    private static final int TAIL_TIMEOUTS = 5;
+
+    /** Far above the event count of a run with a few hundred operations. */
+    private static final long EVENT_LIMIT = 20_000_000;
+
+    private static final int NODES_PER_EVENT_LIMIT = 10;
+
+    private final ClusterGenerator clusters;
+    private final ExploredChecks checks;
+    private final KeyedDraw draw;
+    private final Scenario faulty;
+    private final Deployment<?> deployment;
+    private final FaultModel model;
+    private final FaultTiming times;
+    private final Ending ending;
+    private final WorkloadGenerator loads;
+    private final List<Fault> faults;
+
+    /** The faults of the fault-injection phase, including those generated from the seed. */
+    private final FaultPlan earlier;
+
+    /** The time at which those faults no longer have an effect; zero if there are none. */
+    private final Duration healed;
+
+    /** Generates the load of the fault-injection phase. */
+    @FunctionalInterface
+    interface Load {
+        /** Returns consecutive workloads, the last of which ends at {@code stop}. */
+        List<Workload> until(Duration stop, WorkloadGenerator generator);
+    }
+
+    /**
+     * Plans the end of one run.
+     *
+     * @param model the fault model of the cluster without faults
+     */
+    RecoveryPhase(
+            ClusterGenerator clusters,
+            long seed,
+            FaultModel model,
+            FaultSchedule schedule,
+            FaultTiming times,
+            Ending ending) {
+        this.clusters = clusters;
+        this.checks = clusters.checks();
+        this.draw = new KeyedDraw(seed, "explore", "swarm", 0);
+        this.model = model;
+        this.times = times;
+        this.ending = ending;
+        Duration healAt = times.healAt();
+        this.faulty = PowerFailures.of(model.scenario(), seed)
+                .restrict(schedule.addTo(model.scenario().toBuilder())
+                        .controllers(ExploredControllers.fitted(clusters.base(), healAt))
+                        .duration(healAt.plusSeconds(1))
+                        .unvalidated());
+        this.deployment = faulty.deployment();
+        this.loads = new WorkloadGenerator(draw, faulty, model.environment(), times);
+        this.faults = new ArrayList<>(faulty.faults().faults());
+        HealingTimes healingTimes = HealingTimes.of(faulty, seed);
+        this.earlier = healingTimes.plan().faults();
+        // delayed and retransmitted messages outlast the faults
+        Duration lastEffect = healingTimes.healed().orElse(healAt);
+        if (ending != Ending.CORE_ONLY && checks.needsGracePeriod(deployment) && !lastEffect.isZero()) {
+            lastEffect = Comparators.max(lastEffect, healAt).plus(tail().multipliedBy(2));
+            addHeal(healAt);
+            addHeal(lastEffect);
+        }
+        this.healed = lastEffect;
+    }
+
+    /**
+     * Returns the complete scenario, with the user's pins applied.
+     *
+     * @param permanent returns the faults that begin at a given time if only a core heals; null to sample them
+     */
+    Scenario scenario(Load load, @Nullable Function<Duration, List<Fault>> permanent) {
+        ScenarioBuilder builder = ending.isLoaded() ? endUnderLoad(load, permanent) : endQuietly(load);
+        Scenario scenario = builder.faults(new FaultPlan(faults))
+                // recurring pauses never heal, which leaves liveness undecided
+                .pauses(
+                        ending.isLoaded() || checks.mustBeDecided() || draw.happens("no pauses", HALF)
+                                ? null
+                                : clusters.base().pauses())
+                .shuffleTies(draw.happens("ties", HALF))
+                .eventLimit(EVENT_LIMIT * Math.max(1, faulty.nodes() / NODES_PER_EVENT_LIMIT))
+                .build();
+        // the generated watchdog is the user's, extended by the time in which generated faults may stall progress
+        return clusters.pins().without("checks.watchdog").applyTo(scenario, clusters.base());
+    }
+
+    private ScenarioBuilder endQuietly(Load load) {
+        ExploredChecks.Plan plan = checks.plan(deployment, model, healed, hop());
+        Duration loadStop = ending == Ending.SILENT ? times.healAt() : settled().plus(tail());
+        Duration end = Comparators.max(loadStop, settled()).plus(plan.horizon()).plus(tail());
+        List<Workload> phases = new ArrayList<>(load.until(loadStop, loads));
+        if (deployment.isLinearizable() && !clusters.pins().has("workload")) {
+            // A last request shows whether idle replicas still serve clients. It could rescue a stuck replica, so in a
+            // silent run it follows all deadlines.
+            phases.add(loads.probe(ending == Ending.SILENT ? end : loadStop.plus(tail()), clusters.operations(faulty)));
+            end = end.plus(tail());
+        }
+        return builder(phases, plan).duration(end.plusSeconds(1));
+    }
+
+    private ScenarioBuilder endUnderLoad(Load load, @Nullable Function<Duration, List<Fault>> permanent) {
+        // permanent faults replace the healing, or hit the cluster once it has a leader again
+        boolean isLate = ending == Ending.CORE_ONLY && draw.happens("late", HALF);
+        Duration permanentAt = isLate ? settled().plus(tail()) : times.healAt().plusMillis(1);
+        Duration from = Comparators.max(settled(), permanentAt);
+        ExploredChecks.Plan plan = checks.planUnderLoad(ending, deployment, model, from, hop());
+        // convergence deadlines start at the last request, so after a complete healing the load must stop early enough
+        boolean awaitsConvergence = ending == Ending.LOADED && !deployment.isExternalSystem();
+        Duration loadStop = awaitsConvergence ? from.plus(plan.horizon().dividedBy(2)) : null;
+        Duration end = (loadStop == null ? from : loadStop).plus(plan.horizon()).plus(tail());
+        if (ending == Ending.CORE_ONLY) {
+            addHeal(times.healAt());
+            faults.addAll(
+                    permanent != null
+                            ? permanent.apply(permanentAt)
+                            : new PermanentFaultGenerator(draw, faulty, times, permanentAt, end).after(earlier));
+        }
+        List<Workload> phases = new ArrayList<>(load.until(from, loads));
+        phases.add(loads.sustained(from, loadStop));
+        return builder(phases, plan).duration(end);
+    }
+
+    private ScenarioBuilder builder(List<Workload> phases, ExploredChecks.Plan plan) {
+        return faulty.toBuilder()
+                .workload(OperationKinds.restrict(
+                        phases.size() == 1 ? phases.get(0) : new Phases(phases), clusters.operations(faulty)))
+                .checks(checks.omitsLinearizability(draw) ? plan.checks().withoutLinearizability() : plan.checks());
+    }
+
+    private void addHeal(Duration at) {
+        if (!faults.contains(new Fault.Heal(at))) {
+            faults.add(new Fault.Heal(at));
+        }
+    }
+
+    private Duration settled() {
+        return Comparators.max(healed, times.healAt());
+    }
+
+    private Duration tail() {
+        return times.scale().longest().multipliedBy(TAIL_TIMEOUTS);
+    }
+
+    /** Returns the environment's bound on a hop, plus an allowance for queueing. */
+    private Optional<Duration> hop() {
+        return model.environment()
+                .synchronousHop()
+                .map(hop -> hop.plus(times.scale().shortest().dividedBy(10)));
+    }
+}
