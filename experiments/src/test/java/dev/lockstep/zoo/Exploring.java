@@ -1,4 +1,9 @@
 package dev.lockstep.zoo;
+import java.util.EnumSet;
+import java.lang.management.ManagementFactory;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 import dev.lockstep.explore.Finding;
 import dev.lockstep.explore.HuntListener;
@@ -32,17 +37,19 @@ record Exploring(StrategyName strategy) implements Strategy {
                 HuntPlan.USUAL_DEPTH,
                 0,
                 1,
-                strategy == StrategyName.GUIDED || strategy == StrategyName.MIXED ? List.of() : null);
+                EnumSet.of(StrategyName.GUIDED, StrategyName.MIXED, StrategyName.SHORT).contains(strategy) ? List.of() : null);
         return new Session(plan, budget, stopsAtFailure).run();
     }
 
-    /** Counts the CPU time of the runs and that of planning them. */
+    /** Counts the CPU time of the runs and that of planning them, but not that of the compiler or of other mutants. */
     private static final class Session implements HuntListener {
 
         private final Hunter hunter;
         private final Hunt.Budget budget;
         private final boolean stopsAtFailure;
         private final StopWatch planning = StopWatch.start();
+private @Nullable Thread worker;
+private long workerNanos;
 
         Session(HuntPlan plan, Hunt.Budget budget, boolean stopsAtFailure) {
             this.hunter = Hunter.of(plan, Trail.NONE, this);
@@ -54,13 +61,22 @@ record Exploring(StrategyName strategy) implements Strategy {
             dev.lockstep.explore.Hunt result = hunter.run();
             return new Search(
                     (int) result.runs(),
-                    result.cpuSeconds() + planning.cpuSeconds(),
+                    cpuSeconds(),
                     result.findings().stream().map(Finding::capsule).toList());
         }
 
-        @Override
+        private double cpuSeconds() {
+if (worker == null) {
+ClassLoader mutant = Thread.currentThread().getContextClassLoader();
+worker = Thread.getAllStackTraces().keySet().stream().filter(thread -> thread.getName().contains("explore-worker"))
+ .filter(thread -> Stream.iterate(thread.getContextClassLoader(), Objects::nonNull, ClassLoader::getParent).anyMatch(mutant::equals)).findFirst().orElse(null); }
+if (worker != null) { workerNanos = Math.max(workerNanos, ManagementFactory.getThreadMXBean().getThreadCpuTime(worker.getId())); }
+return planning.cpuSeconds() + workerNanos / 1e9;
+}
+
+@Override
         public void ran(dev.lockstep.explore.Hunt soFar) {
-            if (soFar.cpuSeconds() + planning.cpuSeconds() >= budget.cpuSeconds()) {
+            if (cpuSeconds() >= budget.cpuSeconds()) {
                 hunter.stop();
             }
         }

@@ -35,7 +35,7 @@ public final class MutantSample implements Callable<Integer> {
             "gossip/broadcast", "broadcast");
 
     private static final Pattern NOT_NODE_NAME = Pattern.compile(
-            ".*(Options|Extensions|Protocol|Metrics|Measure|Narrator|Bound|Event|Tracker|Spreads|Actions?|package-info)");
+            ".*(Options|Extensions|Protocol|Metrics|Measure|Narrator|Bound|Event|Tracker|Audit|Spreads|Actions?|package-info)");
     private static final Pattern NOT_NODE_SOURCE =
             Pattern.compile("(implements|extends) [\\w, ]*(Invariant|Observer|Measure)");
 

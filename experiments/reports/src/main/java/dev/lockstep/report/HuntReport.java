@@ -34,7 +34,7 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
      *
      * @param seed the seed of the run that found it
      * @param runs the number of runs until it was found
-     * @param cpuSeconds the CPU time of those runs
+     * @param cpuSeconds the CPU time until then
      * @param times the number of runs in which it occurred
      * @param steps the number of faults and administrative actions in the simplest run that fails this way
      * @param capsule the capsule that replays that run

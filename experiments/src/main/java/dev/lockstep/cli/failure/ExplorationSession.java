@@ -1,4 +1,5 @@
 package dev.lockstep.cli.failure;
+import dev.lockstep.cli.CommandSession;
 
 import static dev.lockstep.node.TimeUnits.ONE_SECOND_NANOS;
 
@@ -43,6 +44,7 @@ final class ExplorationSession implements HuntListener {
     private final ExplorationStore store;
     private final PrintStream messages;
     private final ProgressDisplay progress;
+private final @Nullable ProgressLog log;
     private final CorpusStore corpus;
     private final Hunter explorer;
     private final FailureArtifacts artifacts;
@@ -52,11 +54,11 @@ final class ExplorationSession implements HuntListener {
             HuntPlan plan,
             ExplorationStore store,
             @Nullable RunPlace place,
-            PrintStream messages,
-            ProgressDisplay progress) {
+            CommandSession session, ProgressDisplay progress) {
         this.plan = plan;
         this.store = store;
-        this.messages = messages;
+        this.messages = session.messages();
+this.log = session.isInteractive() ? null : new ProgressLog(session.err());
         this.progress = progress;
         this.corpus = store.openCorpus();
         this.explorer = Hunter.of(plan, store.before(), corpus, place, this);
@@ -148,10 +150,12 @@ final class ExplorationSession implements HuntListener {
                 soFar.runs(),
                 soFar.states(),
                 soFar.findings().size());
-        if (plan.budget() == null) {
+        double seconds = soFar.wallSeconds() - store.before().hunt().wallSeconds();
+if (log != null) { log.reached(seconds, soFar.cpuSeconds(), message); }
+if (plan.budget() == null) {
             progress.reached(soFar.runs(), plan.runs(), message);
         } else {
-            double seconds = soFar.wallSeconds() - store.before().hunt().wallSeconds();
+            
             progress.reached((long) (seconds * ONE_SECOND_NANOS), plan.budget().toNanos(), message);
         }
         if (store.isDue()) {

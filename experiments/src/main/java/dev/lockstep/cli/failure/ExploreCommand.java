@@ -145,7 +145,7 @@ public final class ExploreCommand extends Subcommand {
         try (RunPlace place = distribution.open();
                 ProgressDisplay progress =
                         plan.budget() == null ? ProgressDisplay.ofSweep(session) : ProgressDisplay.ofRealRun(session)) {
-            ExplorationSession exploration = new ExplorationSession(plan, store, place, messages, progress);
+            ExplorationSession exploration = new ExplorationSession(plan, store, place, session, progress);
             session.onInterrupt(exploration::stop);
             HuntReport report = exploration.run();
             int exitCode = print(report, exploration.continuations(), session);

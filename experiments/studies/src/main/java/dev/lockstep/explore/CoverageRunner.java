@@ -1,4 +1,8 @@
 package dev.lockstep.explore;
+import dev.lockstep.scenario.CheckStatus;
+import java.util.stream.Collectors;
+import dev.lockstep.explore.generate.EarlyEnd;
+import dev.lockstep.scenario.ProgressListener;
 
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.coverage.InstrumentedProtocol;
@@ -38,6 +42,7 @@ final class CoverageRunner {
 
     private final ClassLoader originalLoader = Thread.currentThread().getContextClassLoader();
     private final BooleanSupplier isOver;
+private final boolean mayEndEarly;
     private final Set<Optional<FailureShape>> confirmed = new HashSet<>();
     private volatile @Nullable InstrumentedProtocol instrumented;
     private volatile List<String> notes = List.of();
@@ -51,7 +56,9 @@ final class CoverageRunner {
     record Finished(
             Tried tried, Set<Long> states, List<CheckResult> checks, CoverageSummary coverage, String fingerprint) {
 
-        private Optional<FailureShape> shape() {
+        private boolean hasPassed() { return tried.failure() == null && checks.stream().noneMatch(check -> check.status() == CheckStatus.UNDECIDED); }
+
+private Optional<FailureShape> shape() {
             return Optional.ofNullable(tried.failure()).map(capsule -> FailureShape.of(capsule.violation()));
         }
     }
@@ -63,18 +70,20 @@ final class CoverageRunner {
     record Attempt(Scenario scenario, long seed, @Nullable Finished result) {}
 
     CoverageRunner(HuntPlan plan, BooleanSupplier isOver) {
-        this(plan.scenario().protocol(), plan.cover(), isOver);
+        this(plan.scenario().protocol(), plan.cover(), plan.mayEndRunsEarly(), isOver);
     }
 
     /** Creates a runner that shares the instrumented classes of another. */
-    CoverageRunner(CoverageRunner other, BooleanSupplier isOver) {
+    CoverageRunner(CoverageRunner other, boolean mayEndEarly, BooleanSupplier isOver) {
         this.isOver = isOver;
+this.mayEndEarly = mayEndEarly;
         this.instrumented = other.instrumented;
         this.notes = other.notes;
     }
 
-    CoverageRunner(String protocol, @Nullable List<String> cover, BooleanSupplier isOver) {
+    CoverageRunner(String protocol, @Nullable List<String> cover, boolean mayEndEarly, BooleanSupplier isOver) {
         this.isOver = isOver;
+this.mayEndEarly = mayEndEarly;
         if (cover == null) {
             disable("it is switched off");
             return;
@@ -159,28 +168,37 @@ final class CoverageRunner {
     }
 
     private Finished execute(Scenario scenario, long seed, @Nullable InstrumentedProtocol protocol) {
-        Coverage states = new Coverage(scenario.cluster());
-        Run run =
-                Runner.prepare(protocol == null ? scenario : copy(scenario, protocol.loader()), seed, List.of(states));
-        RunCoverage coverage = new RunCoverage(run);
+        Scenario runnable = protocol == null ? scenario : copy(scenario, protocol.loader());
+PlannedRun planned = new PlannedRun(scenario, seed);
+StopWatch watch = StopWatch.start();
+if (!mayEndEarly || !EarlyEnd.isAllowed(runnable, seed)) { return execute(planned, runnable, protocol, null, watch); }
+EarlyEnd end = new EarlyEnd(runnable);
+Finished finished = execute(planned, runnable, protocol, end, watch);
+// a capsule replays the whole scenario, so a failure must be that of the whole run
+return end.hasStopped() && !finished.hasPassed() ? execute(planned, runnable, protocol, null, watch) : finished;
+}
+
+/** Executes {@code runnable}, which is the planned scenario with the classes of the instrumented protocol, if there is one. */
+private Finished execute(PlannedRun planned, Scenario runnable, @Nullable InstrumentedProtocol protocol, @Nullable EarlyEnd end, StopWatch watch) {
+Coverage states = new Coverage(runnable.cluster());
+Run run = Runner.prepare(runnable, planned.seed(), end == null ? List.of(states) : List.of(states, end));
+ProgressListener progress = ProgressListener.both(run.stoppingWhen(isOver), end == null ? ProgressListener.NONE : end.stopping(run));
+RunCoverage coverage = new RunCoverage(run);
         StepRecorder steps = new StepRecorder(run.scenario());
         if (steps.hasPhase()) {
-            run.listen(steps);
+            run.listen(steps); steps.track(run.roles());
         }
-        StopWatch watch = StopWatch.start();
         int[] hits = new int[protocol == null ? 0 : protocol.counters()];
         if (protocol != null) {
             CountingThread.start(hits);
         }
-        Run.Checked checked = run.check(run.stoppingWhen(isOver));
+        Run.Checked checked = run.check(progress);
         if (protocol != null) {
             coverage.add(protocol, hits);
         }
         Set<Long> features = coverage.features();
         features.addAll(states.states());
-        Tried tried = new Tried(
-                scenario,
-                seed,
+        Tried tried = new Tried(planned.scenario(), planned.seed(),
                 run.simulation().events(),
                 watch.cpuSeconds(),
                 features,

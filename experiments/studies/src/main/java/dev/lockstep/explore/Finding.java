@@ -7,7 +7,7 @@ import dev.lockstep.store.Capsule;
  *
  * @param capsule replays the first occurrence
  * @param runs the number of runs up to the first occurrence
- * @param cpuSeconds the CPU time of those runs
+ * @param cpuSeconds the CPU time until then
  * @param times the number of runs that failed in this way
  */
 public record Finding(Capsule capsule, long runs, double cpuSeconds, long times) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * @param events the total number of events in those runs
  * @param states the number of distinct abstract states reached
  * @param wallSeconds the wall-clock time
- * @param cpuSeconds the total CPU time of the runs
+ * @param cpuSeconds the CPU time of the process while it explored
  * @param isInterrupted whether the exploration was stopped early
  * @param findings the distinct failures, in the order in which they were found
  * @param scope the extent of an exhaustive search; null for other strategies

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * @param runs the number of completed runs
  * @param events the total number of events in those runs
  * @param wallSeconds the wall-clock time
- * @param cpuSeconds the total CPU time of the runs
+ * @param cpuSeconds the CPU time of the process while it explored
  * @param states the hashes of the abstract states reached
  * @param findings the distinct failures, in the order in which they were found
  * @param checks the outcomes of each check over all runs; null if an older version wrote the file
@@ -175,7 +175,7 @@ public record HuntFile(
      *
      * @param capsule the name of the file that replays the failure
      * @param runs the number of runs up to its first occurrence
-     * @param cpuSeconds the CPU time of those runs
+     * @param cpuSeconds the CPU time until then
      * @param times the number of runs that failed in this way
      * @param steps the number of steps in the shrunk failure; null if shrinking has not finished
      * @param seed the seed of the run that found the failure; null if the capsule still has that seed

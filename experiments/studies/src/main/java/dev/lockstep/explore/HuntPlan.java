@@ -88,7 +88,10 @@ public record HuntPlan(
         return shard == null ? seeds.count() : shard.runCount(seeds.count());
     }
 
-    @Internal
+    /** Returns whether the strategy chooses the length of the runs, so that they may end once their checks are decided. */
+boolean mayEndRunsEarly() { return strategy != StrategyName.RANDOM && !pins.has("duration") && !pins.has("workload"); }
+
+@Internal
     public SeedSchedule schedule(List<Integer> mergedRuns) {
         return new SeedSchedule(seeds, shard == null ? Shard.WHOLE : shard, mergedRuns);
     }

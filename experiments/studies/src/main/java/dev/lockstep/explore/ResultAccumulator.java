@@ -1,4 +1,5 @@
 package dev.lockstep.explore;
+import java.time.Duration;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
@@ -29,10 +30,16 @@ public final class ResultAccumulator {
 
     private final Set<Long> states;
     private final double secondsBefore;
+private final double cpuSecondsBefore;
+private final long startCpuNanos = processCpuNanos();
     private final long startNanos = System.nanoTime();
     private long runs;
     private long events;
-    private double cpuSeconds;
+    
+/** The CPU time of the runs since the exploration was started or resumed. */
+private double runCpuSeconds;
+
+
     private CheckSummary checks;
     private CoverageSummary coverage;
 
@@ -45,7 +52,7 @@ public final class ResultAccumulator {
         checks = hunt.checks();
         coverage = hunt.coverage();
         events = hunt.events();
-        cpuSeconds = hunt.cpuSeconds();
+        cpuSecondsBefore = hunt.cpuSeconds();
         secondsBefore = hunt.wallSeconds();
         findings = new ArrayList<>(hunt.findings());
         for (int i = 0; i < findings.size(); i++) {
@@ -92,13 +99,13 @@ public final class ResultAccumulator {
         checks = checks.plus(outcomes);
         runs++;
         events += tried.events();
-        cpuSeconds += tried.cpuSeconds();
+        runCpuSeconds += tried.cpuSeconds();
         states.addAll(seen);
         Capsule failure = tried.failure();
         if (failure != null) {
             Integer known = positions.putIfAbsent(FailureShape.of(failure.violation()), findings.size());
             if (known == null) {
-                Finding finding = new Finding(failure, runs, cpuSeconds, 1);
+                Finding finding = new Finding(failure, runs, cpuSeconds(), 1);
                 findings.add(finding);
                 listener.found(finding);
             } else {
@@ -109,10 +116,15 @@ public final class ResultAccumulator {
 
     /** Adds CPU time that was spent outside complete runs. */
     public void addCpuSeconds(double seconds) {
-        cpuSeconds += seconds;
+        runCpuSeconds += seconds;
     }
 
-    /** Returns whether the given time has elapsed since the exploration was started or resumed. */
+    /** Returns the CPU time of the process, including compilation and garbage collection, unless remote runs have used more. */
+private double cpuSeconds() { return cpuSecondsBefore + Math.max(runCpuSeconds, (processCpuNanos() - startCpuNanos) / NANOS_PER_SECOND); }
+
+private static long processCpuNanos() { return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toNanos(); }
+
+/** Returns whether the given time has elapsed since the exploration was started or resumed. */
     public boolean hasElapsed(long nanos) {
         return elapsedNanos() >= nanos;
     }
@@ -132,8 +144,7 @@ public final class ResultAccumulator {
                 runs,
                 events,
                 states.size(),
-                wallSeconds,
-                cpuSeconds,
+                wallSeconds, cpuSeconds(),
                 isInterrupted,
                 List.copyOf(findings),
                 scope,

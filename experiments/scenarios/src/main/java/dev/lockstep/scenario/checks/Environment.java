@@ -1,4 +1,8 @@
 package dev.lockstep.scenario.checks;
+import java.util.Arrays;
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.LoadingCache;
+import com.google.common.cache.CacheLoader;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
@@ -46,7 +50,10 @@ public final class Environment {
     /** Consecutive losses that are less likely than this are ignored. */
     private static final double NEGLIGIBLE = 1e-6;
 
-    private final Scenario scenario;
+    /** Generating and checking one short run estimates the same distributions dozens of times. */
+private static final LoadingCache<Distribution, Estimates> ESTIMATES = CacheBuilder.newBuilder().maximumSize(256).build(CacheLoader.from(Estimates::of));
+
+private final Scenario scenario;
     private final NetworkConfig network;
     private final double delayNanos;
     private final double slowSyncNanos;
@@ -179,7 +186,7 @@ public final class Environment {
 
     /** Returns the median time to write and sync a message. */
     public double syncNanos() {
-        return samples(disk.fsync().nanos()).sorted().toArray()[SAMPLES / 2] + writeNanos();
+        return ESTIMATES.getUnchecked(disk.fsync().nanos()).median + writeNanos();
     }
 
     /** Returns the CPU and NIC time to receive one message and send one. */
@@ -222,14 +229,20 @@ public final class Environment {
     }
 
     private static double tail(Distribution nanos) {
-        return samples(nanos).max().orElseThrow();
+        return ESTIMATES.getUnchecked(nanos).max;
     }
 
-    private static DoubleStream samples(Distribution nanos) {
-        return IntStream.rangeClosed(1, SAMPLES).mapToDouble(i -> Math.max(0, nanos.sample(Mix.mix64(i))));
-    }
+    private record Estimates(double median, double max) {
 
-    /** Rounds up to a multiple of 0.1 ms, which keeps generated scenarios readable. */
+static Estimates of(Distribution nanos) {
+double[] samples = new double[SAMPLES];
+Arrays.setAll(samples, i -> Math.max(0, nanos.sample(Mix.mix64(i + 1))));
+Arrays.sort(samples);
+return new Estimates(samples[SAMPLES / 2], samples[SAMPLES - 1]);
+}
+}
+
+/** Rounds up to a multiple of 0.1 ms, which keeps generated scenarios readable. */
     private static Duration roundedUp(double nanos) {
         return Duration.ofNanos((long) (Math.max(1, Math.ceil(nanos / 1e5)) * 1e5));
     }

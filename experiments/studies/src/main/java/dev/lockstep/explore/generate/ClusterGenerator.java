@@ -1,4 +1,5 @@
 package dev.lockstep.explore.generate;
+import dev.lockstep.scenario.Deployment;
 
 import com.google.common.base.Suppliers;
 import dev.lockstep.explore.Pins;
@@ -24,7 +25,8 @@ import java.util.stream.Stream;
 /** Generates the size, options and network of a run, within what the user has pinned. Safe for use by several threads. */
 public final class ClusterGenerator {
 
-    private static final List<Integer> SIZES = List.of(3, 3, 4, 4, 5, 5, 6, 7);
+    /** Most bugs need only a few replicas, and the cost of a run grows at least in proportion to their number. */
+private static final List<Integer> SIZES = List.of(3, 3, 3, 3, 4, 4, 4, 4, 4, 5, 5, 5, 6, 7);
     /** Cluster sizes for protocols without quorums. These include larger clusters, which expose slow convergence. */
     private static final List<Integer> SIZES_WITHOUT_QUORUM = List.of(3, 4, 5, 7, 16, 32);
 
@@ -98,7 +100,7 @@ public final class ClusterGenerator {
         List<Cluster> sizes = sizes(draw);
         Cluster size = draw.oneOf("nodes", sizes);
         boolean isSmall = size.replicas() <= MAX_SMALL_SIZE * base.groups();
-        return cluster(draw, isSmall && draw.happens("larger", 0.7) ? size : sizes.get(0));
+        return cluster(draw, isSmall && draw.happens("larger", 0.5) ? size : sizes.get(0));
     }
 
     /**
@@ -106,15 +108,12 @@ public final class ClusterGenerator {
      * the generated ones are too short.
      */
     Scenario cluster(KeyedDraw draw, Cluster size) {
-        Record options = OptionGenerator.of(
-                idle.toBuilder()
-                        .nodes(size.replicas())
-                        .clients(size.clients())
-                        .unvalidated()
-                        .deployment(),
-                draw,
-                checks.hasDeadline() || isLossy || FaultSchedule.isAdministered(draw));
-        Scenario generated = cluster(draw, size, pins.options(options, idle, size));
+        Deployment<?> own = idle.toBuilder().nodes(size.replicas()).clients(size.clients()).unvalidated().deployment();
+// Client timeouts fail operations without any bug if success is required as soon as the faults end, if the
+// network keeps losing messages, or if an administrator removes a client's server.
+boolean mayGiveUp = own.clientsGiveUp() || !(checks.hasDeadline() || isLossy || FaultSchedule.isAdministered(draw));
+Record options = OptionGenerator.of(own, draw, other -> (mayGiveUp || !other.clientsGiveUp()) && checks.applyTo(other));
+Scenario generated = cluster(draw, size, pins.options(options, idle, size));
         if (!pins.hasTimeoutOf(base.options()) && new FaultModel(generated).timeoutsCover(HOPS_PER_TIMEOUT)) {
             return generated;
         }

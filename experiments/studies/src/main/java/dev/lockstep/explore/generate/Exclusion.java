@@ -57,10 +57,8 @@ public record Exclusion(List<String> protocols, List<String> items, String reaso
             of(ANY, "never ends, so liveness would be undecided; pause faults are generated", "pauses"),
             of(
                     ANY,
-                    "no protocol declares which options may differ between replicas",
-                    "overrides.options",
-                    "overrides.from",
-                    "overrides.live"),
+                    "no protocol declares which options may differ between replicas; short runs change live options on all",
+                    "overrides.options", "overrides.from", "overrides.live"),
             of(
                     ANY,
                     "would forge signed values in protocols that do not model signatures",

@@ -122,7 +122,16 @@ final class ExploredChecks {
         return (clientsMayGiveUp || deployment.clientsGiveUp()) && requested.recovery() == null && !checksOnlyProgress;
     }
 
-    /** Returns the checks for running the user's scenario unchanged. */
+    /** Returns whether the protocol has the bounds that the user has asked to check, under these options. */
+boolean applyTo(Deployment<?> deployment) {
+Duration hop = requested.synchronousHop();
+try {
+if (hop != null) { deployment.convergence(new Synchrony(Duration.ZERO, hop)); }
+return true;
+} catch (IllegalArgumentException noBound) { return false; }
+}
+
+/** Returns the checks for running the user's scenario unchanged. */
     Checks asWritten() {
         return linearizability ? requested.withLinearizability() : requested;
     }

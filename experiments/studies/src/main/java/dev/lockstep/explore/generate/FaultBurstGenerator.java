@@ -29,12 +29,6 @@ final class FaultBurstGenerator {
     private static final int MAX_ACTIONS = 3;
     private static final int MAX_ISOLATIONS = 5;
 
-    /**
-     * The disk states that discard pending writes. A crash that ends a stall uses one, so that the backlog does not
-     * keep the disk busy after the healing.
-     */
-    private static final List<DiskFate> LOSSY_FATES = List.of(DiskFate.LOSE_UNSYNCED, DiskFate.TORN_TAIL);
-
     private final long seed;
     private final Deployment<?> deployment;
     private final TimeoutScale scale;
@@ -138,7 +132,7 @@ final class FaultBurstGenerator {
         }
         Duration down = times.capped(at, times.brief(draw, "last down"));
         add(new NodeFault.Crash(
-                victim, at, down, draw.oneOf("last disk", isStalled ? LOSSY_FATES : DiskStalls.SURVIVABLE_FATES)));
+                victim, at, down, draw.oneOf("last disk", isStalled ? DiskStalls.LOSSY_FATES : DiskStalls.SURVIVABLE_FATES)));
     }
 
     /**

@@ -1,4 +1,7 @@
 package dev.lockstep.explore.generate;
+import com.google.common.collect.Comparators;
+import dev.lockstep.protocol.KeyedDraw;
+import java.util.Comparator;
 
 import com.google.common.base.CaseFormat;
 import dev.lockstep.byzantine.Behaviours;
@@ -38,6 +41,7 @@ final class FaultCatalog {
     private static final int RARE = 1;
     private static final int COMMON = 4;
     private static final int FREQUENT = 8;
+private static final int MAX_LOOP_CRASHES = 16;
 
     private final Deployment<?> deployment;
     private final Cluster cluster;
@@ -48,7 +52,7 @@ final class FaultCatalog {
     /** The first two replicas, for faults that cannot follow a role. */
     private final List<Target> byId;
 
-    /** The holder of each role and a follower; without roles, {@link #byId}. */
+    /** The holder of each role, the leader first, and a follower; without roles, {@link #byId}. */
     private final List<Target> byRole;
 
     private final List<Target> client;
@@ -65,8 +69,7 @@ final class FaultCatalog {
         List<String> roles = deployment.roles().names();
         this.byRole = roles.isEmpty() || replicas.size() == 1
                 ? byId
-                : concat(roles, List.of("follower")).stream()
-                        .distinct()
+                : concat(roles, List.of("follower")).stream().distinct().sorted(Comparator.comparing(role -> !role.equals(deployment.roles().leaderRole())))
                         .map(NodeTarget::role)
                         .map(Target::of)
                         .toList();
@@ -99,7 +102,7 @@ final class FaultCatalog {
                                 machines,
                                 slot -> new NodeFault.Kill(slot.node(), slot.at(), slot.lasts())));
             case STOP -> List.of(row.one("", RARE, machines, FaultCatalog::stop));
-            case RESTART -> List.of(row.many("", RARE, byId, FaultCatalog::earlyRestart));
+            case RESTART -> List.of(row.many("", RARE, byId, FaultCatalog::earlyRestart), row.many("crash loop", FREQUENT, concat(byId, all), FaultCatalog::crashLoop).using(Budget.SLOWDOWN));
             case REBOOT ->
                 List.of(row.one(
                         "",
@@ -222,7 +225,28 @@ final class FaultCatalog {
                 new NodeFault.Restart(slot.node(), slot.at().plus(slot.window().dividedBy(2))));
     }
 
-    private static Fault stall(Slot slot) {
+    /** Crashes a node again and again while its slow disk still syncs what the previous incarnation wrote. */
+private static List<Fault> crashLoop(Slot slot) {
+KeyedDraw draw = slot.draw();
+Duration write = slot.times().stalledWrite(draw, "write");
+TimeoutScale writes = new TimeoutScale(write, write);
+List<Fault> faults = new ArrayList<>();
+faults.add(new NodeFault.Slow(slot.node(), slot.at(), slot.lasts(), 1, new DiskStalls(slot.times()).factor(write)));
+Duration at = slot.at();
+for (int i = 0; i < MAX_LOOP_CRASHES; i++) {
+// the process crashes at any time, and the machine soon after the restart
+boolean isPowerFailure = i % 2 == 1;
+String key = i + " of " + slot.node();
+at = at.plus(isPowerFailure ? writes.sample(draw, "up " + key, HALF, 4) : slot.timeouts("up " + key, HALF, 1));
+if (at.plus(write).compareTo(slot.at().plus(slot.window())) < 0) {
+faults.add(new NodeFault.Crash(slot.node(), at, write, isPowerFailure ? draw.oneOf("disk " + key, DiskStalls.LOSSY_FATES) : DiskFate.KEEP));
+faults.add(new NodeFault.Restart(slot.node(), at.plus(write.dividedBy(10))));
+}
+}
+return faults;
+}
+
+private static Fault stall(Slot slot) {
         return new NodeFault.Stall(
                 slot.node(), slot.at(), slot.lasts(), slot.draw().happens("block", HALF));
     }
@@ -321,7 +345,9 @@ final class FaultCatalog {
                     isStructural || slot.draw().happens("all messages", 0.8) ? 1 : HALF,
                     slot.peers());
             if (!behaviour.isForClients()) {
-                variants.add(row.one(behaviour.name(), isStructural ? FREQUENT : RARE, links(), generator)
+                // structural mutation stands for all the attacks that the protocol does not list
+int weight = isStructural ? behaviours.generated().size() : RARE;
+variants.add(row.one(behaviour.name(), weight, links(), generator)
                         .using(Budget.FAULTY_REPLICA));
             } else if (cluster.clients() > 1) {
                 // a correct client remains, whose operations are checked
@@ -343,10 +369,16 @@ final class FaultCatalog {
                         links().stream().filter(link -> !link.peers().isEmpty()).toList(),
                         oneLink),
                 row.one("with clients", FREQUENT, byRole, slot -> split(slot, 0)),
-                row.one("with replicas and clients", COMMON, byRole, slot -> split(slot, replicas.size() / 2)));
+                row.many("with late messages", FREQUENT, byRole, this::splitWithLateMessages),row.one("with replicas and clients", COMMON, byRole, slot -> split(slot, replicas.size() / 2)));
     }
 
-    /** Separates a replica, some clients and up to {@code companions} other replicas from the rest. */
+    /** Delays the last messages to a replica until long after it has been separated from their senders. */
+private List<Fault> splitWithLateMessages(Slot slot) {
+Duration before = Comparators.min(slot.at(), slot.timeouts("late for", 0.1, 0.25));
+return slot.lasts() == null ? List.of(split(slot, 0)) : List.of(new LinkFault.Degrade(slot.at().minus(before), before, replicas, slot.self(), DurationDistribution.uniform(before, slot.window().plus(before)), 0, 0, 0, 0), split(slot, 0));
+}
+
+/** Separates a replica, some clients and up to {@code companions} other replicas from the rest. */
     private Fault split(Slot slot, int companions) {
         Set<NodeTarget> side = new LinkedHashSet<>(slot.self());
         for (int i = 0; i < Math.min(companions, replicas.size() - 2); i++) {

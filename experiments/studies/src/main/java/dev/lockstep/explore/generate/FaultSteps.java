@@ -1,4 +1,5 @@
 package dev.lockstep.explore.generate;
+import java.util.Optional;
 
 import com.google.common.collect.Comparators;
 import dev.lockstep.explore.generate.FaultVariant.Budget;
@@ -72,10 +73,12 @@ final class FaultSteps {
         for (Step step : steps) {
             if (!step.isPermanent()) {
                 KeyedDraw draw = new KeyedDraw(run.bits("steps"), "explore", "step", placed.size());
-                Duration lasts = isSingle ? longest.sample(draw, "lasts", 3, 6) : duration(step, draw, before);
+                // a step with a fixed target lasts until the cluster has reacted, and does not overlap the next
+boolean isAimed = step.target() != null;
+Duration lasts = isAimed ? longest.sample(draw, "lasts", 2.5, isSingle ? 6 : 3.5) : duration(step, draw, before);
                 placed.add(new Placed(step, draw, at, lasts));
                 end = Comparators.max(end, at.plus(lasts));
-                at = at.plus(gap(draw, before, lasts));
+                at = at.plus(isAimed ? lasts.plus(before.scale().shortest()) : gap(draw, before, lasts));
             }
         }
         this.times = before.healingAt(end.plusMillis(1));
@@ -110,11 +113,16 @@ final class FaultSteps {
         long distinct = 2 + draw.below("distinct", 3);
         Set<Budget> used = EnumSet.noneOf(Budget.class);
         List<Step> steps = new ArrayList<>();
-        for (int i = 0; i < count && !weighted.isEmpty(); i++) {
-            FaultVariant variant = i == 0 && !ofFaultyReplica.isEmpty() && draw.happens("faulty replica", 0.4)
-                    ? draw.oneOf("first", ofFaultyReplica)
-                    : draw.oneOf("variant " + (repeats ? draw.below("which " + i, distinct) : i), weighted);
-            if (variant.budget() == Budget.NONE || used.add(variant.budget())) {
+        if (!ofFaultyReplica.isEmpty() && count > 0 && draw.happens("faulty replica", HALF)) {
+steps.add(new Step(draw.oneOf("first", ofFaultyReplica)));
+used.add(Budget.FAULTY_REPLICA);
+}
+// only leader changes make a Byzantine replica lead, and make any replica send certificates
+boolean hasFailovers = draw.happens("failovers", steps.isEmpty() ? 0.1 : 0.7);
+Optional<Step> failover = variants.stream().filter(variant -> hasFailovers && variant.type() == FaultType.ISOLATE).map(isolation -> new Step(isolation, isolation.targets().get(0), false)).findFirst();
+for (int i = steps.size(); i < count && !weighted.isEmpty(); i++) {
+FaultVariant variant = draw.oneOf("variant " + (repeats ? draw.below("which " + i, distinct) : i), weighted);
+if (failover.isPresent() && draw.happens("failover " + i, 0.7)) { steps.add(failover.get()); } else if (variant.budget() == Budget.NONE || used.add(variant.budget())) {
                 steps.add(new Step(variant));
             }
         }
@@ -146,7 +154,7 @@ final class FaultSteps {
                     // a fault that cannot be repeated is more useful as the background of all others
                     boolean isBackground = variant.budget() != Budget.NONE
                             && variant.type().nodeState() == FaultType.NodeState.UP
-                            && one.draw.happens("throughout", 0.7);
+                            && one.draw.happens("throughout", 0.85);
                     add(
                             one.step,
                             one.draw,
@@ -180,12 +188,12 @@ final class FaultSteps {
     /** Roles are often vacant between faults, so some steps name replicas by id or by their previous role. */
     private Target sampleTarget(FaultVariant variant, KeyedDraw draw) {
         Target target =
-                draw.happens("first target", 0.3) ? variant.targets().get(0) : draw.oneOf("target", variant.targets());
+                draw.happens("first target", variant.budget() == Budget.NONE ? 0.3 : HALF) ? variant.targets().get(0) : draw.oneOf("target", variant.targets());
         NodeTarget node = target.nodes().get(0);
         if (target.nodes().size() > 1 || !isReplica(node)) {
             return target;
         }
-        if (node.isRole() && draw.happens("by role", 0.6)) {
+        if (node.isRole() && draw.happens("by role", variant.budget() == Budget.FAULTY_REPLICA ? 0.3 : 0.6)) {
             boolean isPrevious = deployment.roles().names().contains(node.toString())
                     && target.peers().isEmpty()
                     && variant.budget() == Budget.NONE

@@ -1,4 +1,5 @@
 package dev.lockstep.explore.generate;
+import dev.lockstep.fault.FaultPlan;
 
 import com.google.common.collect.ImmutableSortedMap;
 import dev.lockstep.explore.generate.FaultVariant.Budget;
@@ -59,8 +60,8 @@ final class MachineFaultGenerator {
                 .forEach(this::add);
         if (random.slows() == 0
                 && run.rarely("overload")
-                && listed.stream().noneMatch(NodeFault.Slow.class::isInstance)) {
-            add(catalog.variants(FaultType.OVERLOAD).get(0), run, NodeTarget.node(0), List.of());
+                ) {
+            addOverload(listed);
         }
         boolean hasNoByzantineFaults =
                 random.byzantine().faults() == 0 && listed.stream().noneMatch(NodeFault.Byzantine.class::isInstance);
@@ -75,31 +76,37 @@ final class MachineFaultGenerator {
             for (KeyedDraw draw : draws(variant.name())) {
                 Target target = draw.oneOf("target", variant.targets());
                 boolean keepsTarget = !target.peers().isEmpty() || draw.happens("own target", HALF);
-                add(variant, draw, keepsTarget ? target.nodes().get(0) : replica(draw.bits("node")), target.peers());
-            }
+                add(variant, slot(draw, keepsTarget ? target.nodes().get(0) : replica(draw.bits("node")), target.peers()));
+}
         }
     }
 
-    /** Adds faults that lose synced data, on no more replicas than the protocol tolerates as faulty. */
+    /** Adds an overload, unless it would overlap a listed slowdown. */
+private void addOverload(List<Fault> listed) {
+Slot slot = slot(draws("overload").get(0), NodeTarget.role("any"), List.of());
+if (!new DiskStalls(times, new FaultPlan(listed)).overlaps(slot.node(), slot.at(), slot.window())) {
+add(catalog.variants(FaultType.OVERLOAD).get(0), slot);
+}
+}
+
+/** Adds faults that lose synced data, on no more replicas than the protocol tolerates as faulty. */
     private void addDataLoss() {
         List<FaultVariant> variants =
                 variants(Budget.FAULTY_REPLICA, FaultType.CRASH, FaultType.CORRUPT_DISK, FaultType.RESTORE_BACKUP);
         long first = run.below("first to lose data", deployment.cluster().replicas());
         for (KeyedDraw draw : draws("data loss")) {
             add(
-                    draw.oneOf("how", variants),
-                    draw,
-                    replica(first + draw.below("loser", deployment.survivedByzantine())),
-                    List.of());
+                    draw.oneOf("how", variants), slot(draw, replica(first + draw.below("loser", deployment.survivedByzantine())), List.of()));
         }
     }
 
-    private void add(FaultVariant variant, KeyedDraw draw, NodeTarget node, List<NodeTarget> peers) {
+    private void add(FaultVariant variant, Slot slot) { faults.addAll(variant.generator().apply(slot)); }
+
+private Slot slot(KeyedDraw draw, NodeTarget node, List<NodeTarget> peers) {
         Duration at =
                 from.plusMillis(draw.below("at", times.healAt().minus(from).toMillis()));
         Duration lasts = times.capped(at, times.scale().sample(draw, "lasts", 0.05, 5));
-        faults.addAll(variant.generator()
-                .apply(new Slot(draw, times, node, peers, at, lasts, ImmutableSortedMap.of(), faults)));
+        return new Slot(draw, times, node, peers, at, lasts, ImmutableSortedMap.of(), faults);
     }
 
     private List<FaultVariant> variants(Budget budget, FaultType... types) {

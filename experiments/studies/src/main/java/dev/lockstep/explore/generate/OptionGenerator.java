@@ -1,4 +1,5 @@
 package dev.lockstep.explore.generate;
+import java.util.function.Predicate;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
@@ -20,21 +21,13 @@ final class OptionGenerator {
 
     private OptionGenerator() {}
 
-    /**
-     * Returns the options of one run.
-     *
-     * @param forbidsClientTimeouts whether to reject generated client timeouts. These fail operations without any bug if success
-     *     is required as soon as the faults end, if the network keeps losing messages, or if an administrator removes a
-     *     client's server
-     */
-    static Record of(Deployment<?> base, KeyedDraw draw, boolean forbidsClientTimeouts) {
-        KeyedDraw next = draw;
+    /** Returns generated options that suit a run, or else the user's. */
+static Record of(Deployment<?> base, KeyedDraw draw, Predicate<Deployment<?>> suits) {
+KeyedDraw next = draw;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Record options = base.randomOptions(next);
-            if (!forbidsClientTimeouts
-                    || base.clientsGiveUp()
-                    || !base.with(options, base.cluster()).clientsGiveUp()) {
-                return options;
+            if (suits.test(base.with(options, base.cluster()))) {
+return options;
             }
             next = new KeyedDraw(draw.bits("options"), "explore", "options", attempt);
         }

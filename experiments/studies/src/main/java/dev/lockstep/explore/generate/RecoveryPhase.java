@@ -44,6 +44,7 @@ final class RecoveryPhase {
     private final FaultModel model;
     private final FaultTiming times;
     private final Ending ending;
+private final boolean mayEndEarly;
     private final WorkloadGenerator loads;
     private final List<Fault> faults;
 
@@ -78,6 +79,7 @@ final class RecoveryPhase {
         this.model = model;
         this.times = times;
         this.ending = ending;
+this.mayEndEarly = EarlyEnd.isAllowed(model.scenario(), seed);
         Duration healAt = times.healAt();
         this.faulty = PowerFailures.of(model.scenario(), seed)
                 .restrict(schedule.addTo(model.scenario().toBuilder())
@@ -125,15 +127,19 @@ final class RecoveryPhase {
         Duration end = Comparators.max(loadStop, settled()).plus(plan.horizon()).plus(tail());
         List<Workload> phases = new ArrayList<>(load.until(loadStop, loads));
         if (deployment.isLinearizable() && !clusters.pins().has("workload")) {
-            // A last request shows whether idle replicas still serve clients. It could rescue a stuck replica, so in a
-            // silent run it follows all deadlines.
-            phases.add(loads.probe(ending == Ending.SILENT ? end : loadStop.plus(tail()), clusters.operations(faulty)));
-            end = end.plus(tail());
+            // a last request shows whether idle replicas still serve clients
+phases.add(loads.probe(mayEndEarly ? Comparators.min(end, earlyProbe(loadStop)) : end, clusters.operations(faulty)));
+end = end.plus(tail());
         }
         return builder(phases, plan).duration(end.plusSeconds(1));
     }
 
-    private ScenarioBuilder endUnderLoad(Load load, @Nullable Function<Duration, List<Fault>> permanent) {
+    /** A request could rescue a stuck replica, so a silent run first gives the checks time to notice one. */
+private Duration earlyProbe(Duration loadStop) {
+return ending == Ending.SILENT ? settled().plus(times.scale().longest().multipliedBy(EarlyEnd.QUIET_TIMEOUTS)).plus(tail()) : loadStop.plus(tail());
+}
+
+private ScenarioBuilder endUnderLoad(Load load, @Nullable Function<Duration, List<Fault>> permanent) {
         // permanent faults replace the healing, or hit the cluster once it has a leader again
         boolean isLate = ending == Ending.CORE_ONLY && draw.happens("late", HALF);
         Duration permanentAt = isLate ? settled().plus(tail()) : times.healAt().plusMillis(1);
@@ -141,7 +147,9 @@ final class RecoveryPhase {
         ExploredChecks.Plan plan = checks.planUnderLoad(ending, deployment, model, from, hop());
         // convergence deadlines start at the last request, so after a complete healing the load must stop early enough
         boolean awaitsConvergence = ending == Ending.LOADED && !deployment.isExternalSystem();
-        Duration loadStop = awaitsConvergence ? from.plus(plan.horizon().dividedBy(2)) : null;
+        Duration half = plan.horizon().dividedBy(2);
+Duration loaded = mayEndEarly ? Comparators.min(half, times.healAt().plus(tail())) : half;
+Duration loadStop = awaitsConvergence ? from.plus(loaded) : null;
         Duration end = (loadStop == null ? from : loadStop).plus(plan.horizon()).plus(tail());
         if (ending == Ending.CORE_ONLY) {
             addHeal(times.healAt());

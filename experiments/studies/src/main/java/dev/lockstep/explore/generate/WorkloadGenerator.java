@@ -114,7 +114,7 @@ final class WorkloadGenerator {
     }
 
     private double rate(Duration stop, boolean isLight) {
-        double fraction = isLight ? 0.1 : draw.oneOf("rate", List.of(0.1, 1.0, 1.0));
+        double fraction = isLight ? 0.1 : draw.oneOf("rate", List.of(0.1, 0.3, 1.0));
         return rounded(fraction * maxRate(stop));
     }
 

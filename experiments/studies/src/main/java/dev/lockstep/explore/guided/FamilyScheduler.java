@@ -6,7 +6,7 @@ import java.util.EnumMap;
 import java.util.Map;
 
 /**
- * Divides the budget among the families of runs by stride scheduling. Half of it is divided equally, because coverage is only a proxy
+ * Divides the budget among the families of runs by stride scheduling. Half of it is divided by fixed priorities, because coverage is only a proxy
  * for bugs, and half by each family's recent yield: the new features that it has reached per simulated event. Cost is measured in
  * events instead of time, so that the schedule is deterministic.
  */
@@ -16,7 +16,7 @@ final class FamilyScheduler {
     static final double SETUP_EVENTS = 2_000;
 
     /** The families first take turns for this many runs each, which measures their cost and yield. */
-    private static final int TRIAL_RUNS = 8;
+    private static final int TRIAL_RUNS = 4;
 
     /** The factor by which a family's history fades with each of its runs. */
     private static final double DECAY = 0.99;

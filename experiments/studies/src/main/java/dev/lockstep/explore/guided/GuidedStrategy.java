@@ -111,10 +111,8 @@ public final class GuidedStrategy implements Strategy {
 
     private Map<RunFamily, Double> priorities() {
         Map<RunFamily, Double> priorities = new EnumMap<>(RunFamily.class);
-        families.forEach(family -> priorities.put(family, 1.0));
-        if (enumeration == null || !enumeration.hasNext()) {
-            priorities.remove(RunFamily.ENUMERATED);
-        }
+        families.forEach(family -> priorities.put(family, family.priority));
+        if (enumeration == null || !enumeration.hasNext()) { priorities.remove(RunFamily.ENUMERATED); } else if (enumeration.hasSingles()) { priorities.put(RunFamily.ENUMERATED, RunFamily.LONG.priority); }
         if (corpus.isEmpty()) {
             priorities.remove(RunFamily.MUTATED);
         }

@@ -3,11 +3,16 @@ package dev.lockstep.explore.guided;
 /** A way of generating runs. Each finds bugs that the others miss. */
 public enum RunFamily {
     /** Short runs with single faults, and from covering arrays. */
-    ENUMERATED,
+    ENUMERATED(0.5),
     /** Short runs with sampled steps. */
-    SHORT,
+    SHORT(1),
     /** Swarm runs, most with triggers. */
-    LONG,
+    LONG(2),
     /** Variants of the runs that reached something new. */
-    MUTATED
+    MUTATED(1);
+
+/** Its relative part of the budget if all yields are equal. Long runs have the most faults per event. */
+final double priority;
+
+RunFamily(double priority) { this.priority = priority; }
 }

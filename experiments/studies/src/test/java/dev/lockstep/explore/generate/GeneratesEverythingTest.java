@@ -68,7 +68,7 @@ class GeneratesEverythingTest {
             KeyedDraw draw = new KeyedDraw(seed, "test", "options", 0);
             Cluster cluster = new Cluster(draw.oneOf("nodes", List.of(4, 5, 7)), draw.oneOf("clients", List.of(1, 2)));
             Deployment<?> generated =
-                    base.with(OptionGenerator.of(base.with(base.options(), cluster), draw, false), cluster);
+                    base.with(OptionGenerator.of(base.with(base.options(), cluster), draw, any -> true), cluster);
             options.add("options", generated.options().getClass(), generated.options());
             Class<? extends AdministrativeAction> type = base.protocol().actions();
             if (type != null) {
