@@ -1,4 +1,5 @@
 package dev.lockstep.gossip;
+import dev.lockstep.check.InvariantViolation;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
@@ -22,7 +23,7 @@ public final class ConvergesWithin implements Invariant {
     private final Agreement agreement;
     private final long boundNanos;
     private long lastDisturbanceNanos;
-    private long endNanos;
+    private long endNanos = -1;
     private boolean isCounted;
     private long quietPeriods;
 
@@ -48,7 +49,8 @@ public final class ConvergesWithin implements Invariant {
     @Override
     public Examined examined() {
         Examined subjects = agreement.examined();
-        return quietPeriods == 0 || subjects == null ? Examined.of(quietPeriods, "quiet periods") : subjects;
+        long periods = quietPeriods + (!isCounted && hasConverged() ? 1 : 0);
+return periods == 0 || subjects == null ? Examined.of(periods, "quiet periods") : subjects;
     }
 
     @Override
@@ -64,13 +66,10 @@ public final class ConvergesWithin implements Invariant {
     @Override
     public void finish(long endNanos) {
         this.endNanos = endNanos;
-        check(endNanos);
-        if (hasConverged()) {
-            countQuietPeriod();
-        }
-    }
+        if (endNanos - lastDisturbanceNanos > boundNanos && !agreement.holds() && agreement.isPossible()) {
+countQuietPeriod(); throw notConverged(); } }
 
-    @Override
+@Override
     public List<Undecided> undecided() {
         if (hasConverged()) {
             return List.of();
@@ -104,11 +103,12 @@ public final class ConvergesWithin implements Invariant {
         }
         countQuietPeriod();
         if (!holds) {
-            throw violation("more than " + boundNanos / NANOS_PER_SECOND
+            throw notConverged(); } }
+
+private InvariantViolation notConverged() { return violation("more than " + boundNanos / NANOS_PER_SECOND
                             + " s after the last fault or other disturbance at "
                             + lastDisturbanceNanos / NANOS_PER_SECOND + " s, " + agreement.problem())
                     .rule("not-converged")
                     .nodes(agreement.dissenters());
-        }
     }
 }

@@ -87,14 +87,14 @@ class MemberlistPresetTest {
     }
 
     @Test
-    void theCheckOfUserEventsPassesWithPushPullAndReportsLossesWithout() {
+    void theCheckOfUserEventsPassesWithPushPullAndDoesNotRunWithout() {
         String checked = "workload: {openLoop: {rate: 1, stop: 100s}}, duration: 110s, checks: {synchronousHop: 10ms}";
 
         assertThat(run(checked + ", settings: {PushPullInterval: 1s}").undecided())
                 .isEmpty();
-        assertThat(run(checked + ", settings: {PushPullInterval: 0s}").undecided())
+        assertThat(run(checked + ", settings: {PushPullInterval: 0s}").checks()).filteredOn(check -> check.name().equals("user-events-spread"))
                 .singleElement()
-                .satisfies(part -> assertThat(part.reason()).contains("user events did not reach all live members"));
+                .satisfies(part -> assertThat(part.reason()).contains("gossip is best effort"));
     }
 
     @Test

@@ -33,7 +33,7 @@ final class LinksAreMutual implements Invariant {
 
     private final ArrayDeque<Link> inOrder = new ArrayDeque<>();
     private long changes;
-    private boolean isDue;
+    
 
     /**
      * Creates the check for one run.
@@ -81,13 +81,13 @@ final class LinksAreMutual implements Invariant {
 
     @Override
     public void finish(long endNanos) {
-        isDue = endNanos - sinceNanos > boundNanos;
+        
         checkDeadlines(endNanos);
     }
 
     @Override
     public List<Undecided> undecided() {
-        return isDue || oneSided.isEmpty()
+        return  oneSided.isEmpty()
                 ? List.of()
                 : List.of(new Undecided(
                         name(), "the end of the run", 0, "the run ended before one-sided links had to be repaired"));

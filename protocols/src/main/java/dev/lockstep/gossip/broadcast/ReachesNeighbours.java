@@ -61,10 +61,7 @@ final class ReachesNeighbours implements Invariant {
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        while (!waiting.isEmpty() && timeNanos - waiting.getFirst().timeNanos > boundNanos) {
-            checkDelivery(waiting.removeFirst());
-        }
-        if (node < 0 || node >= links.length) {
+        checkDeadlines(timeNanos);if (node < 0 || node >= links.length) {
             return;
         }
         if (event instanceof BroadcastEvent.Linked linked) {
@@ -82,16 +79,16 @@ final class ReachesNeighbours implements Invariant {
         }
     }
 
-    @Override
-    public List<Undecided> undecided() {
-        return broadcasts > 0 || waiting.isEmpty()
-                ? List.of()
-                : List.of(new Undecided(name(), "the end of the run", 0, "the run ended before any broadcast was due"));
-    }
+    @Override public void finish(long endNanos) { checkDeadlines(endNanos);
+// a complete broadcast stays complete, because links that are older than it can only disappear
+int before = waiting.size(); waiting.removeIf(sent -> unreached(sent).isEmpty()); broadcasts += before - waiting.size(); }
 
-    private void checkDelivery(Sent sent) {
-        broadcasts++;
-        BitSet connected = new BitSet();
+@Override public List<Undecided> undecided() { return !waiting.isEmpty() ? List.of(new Undecided(name(), "the end of the run", 0, "the run ended while broadcasts were in flight")) : List.of(); }
+
+private void checkDeadlines(long timeNanos) { while (!waiting.isEmpty() && timeNanos - waiting.getFirst().timeNanos > boundNanos) { checkDelivery(waiting.removeFirst()); } }
+
+/** Returns the nodes that must deliver a broadcast and have not done so. */
+private BitSet unreached(Sent sent) {BitSet connected = new BitSet();
         ArrayDeque<Integer> next = new ArrayDeque<>();
         connected.set(sent.origin);
         next.add(sent.origin);
@@ -105,13 +102,15 @@ final class ReachesNeighbours implements Invariant {
             }
         }
         connected.andNot(holders.getOrDefault(sent.message, new BitSet()));
-        if (!connected.isEmpty()) {
+        return connected; }
+
+private void checkDelivery(Sent sent) { broadcasts++; BitSet unreached = unreached(sent); if (!unreached.isEmpty()) {
             throw violation("message " + sent.message + " of node " + sent.origin + " has not reached nodes "
-                            + connected + " after " + boundNanos / NANOS_PER_SECOND
+                            + unreached + " after " + boundNanos / NANOS_PER_SECOND
                             + " s, although the overlay connects them")
                     .rule("not-delivered")
                     .nodes(sent.origin)
-                    .nodes(connected)
+                    .nodes(unreached)
                     .item(sent.message);
         }
     }

@@ -1,4 +1,7 @@
 package dev.lockstep.gossip.rumor;
+import dev.lockstep.check.InvariantViolation;
+import java.util.List;
+import dev.lockstep.check.Undecided;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
@@ -26,7 +29,15 @@ final class InterestEnds implements Invariant {
     private long quietPeriods;
     private boolean hasRumor;
 
-    InterestEnds(Cluster cluster, Synchrony synchrony, Duration bound) {
+/** The number of rumors that each replica spreads. */
+private final int[] hot;
+
+private final BitSet infective = new BitSet();
+
+/** Whether a connection limit may reject all contacts of a node, which then keeps its rumors without sending them. */
+private final boolean mayStarve;
+
+    InterestEnds(RumorOptions options, Cluster cluster, Synchrony synchrony, Duration bound) { hot = new int[cluster.replicas()]; mayStarve = options.connectionLimit() > 0;
         this.cluster = cluster;
         lastDisturbanceNanos = synchrony.since().toNanos();
         boundNanos = bound.toNanos();
@@ -42,15 +53,12 @@ final class InterestEnds implements Invariant {
         if (!hasRumor) {
             return Examined.of(0, "rumors");
         }
-        return quietPeriods > 0
-                ? Examined.of(quietPeriods, "quiet periods")
-                : Examined.nothing("the run never went " + boundNanos / NANOS_PER_SECOND
-                        + " s without a new rumor while two nodes were up");
-    }
+        long periods = quietPeriods + (up.cardinality() > 1 ? 1 : 0);
+return periods > 0 ? Examined.of(periods, "quiet periods") : Examined.nothing("fewer than two nodes were up"); }
 
-    @Override
+@Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        hasRumor |= event instanceof Delivery;
+        countHotRumors(node, event);
         if (event instanceof Taken || event instanceof NodeLifecycle) {
             endQuietPeriod(timeNanos);
             lastDisturbanceNanos = Math.max(lastDisturbanceNanos, timeNanos);
@@ -59,19 +67,22 @@ final class InterestEnds implements Invariant {
                 up.set(node, event instanceof NodeLifecycle.Started);
             }
         } else if (event instanceof RumorEvent.Told && isDue(timeNanos)) {
-            throw violation("node " + node + " still spreads rumors " + boundNanos / NANOS_PER_SECOND
-                            + " s after the last new one, at " + lastDisturbanceNanos / NANOS_PER_SECOND + " s")
-                    .rule("still-spreading")
-                    .nodes(node);
-        }
-    }
+            throw stillSpreading(node); } }
 
-    @Override
-    public void finish(long endNanos) {
-        endQuietPeriod(endNanos);
-    }
+@Override public void finish(long endNanos) { if (!infective.isEmpty() && !mayStarve && isDue(endNanos)) { throw stillSpreading(infective.nextSetBit(0)); } }
 
-    private void endQuietPeriod(long timeNanos) {
+@Override public List<Undecided> undecided() { return !infective.isEmpty() && up.cardinality() > 1 ? List.of(new Undecided(name(), "the end of the run", 0, "the run ended while rumors were spreading")) : List.of(); }
+
+private void countHotRumors(int node, ProtocolEvent event) {
+if (event instanceof Delivery) { hasRumor = true; hot[node]++; infective.set(node);
+} else if (event instanceof RumorEvent.InterestLost) { hot[node]--; infective.set(node, hot[node] > 0);
+} else if (event instanceof NodeLifecycle.Crashed && cluster.isReplica(node)) { hot[node] = 0; infective.clear(node);
+} else if (event instanceof RumorEvent.Told sent && sent.rumors() > hot[node]) {
+throw violation("node " + node + " spreads a rumor in which it has lost interest").rule("still-spreading").nodes(node); } }
+
+private InvariantViolation stillSpreading(int node) { return violation("node " + node + " still spreads rumors " + boundNanos / NANOS_PER_SECOND + " s after the last new one, at " + lastDisturbanceNanos / NANOS_PER_SECOND + " s").rule("still-spreading").nodes(node); }
+
+private void endQuietPeriod(long timeNanos) {
         quietPeriods += hasRumor && isDue(timeNanos) ? 1 : 0;
     }
 

@@ -104,7 +104,7 @@ public final class RumorProtocol implements Protocol<RumorOptions> {
         return options.removal() == RumorOptions.Removal.NEVER
                 ? List.of(new ConvergesWithin("everybody-hears", new EverybodyHears(cluster), synchrony, bound))
                 : List.of(
-                        new InterestEnds(cluster, synchrony, bound),
+                        new InterestEnds(options, cluster, synchrony, bound),
                         Invariant.notApplicable("everybody-hears", "rumors that are removed may miss nodes"));
     }
 

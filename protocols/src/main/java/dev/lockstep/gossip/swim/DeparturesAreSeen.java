@@ -1,4 +1,6 @@
 package dev.lockstep.gossip.swim;
+import java.util.List;
+import dev.lockstep.check.Undecided;
 
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
@@ -87,7 +89,9 @@ final class DeparturesAreSeen implements Invariant {
         }
     }
 
-    private void await(int member) {
+    @Override public List<Undecided> undecided() { return leaver != NO_MEMBER ? List.of(new Undecided(name(), "the end of the run", 0, "no member had recorded yet that member " + leaver + " leaves")) : List.of(); }
+
+private void await(int member) {
         leaver = member;
         dueNanos = NEVER;
     }

@@ -117,7 +117,7 @@ public final class SwimProtocol implements Protocol<SwimOptions> {
                         convergenceBound(options, cluster, synchrony)),
                 DeathsPropagate.of(options, cluster, synchrony)));
         if (options.extensions().userEvents().enabled()) {
-            checks.add(new UserEventsSpread(options, cluster, synchrony));
+            checks.add(UserEventsSpread.of(options, cluster, synchrony));
         }
         Duration bound = convergenceBound(options, cluster, synchrony);
         checks.add(new ConvergesWithin("joins-complete", new CompletedJoins(), synchrony, bound));

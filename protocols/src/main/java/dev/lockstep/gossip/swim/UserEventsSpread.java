@@ -23,51 +23,56 @@ import org.jspecify.annotations.Nullable;
  * follows from push-pull: once all views are accurate, it spreads an event at least as fast as a simple epidemic whose
  * round lasts one interval plus one exchange.
  *
- * <p>Serf can lose an event by design. Such a loss is not a violation; the check is reported as undecided, with the
- * cause.
+ * <p>Serf loses an event by design if all its holders go down or it leaves the event buffer. Such an event is neither awaited nor counted as examined.
  */
 final class UserEventsSpread implements Invariant {
 
-    private static final double FALSE_ALARM_PROBABILITY = 1e-9;
+    private static final String NAME = "user-events-spread";
+private static final double FALSE_ALARM_PROBABILITY = 1e-9;
 
     /** The handshake, the request and the response. */
     private static final int HOPS_PER_EXCHANGE = 4;
 
     private final UserEventTracker tracker = new UserEventTracker((spread, timeNanos) -> {});
-    private final Map<String, Long> lossesByCause = new TreeMap<>();
+    
     private final AccurateViews views;
     private final int buffer;
-    private final boolean hasRepair;
+    
     private final long boundNanos;
     private long stableSinceNanos;
-    private long lamportClock;
+    private long lamportClock; private long lost;
 
-    UserEventsSpread(SwimOptions options, Cluster cluster, Synchrony synchrony) {
+    private UserEventsSpread(SwimOptions options, Cluster cluster, Synchrony synchrony) {
         SwimExtensions extensions = options.extensions();
         int replicas = cluster.replicas();
         Duration exchange = synchrony.hop().multipliedBy(HOPS_PER_EXCHANGE);
         views = new AccurateViews(options, cluster);
         buffer = extensions.userEvents().buffer();
-        // an exchange still in progress is abandoned at its timeout or when the next one starts
-        hasRepair = !extensions.pushPullInterval().isZero()
-                && extensions.pushPullInterval().compareTo(exchange) >= 0
-                && extensions.pushPullTimeout().compareTo(exchange) >= 0;
-        int rounds = hasRepair ? Epidemics.roundsToAllBound(replicas, FALSE_ALARM_PROBABILITY / replicas) : 0;
-        // push-pull skips suspects, so the first term allows for suspicions to end
+        int rounds = Epidemics.roundsToAllBound(replicas, FALSE_ALARM_PROBABILITY / replicas);
+// push-pull skips suspects, so the first term allows for suspicions to end
         double bound = ConvergenceBound.of(options, replicas, synchrony.hop()).toNanos()
                 + rounds * ((double) extensions.pushPullNanos(replicas) + exchange.toNanos());
         boundNanos = (long) bound;
         stableSinceNanos = synchrony.since().toNanos();
     }
 
-    @Override
+    /** Returns the check, or a not-applicable placeholder if no push-pull exchange is certain to complete. */
+static Invariant of(SwimOptions options, Cluster cluster, Synchrony synchrony) {
+SwimExtensions extensions = options.extensions();
+Duration exchange = synchrony.hop().multipliedBy(HOPS_PER_EXCHANGE);
+// an exchange still in progress is abandoned at its timeout or when the next one starts
+boolean hasRepair = !extensions.pushPullInterval().isZero() && extensions.pushPullInterval().compareTo(exchange) >= 0 && extensions.pushPullTimeout().compareTo(exchange) >= 0;
+return hasRepair ? new UserEventsSpread(options, cluster, synchrony) : Invariant.notApplicable(NAME, "push-pull is disabled or too short for an exchange, and gossip is best effort");
+}
+
+@Override
     public String name() {
-        return "user-events-spread";
+        return NAME;
     }
 
     @Override
     public Examined examined() {
-        return Examined.of(tracker.accepted(), "user events");
+        return Examined.of(tracker.accepted() - lost - tracker.pending().size() + awaited(), "user events");
     }
 
     @Override
@@ -96,42 +101,22 @@ final class UserEventsSpread implements Invariant {
             if (timeNanos - Math.max(stableSinceNanos, spread.startNanos) <= boundNanos) {
                 return;
             }
-            String cause = causeOfLoss(spread);
-            if (cause == null) {
+            if (isRepairable(spread)) {
                 throw violation("user event " + spread.item + ", accepted at " + spread.startNanos / NANOS_PER_SECOND
                                 + " s, has not reached members " + spread.missing + " after "
                                 + boundNanos / NANOS_PER_SECOND + " s without faults")
                         .rule("user-event-not-delivered")
                         .nodes(spread.missing);
             }
-            lossesByCause.merge(cause, 1L, Long::sum);
+            lost++;
             spreads.remove();
         }
     }
 
-    /** Returns why the event may legitimately be lost, or null if push-pull must deliver it. */
-    private @Nullable String causeOfLoss(Spread spread) {
-        if (spread.holders.isEmpty()) {
-            return "every member that had them crashed or left";
-        } else if (spread.lamportTime < lamportClock - buffer) {
-            return "they are older than the event buffer of " + buffer;
-        }
-        return hasRepair ? null : "push-pull is disabled or too short for an exchange, and gossip is best effort";
-    }
+    private boolean isRepairable(Spread spread) { return !spread.holders.isEmpty() && spread.lamportTime >= lamportClock - buffer; }
 
-    @Override
-    public List<Undecided> undecided() {
-        Map<String, Long> counts = new TreeMap<>(lossesByCause);
-        for (Spread spread : tracker.pending()) {
-            String cause = causeOfLoss(spread);
-            counts.merge(cause == null ? "the run ended before their deadline" : cause, 1L, Long::sum);
-        }
-        List<Undecided> parts = new ArrayList<>();
-        counts.forEach((cause, count) -> parts.add(new Undecided(
-                name(),
-                "incomplete user events",
-                0,
-                count + " of " + tracker.accepted() + " user events did not reach all live members: " + cause)));
-        return parts;
-    }
+private long awaited() { return tracker.pending().stream().filter(this::isRepairable).count(); }
+
+@Override public List<Undecided> undecided() { long awaited = awaited();
+return awaited == 0 ? List.of() : List.of(new Undecided(NAME, "incomplete user events", 0, awaited + " of " + tracker.accepted() + " user events did not reach all live members: the run ended before their deadline")); }
 }

@@ -76,7 +76,7 @@ class AccuracyChecksTest {
         check.observe(30 * SECOND, 4, new MemberEvent.Leaving(0));
         check.observe(35 * SECOND, 4, new SwimEvent.Departed());
 
-        assertThatThrownBy(() -> check.finish(60 * SECOND)).hasMessageContaining("member 4 left while no message");
+        check.finish(36 * SECOND); assertThat(check.undecided()).hasSize(1);assertThatThrownBy(() -> check.finish(60 * SECOND)).hasMessageContaining("member 4 left while no message");
     }
 
     @Test

@@ -1,4 +1,5 @@
 package dev.lockstep.gossip.swim;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -59,7 +60,17 @@ class DeathsPropagateTest {
         assertThatThrownBy(() -> declaresDead(84, 2)).isInstanceOf(InvariantViolation.class);
     }
 
-    private static DeathsPropagate check(Lifeguard lifeguard) {
+    @Test void aDeathIsAwaitedUntilHalfOfTheMembersKnowIt() { crash(); declaresDead(20, 0); check.finish(21 * SECOND);
+assertThat(check.undecided()).hasSize(1);
+
+for (int member = 1; member < 4; member++) { declaresDead(22, member); } check.finish(23 * SECOND);
+assertThat(check.undecided()).isEmpty(); assertThat(check.examined().count()).isOne(); }
+
+@Test void aMissedDeadlineIsFoundWithoutALaterEvent() { crash(); declaresDead(20, 0);
+
+assertThatThrownBy(() -> check.finish(40 * SECOND)).hasMessageContaining("only 1 of 8"); }
+
+private static DeathsPropagate check(Lifeguard lifeguard) {
         return new DeathsPropagate(
                 SwimOptions.DEFAULTS.withLifeguard(lifeguard),
                 new Cluster(MEMBERS, 0),

@@ -1,4 +1,5 @@
 package dev.lockstep.gossip.swim;
+import dev.lockstep.check.Invariant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -25,7 +26,7 @@ class UserEventsSpreadTest {
 
     @Test
     void aRepairedEventPasses() {
-        UserEventsSpread check = withEventAtFirstMember(PUSH_PULL);
+        Invariant check = withEventAtFirstMember(PUSH_PULL);
         check.observe(60 * SECOND, 1, new Delivered(7, 0, Source.SYNC));
         check.finish(DAY);
 
@@ -39,41 +40,43 @@ class UserEventsSpreadTest {
     }
 
     @Test
-    void aLossWithoutPushPullIsReportedButIsNoViolation() {
-        assertUndecided(withEventAtFirstMember(Duration.ZERO), DAY, "push-pull is disabled");
+    void withoutPushPullTheCheckDoesNotRun() {
+        assertThat(withEventAtFirstMember(Duration.ZERO).examined().reason()).contains("push-pull is disabled");
     }
 
     @Test
-    void anEventThatLeftWithItsOnlyHolderIsReported() {
-        UserEventsSpread check = withEventAtFirstMember(PUSH_PULL);
+    void anEventThatLeftWithItsOnlyHolderIsNotAwaited() {
+        Invariant check = withEventAtFirstMember(PUSH_PULL);
         check.observe(SECOND, 0, new SwimEvent.Departed());
         check.observe(SECOND, 1, new SwimEvent.BeliefChanged(0, Status.ALIVE, Status.DEAD, 0, true));
 
-        assertUndecided(check, DAY, "every member that had them crashed or left");
+        assertDecided(check, 0);
     }
 
     @Test
-    void anEventThatLeftTheBufferIsReported() {
-        UserEventsSpread check = withEventAtFirstMember(PUSH_PULL);
+    void anEventThatLeftTheBufferIsNotAwaited() {
+        Invariant check = withEventAtFirstMember(PUSH_PULL);
         check.observe(SECOND, 0, new Delivered(8, BUFFER, Source.CLIENT));
         check.observe(SECOND, 1, new Delivered(8, BUFFER, Source.GOSSIP));
 
-        assertUndecided(check, DAY, "older than the event buffer of 4");
+        assertDecided(check, 1);
     }
 
-    private static void assertUndecided(UserEventsSpread check, long endNanos, String cause) {
+    private static void assertDecided(Invariant check, long examined) { for (long endNanos : new long[] {SECOND, DAY}) { check.finish(endNanos); assertThat(check.undecided()).isEmpty(); assertThat(check.examined().count()).isEqualTo(examined); } }
+
+private static void assertUndecided(Invariant check, long endNanos, String cause) {
         check.finish(endNanos);
         assertThat(check.undecided())
                 .singleElement()
                 .satisfies(part -> assertThat(part.reason()).startsWith("1 of ").contains(cause));
     }
 
-    private static UserEventsSpread withEventAtFirstMember(Duration pushPullInterval) {
+    private static Invariant withEventAtFirstMember(Duration pushPullInterval) {
         SwimExtensions.UserEvents events = new SwimExtensions.UserEvents(true, BUFFER, 512, 1400);
         SwimOptions options = SwimOptions.DEFAULTS.withExtensions(
                 new SwimExtensions(0, pushPullInterval, Duration.ofSeconds(10), false, false, events));
-        UserEventsSpread check =
-                new UserEventsSpread(options, new Cluster(2, 1), new Synchrony(Duration.ZERO, Duration.ofMillis(10)));
+        Invariant check =
+                UserEventsSpread.of(options, new Cluster(2, 1), new Synchrony(Duration.ZERO, Duration.ofMillis(10)));
         check.observe(0, 0, new SwimEvent.Joined(0));
         check.observe(0, 1, new SwimEvent.Joined(0));
         check.observe(0, 0, new Delivered(7, 0, Source.CLIENT));
