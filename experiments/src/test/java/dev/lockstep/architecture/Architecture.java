@@ -112,7 +112,7 @@ final class Architecture {
         arrow("statemachine", "protocol", "node", "random");
         arrow("raft", "statemachine", "byzantine", "protocol", "check", "host", "node", "random");
         arrow("pbft", "statemachine", "byzantine", "protocol", "check", "host", "node", "random");
-        arrow("gossip", "protocol", "check", "host", "node", "random");
+        arrow("gossip", "byzantine", "protocol", "check", "host", "node", "random");
     }
 
     /** One rule for each package that the design draws: it depends on no other package of ours than those below it. */

@@ -67,7 +67,7 @@ class ZooTest {
         "swarm, swim, suspects-for-ever, views-converge",
         "swarm, swim, passes-nothing-on, views-converge",
         "swarm, rumor, somebody-is-never-chosen, everybody-hears",
-        "swarm, rumor, never-loses-interest, interest-ends",
+        "swarm, rumor, never-loses-interest, node-failed",
         "swarm, broadcast, announces-nothing, reaches-neighbours",
         "swarm, broadcast, takes-no-new-neighbours, has-neighbours"
     })

@@ -1,10 +1,10 @@
 package dev.lockstep.gossip;
-import dev.lockstep.check.InvariantViolation;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.AdministrationEvent;
@@ -50,7 +50,7 @@ public final class ConvergesWithin implements Invariant {
     public Examined examined() {
         Examined subjects = agreement.examined();
         long periods = quietPeriods + (!isCounted && hasConverged() ? 1 : 0);
-return periods == 0 || subjects == null ? Examined.of(periods, "quiet periods") : subjects;
+        return periods == 0 || subjects == null ? Examined.of(periods, "quiet periods") : subjects;
     }
 
     @Override
@@ -67,9 +67,12 @@ return periods == 0 || subjects == null ? Examined.of(periods, "quiet periods") 
     public void finish(long endNanos) {
         this.endNanos = endNanos;
         if (endNanos - lastDisturbanceNanos > boundNanos && !agreement.holds() && agreement.isPossible()) {
-countQuietPeriod(); throw notConverged(); } }
+            countQuietPeriod();
+            throw notConverged();
+        }
+    }
 
-@Override
+    @Override
     public List<Undecided> undecided() {
         if (hasConverged()) {
             return List.of();
@@ -103,12 +106,15 @@ countQuietPeriod(); throw notConverged(); } }
         }
         countQuietPeriod();
         if (!holds) {
-            throw notConverged(); } }
+            throw notConverged();
+        }
+    }
 
-private InvariantViolation notConverged() { return violation("more than " + boundNanos / NANOS_PER_SECOND
-                            + " s after the last fault or other disturbance at "
-                            + lastDisturbanceNanos / NANOS_PER_SECOND + " s, " + agreement.problem())
-                    .rule("not-converged")
-                    .nodes(agreement.dissenters());
+    private InvariantViolation notConverged() {
+        return violation("more than " + boundNanos / NANOS_PER_SECOND
+                        + " s after the last fault or other disturbance at "
+                        + lastDisturbanceNanos / NANOS_PER_SECOND + " s, " + agreement.problem())
+                .rule("not-converged")
+                .nodes(agreement.dissenters());
     }
 }

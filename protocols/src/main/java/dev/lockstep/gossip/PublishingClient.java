@@ -26,9 +26,18 @@ import java.util.Map;
  */
 public final class PublishingClient implements Node {
 
+    /** After this many retry rounds without any acknowledgment, the cluster may be gone for good. */
+    private static final int FULL_ROUNDS = 30;
+
+    /** Each further round resends only this many items. Otherwise an open loop would cause quadratic traffic. */
+    private static final int LIMITED_ROUND_ITEMS = 64;
+
     private final Duration retryTimeout;
     private final Cluster cluster;
     private final Map<Long, Publish> pending = new LinkedHashMap<>();
+
+    /** The number of times that the timer has been set since the last acknowledgment. */
+    private long silentRounds;
 
     /** The purpose of the random number that selects the target node. */
     private enum Draw implements Purpose {
@@ -37,7 +46,7 @@ public final class PublishingClient implements Node {
 
     /** The client's only timer. */
     enum ClientTimer implements Timer {
-        /** Resends all unacknowledged items. */
+        /** Resends unacknowledged items. */
         RETRY
     }
 
@@ -61,6 +70,7 @@ public final class PublishingClient implements Node {
         if (message instanceof Invoke invoke) {
             invoke(context, invoke);
         } else if (message instanceof Published published && pending.remove(published.item()) != null) {
+            silentRounds = 0;
             context.emit(new Succeeded(published.item(), Outcome.DONE));
             if (pending.isEmpty()) {
                 context.cancelTimer(ClientTimer.RETRY);
@@ -70,7 +80,11 @@ public final class PublishingClient implements Node {
 
     @Override
     public void timeout(NodeContext context, Timer timer) {
-        pending.values().forEach(publish -> sendToRandomNode(context, publish));
+        if (silentRounds > 0) {
+            context.emit(FaultSymptom.CLIENT_TIMEOUT);
+        }
+        int limit = silentRounds++ > FULL_ROUNDS ? LIMITED_ROUND_ITEMS : pending.size();
+        pending.values().stream().limit(limit).forEach(publish -> sendToRandomNode(context, publish));
         context.setTimer(ClientTimer.RETRY, retryTimeout);
     }
 
@@ -81,6 +95,7 @@ public final class PublishingClient implements Node {
         }
         Publish publish = new Publish(invoke.operationId(), invoke.operation().sizeBytes());
         if (pending.isEmpty()) {
+            silentRounds = 1;
             context.setTimer(ClientTimer.RETRY, retryTimeout);
         }
         pending.put(publish.item(), publish);

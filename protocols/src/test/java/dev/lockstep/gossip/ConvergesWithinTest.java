@@ -63,13 +63,22 @@ class ConvergesWithinTest {
         assertThatThrownBy(() -> check.observe(131, 0, Tick.QUIET)).isInstanceOf(InvariantViolation.class);
     }
 
-    @Test void anIntermediateVerdictChangesNeitherTheCountNorTheDeadline() { agreement.holds = true; check.finish(101); check.observe(102, 0, Tick.DISTURBING); check.finish(103);
-assertThat(check.examined().count()).isOne();
+    @Test
+    void anIntermediateVerdictChangesNeitherTheCountNorTheDeadline() {
+        agreement.holds = true;
+        check.finish(101);
+        check.observe(102, 0, Tick.DISTURBING);
+        check.finish(103);
+        assertThat(check.examined().count()).isOne();
 
-agreement.holds = false; agreement.isPossible = false; check.finish(120); agreement.isPossible = true;
-assertThatThrownBy(() -> check.finish(121)).isInstanceOf(InvariantViolation.class); }
+        agreement.holds = false;
+        agreement.isPossible = false;
+        check.finish(120);
+        agreement.isPossible = true;
+        assertThatThrownBy(() -> check.finish(121)).isInstanceOf(InvariantViolation.class);
+    }
 
-private enum Tick implements ProtocolEvent {
+    private enum Tick implements ProtocolEvent {
         QUIET,
         DISTURBING
     }

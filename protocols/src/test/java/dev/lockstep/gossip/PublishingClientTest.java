@@ -49,4 +49,26 @@ class PublishingClientTest {
         assertThat(context.sent()).isEmpty();
         assertThat(context.emitted()).singleElement().isInstanceOf(Failed.class);
     }
+
+    @Test
+    void aLongOutageLimitsRetriesUntilANodeResponds() {
+        for (int id = 0; id < 100; id++) {
+            client.receive(context, NodeContext.ENVIRONMENT, new Invoke(id, new Put("k", Value.of("abc"))));
+        }
+        for (int round = 0; round < 30; round++) {
+            assertThat(retry()).isEqualTo(100);
+        }
+        assertThat(retry()).isEqualTo(64);
+        assertThat(context.emitted()).containsExactly(FaultSymptom.CLIENT_TIMEOUT);
+
+        client.receive(context, 0, new Published(0));
+        assertThat(retry()).isEqualTo(99);
+        assertThat(context.emitted()).isEmpty();
+    }
+
+    private int retry() {
+        context.clearEffects();
+        client.timeout(context, ClientTimer.RETRY);
+        return context.sent().size();
+    }
 }

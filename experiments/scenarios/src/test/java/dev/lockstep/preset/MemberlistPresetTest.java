@@ -92,7 +92,8 @@ class MemberlistPresetTest {
 
         assertThat(run(checked + ", settings: {PushPullInterval: 1s}").undecided())
                 .isEmpty();
-        assertThat(run(checked + ", settings: {PushPullInterval: 0s}").checks()).filteredOn(check -> check.name().equals("user-events-spread"))
+        assertThat(run(checked + ", settings: {PushPullInterval: 0s}").checks())
+                .filteredOn(check -> check.name().equals("user-events-spread"))
                 .singleElement()
                 .satisfies(part -> assertThat(part.reason()).contains("gossip is best effort"));
     }

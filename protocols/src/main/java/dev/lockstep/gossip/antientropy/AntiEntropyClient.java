@@ -1,5 +1,8 @@
 package dev.lockstep.gossip.antientropy;
 
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+
+import dev.lockstep.gossip.FaultSymptom;
 import dev.lockstep.gossip.antientropy.AntiEntropyMessage.Answer;
 import dev.lockstep.gossip.antientropy.AntiEntropyMessage.Ask;
 import dev.lockstep.node.Message;
@@ -67,6 +70,8 @@ final class AntiEntropyClient implements Node {
     }
 
     private void expire(NodeContext context, Pending expired) {
+        checkAtMost(expired.deadlineNanos, context.monotonicNanos(), "a request waits for its whole timeout");
+        context.emit(FaultSymptom.CLIENT_TIMEOUT);
         pending.remove(expired.request.operationId());
         if (failsOver && expired.replica == replica) {
             replica = (replica + 1) % replicas;

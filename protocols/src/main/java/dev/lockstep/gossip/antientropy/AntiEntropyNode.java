@@ -156,4 +156,8 @@ final class AntiEntropyNode implements Node {
             context.emit(new AntiEntropyEvent.DigestChanged(map.tree().root()));
         }
     }
+
+    ReplicaMap map() {
+        return map;
+    }
 }

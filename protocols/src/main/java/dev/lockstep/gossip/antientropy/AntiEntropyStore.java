@@ -2,7 +2,11 @@ package dev.lockstep.gossip.antientropy;
 
 import dev.lockstep.check.Invariant;
 import dev.lockstep.gossip.ConvergesWithin;
+import dev.lockstep.gossip.FaultSymptom;
+import dev.lockstep.gossip.NodeAudit;
 import dev.lockstep.gossip.RequestMilestones;
+import dev.lockstep.gossip.RequestsEnd;
+import dev.lockstep.gossip.Stability;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Cluster;
@@ -49,7 +53,8 @@ abstract class AntiEntropyStore implements Protocol<AntiEntropyOptions> {
 
     @Override
     public Node replica(AntiEntropyOptions options, Cluster cluster, NodeContext context) {
-        return new AntiEntropyNode(options, cluster, context.id());
+        AntiEntropyNode node = new AntiEntropyNode(options, cluster, context.id());
+        return NodeAudit.appliesTo(cluster) ? new AntiEntropyAudit(node, options, cluster) : node;
     }
 
     @Override
@@ -68,7 +73,16 @@ abstract class AntiEntropyStore implements Protocol<AntiEntropyOptions> {
         Duration bound = convergenceBound(options, cluster, synchrony);
         return List.of(
                 new ConvergesWithin("replicas-become-equal", new EqualReplicas(cluster), synchrony, bound),
-                new ConvergesWithin("newest-write-wins", new NewestValues(cluster), synchrony, bound));
+                new ConvergesWithin("newest-write-wins", new NewestValues(cluster), synchrony, bound),
+                RequestsEnd.of(cluster, synchrony, options.answerTimeout(), bound));
+    }
+
+    @Override
+    public List<Invariant> accuracy(
+            AntiEntropyOptions options, Cluster cluster, Synchrony synchrony, boolean oneLinkDown) {
+        return oneLinkDown
+                ? List.of()
+                : List.of(Stability.of(synchrony, options.answerTimeout(), null, FaultSymptom.class::isInstance));
     }
 
     @Override

@@ -181,4 +181,12 @@ final class BroadcastNode implements Node {
         }
         return both.sample(context, BroadcastPurpose.PEER, options.fanOut());
     }
+
+    Overlay overlay() {
+        return overlay;
+    }
+
+    boolean hasDelivered(long id) {
+        return delivered.containsKey(id);
+    }
 }

@@ -3,9 +3,13 @@ package dev.lockstep.gossip.broadcast;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.gossip.ConvergesWithin;
 import dev.lockstep.gossip.DeliversWhatWasPublished;
+import dev.lockstep.gossip.FaultSymptom;
 import dev.lockstep.gossip.NoDuplicateDelivery;
+import dev.lockstep.gossip.NodeAudit;
 import dev.lockstep.gossip.PublishingClient;
 import dev.lockstep.gossip.RequestMilestones;
+import dev.lockstep.gossip.RequestsEnd;
+import dev.lockstep.gossip.Stability;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Cluster;
@@ -19,6 +23,7 @@ import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -72,7 +77,8 @@ public final class BroadcastProtocol implements Protocol<BroadcastOptions> {
 
     @Override
     public Node replica(BroadcastOptions options, Cluster cluster, NodeContext context) {
-        return new BroadcastNode(options, cluster, context.id());
+        BroadcastNode node = new BroadcastNode(options, cluster, context.id());
+        return NodeAudit.appliesTo(cluster) ? new BroadcastAudit(node, options, cluster) : node;
     }
 
     @Override
@@ -100,7 +106,21 @@ public final class BroadcastProtocol implements Protocol<BroadcastOptions> {
         }
         checks.add(new ConvergesWithin(
                 "no-dead-neighbours", new LiveNeighbours(cluster), synchrony, RepairBound.ofNeighbours(options)));
+        checks.add(RequestsEnd.of(
+                cluster, synchrony, options.retryTimeout(), convergenceBound(options, cluster, synchrony)));
         return checks;
+    }
+
+    @Override
+    public List<Invariant> accuracy(
+            BroadcastOptions options, Cluster cluster, Synchrony synchrony, boolean oneLinkDown) {
+        Duration timeout = Collections.min(List.of(options.keepAlive(), options.retryTimeout()));
+        // a node accepts links before its own join, but sends keep-alives only after it
+        Duration joined = options.joinWindow().plus(options.keepAlive()).multipliedBy(2);
+        return oneLinkDown
+                ? List.of()
+                : List.of(Stability.of(
+                        synchrony, timeout, cluster.replicas() > 1 ? joined : null, FaultSymptom.class::isInstance));
     }
 
     @Override

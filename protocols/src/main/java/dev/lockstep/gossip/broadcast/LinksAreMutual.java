@@ -33,7 +33,6 @@ final class LinksAreMutual implements Invariant {
 
     private final ArrayDeque<Link> inOrder = new ArrayDeque<>();
     private long changes;
-    
 
     /**
      * Creates the check for one run.
@@ -81,13 +80,13 @@ final class LinksAreMutual implements Invariant {
 
     @Override
     public void finish(long endNanos) {
-        
+
         checkDeadlines(endNanos);
     }
 
     @Override
     public List<Undecided> undecided() {
-        return  oneSided.isEmpty()
+        return oneSided.isEmpty()
                 ? List.of()
                 : List.of(new Undecided(
                         name(), "the end of the run", 0, "the run ended before one-sided links had to be repaired"));

@@ -3,6 +3,7 @@ package dev.lockstep.gossip.broadcast;
 import static dev.lockstep.node.NodeAssertions.checkEqual;
 import static dev.lockstep.node.NodeAssertions.checkNot;
 
+import dev.lockstep.gossip.FaultSymptom;
 import dev.lockstep.gossip.broadcast.BroadcastMessage.Disconnect;
 import dev.lockstep.gossip.broadcast.BroadcastMessage.ForwardJoin;
 import dev.lockstep.gossip.broadcast.BroadcastMessage.KeepAlive;
@@ -130,6 +131,7 @@ final class Overlay {
         long timeoutNanos = options.keepAlive().toNanos() * options.patience();
         for (int i = 0; i < monitoredIds.length; i++) {
             if (monitoredIds[i] != NO_NODE && context.monotonicNanos() - lastSeenNanos[i] > timeoutNanos) {
+                context.emit(FaultSymptom.NEIGHBOUR_TIMEOUT);
                 drop(context, monitoredIds[i]);
             }
         }

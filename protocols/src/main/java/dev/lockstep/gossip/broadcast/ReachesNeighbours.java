@@ -61,7 +61,8 @@ final class ReachesNeighbours implements Invariant {
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        checkDeadlines(timeNanos);if (node < 0 || node >= links.length) {
+        checkDeadlines(timeNanos);
+        if (node < 0 || node >= links.length) {
             return;
         }
         if (event instanceof BroadcastEvent.Linked linked) {
@@ -79,16 +80,32 @@ final class ReachesNeighbours implements Invariant {
         }
     }
 
-    @Override public void finish(long endNanos) { checkDeadlines(endNanos);
-// a complete broadcast stays complete, because links that are older than it can only disappear
-int before = waiting.size(); waiting.removeIf(sent -> unreached(sent).isEmpty()); broadcasts += before - waiting.size(); }
+    @Override
+    public void finish(long endNanos) {
+        checkDeadlines(endNanos);
+        // a complete broadcast stays complete, because links that are older than it can only disappear
+        int before = waiting.size();
+        waiting.removeIf(sent -> unreached(sent).isEmpty());
+        broadcasts += before - waiting.size();
+    }
 
-@Override public List<Undecided> undecided() { return !waiting.isEmpty() ? List.of(new Undecided(name(), "the end of the run", 0, "the run ended while broadcasts were in flight")) : List.of(); }
+    @Override
+    public List<Undecided> undecided() {
+        return !waiting.isEmpty()
+                ? List.of(
+                        new Undecided(name(), "the end of the run", 0, "the run ended while broadcasts were in flight"))
+                : List.of();
+    }
 
-private void checkDeadlines(long timeNanos) { while (!waiting.isEmpty() && timeNanos - waiting.getFirst().timeNanos > boundNanos) { checkDelivery(waiting.removeFirst()); } }
+    private void checkDeadlines(long timeNanos) {
+        while (!waiting.isEmpty() && timeNanos - waiting.getFirst().timeNanos > boundNanos) {
+            checkDelivery(waiting.removeFirst());
+        }
+    }
 
-/** Returns the nodes that must deliver a broadcast and have not done so. */
-private BitSet unreached(Sent sent) {BitSet connected = new BitSet();
+    /** Returns the nodes that must deliver a broadcast and have not done so. */
+    private BitSet unreached(Sent sent) {
+        BitSet connected = new BitSet();
         ArrayDeque<Integer> next = new ArrayDeque<>();
         connected.set(sent.origin);
         next.add(sent.origin);
@@ -102,9 +119,13 @@ private BitSet unreached(Sent sent) {BitSet connected = new BitSet();
             }
         }
         connected.andNot(holders.getOrDefault(sent.message, new BitSet()));
-        return connected; }
+        return connected;
+    }
 
-private void checkDelivery(Sent sent) { broadcasts++; BitSet unreached = unreached(sent); if (!unreached.isEmpty()) {
+    private void checkDelivery(Sent sent) {
+        broadcasts++;
+        BitSet unreached = unreached(sent);
+        if (!unreached.isEmpty()) {
             throw violation("message " + sent.message + " of node " + sent.origin + " has not reached nodes "
                             + unreached + " after " + boundNanos / NANOS_PER_SECOND
                             + " s, although the overlay connects them")

@@ -1,12 +1,11 @@
 package dev.lockstep.gossip.rumor;
-import dev.lockstep.check.InvariantViolation;
-import java.util.List;
-import dev.lockstep.check.Undecided;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.check.Undecided;
 import dev.lockstep.gossip.Delivery;
 import dev.lockstep.gossip.Taken;
 import dev.lockstep.host.NodeLifecycle;
@@ -15,6 +14,7 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
 import java.util.BitSet;
+import java.util.List;
 
 /**
  * Checks that rumors die out: once no rumor has been injected and no node has crashed or restarted for the bound, no
@@ -29,15 +29,17 @@ final class InterestEnds implements Invariant {
     private long quietPeriods;
     private boolean hasRumor;
 
-/** The number of rumors that each replica spreads. */
-private final int[] hot;
+    /** The number of rumors that each replica spreads. */
+    private final int[] hot;
 
-private final BitSet infective = new BitSet();
+    private final BitSet infective = new BitSet();
 
-/** Whether a connection limit may reject all contacts of a node, which then keeps its rumors without sending them. */
-private final boolean mayStarve;
+    /** Whether a connection limit may reject all contacts of a node, which then keeps its rumors without sending them. */
+    private final boolean mayStarve;
 
-    InterestEnds(RumorOptions options, Cluster cluster, Synchrony synchrony, Duration bound) { hot = new int[cluster.replicas()]; mayStarve = options.connectionLimit() > 0;
+    InterestEnds(RumorOptions options, Cluster cluster, Synchrony synchrony, Duration bound) {
+        hot = new int[cluster.replicas()];
+        mayStarve = options.connectionLimit() > 0;
         this.cluster = cluster;
         lastDisturbanceNanos = synchrony.since().toNanos();
         boundNanos = bound.toNanos();
@@ -54,9 +56,10 @@ private final boolean mayStarve;
             return Examined.of(0, "rumors");
         }
         long periods = quietPeriods + (up.cardinality() > 1 ? 1 : 0);
-return periods > 0 ? Examined.of(periods, "quiet periods") : Examined.nothing("fewer than two nodes were up"); }
+        return periods > 0 ? Examined.of(periods, "quiet periods") : Examined.nothing("fewer than two nodes were up");
+    }
 
-@Override
+    @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         countHotRumors(node, event);
         if (event instanceof Taken || event instanceof NodeLifecycle) {
@@ -67,22 +70,50 @@ return periods > 0 ? Examined.of(periods, "quiet periods") : Examined.nothing("f
                 up.set(node, event instanceof NodeLifecycle.Started);
             }
         } else if (event instanceof RumorEvent.Told && isDue(timeNanos)) {
-            throw stillSpreading(node); } }
+            throw stillSpreading(node);
+        }
+    }
 
-@Override public void finish(long endNanos) { if (!infective.isEmpty() && !mayStarve && isDue(endNanos)) { throw stillSpreading(infective.nextSetBit(0)); } }
+    @Override
+    public void finish(long endNanos) {
+        if (!infective.isEmpty() && !mayStarve && isDue(endNanos)) {
+            throw stillSpreading(infective.nextSetBit(0));
+        }
+    }
 
-@Override public List<Undecided> undecided() { return !infective.isEmpty() && up.cardinality() > 1 ? List.of(new Undecided(name(), "the end of the run", 0, "the run ended while rumors were spreading")) : List.of(); }
+    @Override
+    public List<Undecided> undecided() {
+        return !infective.isEmpty() && up.cardinality() > 1
+                ? List.of(new Undecided(name(), "the end of the run", 0, "the run ended while rumors were spreading"))
+                : List.of();
+    }
 
-private void countHotRumors(int node, ProtocolEvent event) {
-if (event instanceof Delivery) { hasRumor = true; hot[node]++; infective.set(node);
-} else if (event instanceof RumorEvent.InterestLost) { hot[node]--; infective.set(node, hot[node] > 0);
-} else if (event instanceof NodeLifecycle.Crashed && cluster.isReplica(node)) { hot[node] = 0; infective.clear(node);
-} else if (event instanceof RumorEvent.Told sent && sent.rumors() > hot[node]) {
-throw violation("node " + node + " spreads a rumor in which it has lost interest").rule("still-spreading").nodes(node); } }
+    private void countHotRumors(int node, ProtocolEvent event) {
+        if (event instanceof Delivery) {
+            hasRumor = true;
+            hot[node]++;
+            infective.set(node);
+        } else if (event instanceof RumorEvent.InterestLost) {
+            hot[node]--;
+            infective.set(node, hot[node] > 0);
+        } else if (event instanceof NodeLifecycle.Crashed && cluster.isReplica(node)) {
+            hot[node] = 0;
+            infective.clear(node);
+        } else if (event instanceof RumorEvent.Told sent && sent.rumors() > hot[node]) {
+            throw violation("node " + node + " spreads a rumor in which it has lost interest")
+                    .rule("still-spreading")
+                    .nodes(node);
+        }
+    }
 
-private InvariantViolation stillSpreading(int node) { return violation("node " + node + " still spreads rumors " + boundNanos / NANOS_PER_SECOND + " s after the last new one, at " + lastDisturbanceNanos / NANOS_PER_SECOND + " s").rule("still-spreading").nodes(node); }
+    private InvariantViolation stillSpreading(int node) {
+        return violation("node " + node + " still spreads rumors " + boundNanos / NANOS_PER_SECOND
+                        + " s after the last new one, at " + lastDisturbanceNanos / NANOS_PER_SECOND + " s")
+                .rule("still-spreading")
+                .nodes(node);
+    }
 
-private void endQuietPeriod(long timeNanos) {
+    private void endQuietPeriod(long timeNanos) {
         quietPeriods += hasRumor && isDue(timeNanos) ? 1 : 0;
     }
 

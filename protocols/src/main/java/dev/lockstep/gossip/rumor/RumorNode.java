@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 final class RumorNode implements Node {
 
     /** The storage key that prevents a restarted node from injecting the initial rumors again. */
-    private static final String SEEDED = "seeded";
+    static final String SEEDED = "seeded";
 
     private final RumorOptions options;
     private final Cluster cluster;
@@ -326,5 +326,9 @@ final class RumorNode implements Node {
             isCycleScheduled = true;
             context.setTimer(RumorTimer.CYCLE, Periods.firstDelayNanos(context, options));
         }
+    }
+
+    long cycle() {
+        return cycle;
     }
 }

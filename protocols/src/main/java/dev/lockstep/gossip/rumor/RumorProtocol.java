@@ -4,9 +4,13 @@ import dev.lockstep.check.Invariant;
 import dev.lockstep.gossip.ConvergesWithin;
 import dev.lockstep.gossip.DeliversWhatWasPublished;
 import dev.lockstep.gossip.EverybodyHears;
+import dev.lockstep.gossip.FaultSymptom;
 import dev.lockstep.gossip.NoDuplicateDelivery;
+import dev.lockstep.gossip.NodeAudit;
 import dev.lockstep.gossip.PublishingClient;
 import dev.lockstep.gossip.RequestMilestones;
+import dev.lockstep.gossip.RequestsEnd;
+import dev.lockstep.gossip.Stability;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.Cluster;
@@ -77,7 +81,8 @@ public final class RumorProtocol implements Protocol<RumorOptions> {
 
     @Override
     public Node replica(RumorOptions options, Cluster cluster, NodeContext context) {
-        return new RumorNode(options, cluster);
+        RumorNode node = new RumorNode(options, cluster);
+        return NodeAudit.appliesTo(cluster) ? new RumorAudit(node, options, cluster) : node;
     }
 
     @Override
@@ -101,11 +106,21 @@ public final class RumorProtocol implements Protocol<RumorOptions> {
     @Override
     public List<Invariant> convergence(RumorOptions options, Cluster cluster, Synchrony synchrony) {
         Duration bound = convergenceBound(options, cluster, synchrony);
+        Invariant requests = RequestsEnd.of(cluster, synchrony, options.retryTimeout(), bound);
         return options.removal() == RumorOptions.Removal.NEVER
-                ? List.of(new ConvergesWithin("everybody-hears", new EverybodyHears(cluster), synchrony, bound))
+                ? List.of(
+                        new ConvergesWithin("everybody-hears", new EverybodyHears(cluster), synchrony, bound), requests)
                 : List.of(
                         new InterestEnds(options, cluster, synchrony, bound),
-                        Invariant.notApplicable("everybody-hears", "rumors that are removed may miss nodes"));
+                        Invariant.notApplicable("everybody-hears", "rumors that are removed may miss nodes"),
+                        requests);
+    }
+
+    @Override
+    public List<Invariant> accuracy(RumorOptions options, Cluster cluster, Synchrony synchrony, boolean oneLinkDown) {
+        return oneLinkDown
+                ? List.of()
+                : List.of(Stability.of(synchrony, options.retryTimeout(), null, FaultSymptom.class::isInstance));
     }
 
     @Override

@@ -1,18 +1,18 @@
 package dev.lockstep.gossip.swim;
-import java.util.stream.IntStream;
-import java.util.List;
-import dev.lockstep.check.Undecided;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.check.Undecided;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Synchrony;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -114,14 +114,26 @@ final class DeathsPropagate implements Invariant {
         }
     }
 
-    @Override public void finish(long endNanos) { pending().filter(member -> dueNanos[member] < endNanos).forEach(this::requireSpread); }
+    @Override
+    public void finish(long endNanos) {
+        pending().filter(member -> dueNanos[member] < endNanos).forEach(this::requireSpread);
+    }
 
-@Override public List<Undecided> undecided() { return pending().anyMatch(member -> !hasSpread(member)) ? List.of(new Undecided(name(), "the end of the run", 0, "a death had not yet reached half of the members")) : List.of(); }
+    @Override
+    public List<Undecided> undecided() {
+        return pending().anyMatch(member -> !hasSpread(member))
+                ? List.of(new Undecided(
+                        name(), "the end of the run", 0, "a death had not yet reached half of the members"))
+                : List.of();
+    }
 
-/** Returns the dead members whose deadline has not been checked yet. */
-private IntStream pending() { return IntStream.range(0, dueNanos.length).filter(member -> dueNanos[member] != NEVER && dueNanos[member] >= nextNanos); }
+    /** Returns the dead members whose deadline has not been checked yet. */
+    private IntStream pending() {
+        return IntStream.range(0, dueNanos.length)
+                .filter(member -> dueNanos[member] != NEVER && dueNanos[member] >= nextNanos);
+    }
 
-private void observeStatusChange(long timeNanos, int node, SwimEvent.BeliefChanged changed) {
+    private void observeStatusChange(long timeNanos, int node, SwimEvent.BeliefChanged changed) {
         int member = changed.member();
         absentAt[member].set(node, !changed.now().isPresent());
         if (changed.now().isPresent() && !changed.before().isPresent()) {
@@ -148,16 +160,29 @@ private void observeStatusChange(long timeNanos, int node, SwimEvent.BeliefChang
         for (int member = 0; member < dueNanos.length; member++) {
             if (dueNanos[member] < timeNanos) {
                 deaths++;
-                requireSpread(member);} else {
+                requireSpread(member);
+            } else {
                 nextNanos = Math.min(nextNanos, dueNanos[member]);
             }
         }
     }
 
-private void requireSpread(int member) { if (!hasSpread(member)) {
-throw violation("only " + informed(member) + " of " + up.cardinality() + " members consider member " + member + " dead, " + boundNanos / NANOS_PER_SECOND + " s after the first one declared it").rule("death-not-disseminated").nodes(member); } }
+    private void requireSpread(int member) {
+        if (!hasSpread(member)) {
+            throw violation("only " + informed(member) + " of " + up.cardinality() + " members consider member "
+                            + member + " dead, " + boundNanos / NANOS_PER_SECOND + " s after the first one declared it")
+                    .rule("death-not-disseminated")
+                    .nodes(member);
+        }
+    }
 
-private boolean hasSpread(int member) { return 2 * informed(member) >= up.cardinality(); }
+    private boolean hasSpread(int member) {
+        return 2 * informed(member) >= up.cardinality();
+    }
 
-private int informed(int member) { BitSet informed = (BitSet) absentAt[member].clone(); informed.and(up); return informed.cardinality(); }
+    private int informed(int member) {
+        BitSet informed = (BitSet) absentAt[member].clone();
+        informed.and(up);
+        return informed.cardinality();
+    }
 }

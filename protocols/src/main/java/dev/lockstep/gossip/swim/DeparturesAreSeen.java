@@ -1,12 +1,12 @@
 package dev.lockstep.gossip.swim;
-import java.util.List;
-import dev.lockstep.check.Undecided;
 
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.check.Undecided;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Synchrony;
+import java.util.List;
 
 /**
  * Checks that a graceful leave is recorded as such, provided that views are accurate, no message is lost and the
@@ -89,9 +89,18 @@ final class DeparturesAreSeen implements Invariant {
         }
     }
 
-    @Override public List<Undecided> undecided() { return leaver != NO_MEMBER ? List.of(new Undecided(name(), "the end of the run", 0, "no member had recorded yet that member " + leaver + " leaves")) : List.of(); }
+    @Override
+    public List<Undecided> undecided() {
+        return leaver != NO_MEMBER
+                ? List.of(new Undecided(
+                        name(),
+                        "the end of the run",
+                        0,
+                        "no member had recorded yet that member " + leaver + " leaves"))
+                : List.of();
+    }
 
-private void await(int member) {
+    private void await(int member) {
         leaver = member;
         dueNanos = NEVER;
     }

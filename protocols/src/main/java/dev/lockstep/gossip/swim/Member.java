@@ -322,4 +322,8 @@ final class Member {
             context.setTimer(SwimTimer.SUSPICION, Math.max(0, deadline - context.monotonicNanos()));
         }
     }
+
+    Dissemination dissemination() {
+        return dissemination;
+    }
 }

@@ -53,4 +53,9 @@ final class NackTracker {
             context.setTimer(SwimTimer.NACK, open.get(0).deadlineNanos - nowNanos);
         }
     }
+
+    /** Forgets all pings, because the caller has cancelled the timer. */
+    void cancelled() {
+        open.clear();
+    }
 }

@@ -3,6 +3,7 @@ package dev.lockstep.gossip.swim;
 import static dev.lockstep.node.NodeAssertions.check;
 import static dev.lockstep.node.NodeAssertions.checkNot;
 
+import dev.lockstep.gossip.FaultSymptom;
 import dev.lockstep.gossip.swim.SwimMessage.Ping;
 import dev.lockstep.gossip.swim.SwimMessage.PingRequest;
 import dev.lockstep.node.NodeContext;
@@ -130,6 +131,7 @@ final class Prober {
     private void probeIndirectly(NodeContext context) {
         checkNot(acked, "only an unanswered probe needs helpers");
         isIndirect = true;
+        context.emit(FaultSymptom.PING_TIMEOUT);
         int k = member.options().helpers(ids);
         int[] helpers = new int[k];
         int found = 0;

@@ -266,6 +266,7 @@ final class SwimNode implements Node {
         checkSame(state, State.LEAVING, "only a leaving member departs");
         state = State.OUTSIDE;
         context.emit(new SwimEvent.Departed());
+        nacks.cancelled();
         for (SwimTimer timer : SwimTimer.values()) {
             context.cancelTimer(timer);
         }
@@ -315,5 +316,9 @@ final class SwimNode implements Node {
             int other = (int) Draws.below(context.draw(SwimPurpose.RECONNECT), initialGroupSize - 1L);
             context.send(other >= self ? other + 1 : other, new Sync(true, member.state()));
         }
+    }
+
+    Member member() {
+        return member;
     }
 }

@@ -3,6 +3,9 @@ package dev.lockstep.gossip.swim;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.gossip.ConvergesWithin;
 import dev.lockstep.gossip.DeliversWhatWasPublished;
+import dev.lockstep.gossip.FaultSymptom;
+import dev.lockstep.gossip.NodeAudit;
+import dev.lockstep.gossip.Stability;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.AdministrativeAction;
@@ -84,7 +87,8 @@ public final class SwimProtocol implements Protocol<SwimOptions> {
 
     @Override
     public Node replica(SwimOptions options, Cluster cluster, NodeContext context) {
-        return new SwimNode(options, cluster, context.id());
+        SwimNode node = new SwimNode(options, cluster, context.id());
+        return NodeAudit.appliesTo(cluster) ? new SwimAudit(node, options, cluster) : node;
     }
 
     @Override
@@ -127,13 +131,40 @@ public final class SwimProtocol implements Protocol<SwimOptions> {
                 (long) (options.suspicionNanos(replicas) * options.lifeguard().factor(replicas));
         checks.add(new ConvergesWithin(
                 "suspicions-end", new NoSuspects(cluster), synchrony, bound.plusNanos(suspicionNanos)));
+        // the announcement shares the leaver's own pings with an update about every other member
+        long pings = options.transmissions(replicas) * (1 + (replicas - 1L) / options.piggybackLimit());
+        checks.add(new ConvergesWithin(
+                "leaves-complete",
+                new CompletedLeaves(),
+                synchrony,
+                bound.plusNanos(pings * options.longestProbeNanos())));
         return checks;
     }
 
     @Override
     public List<Invariant> accuracy(SwimOptions options, Cluster cluster, Synchrony synchrony, boolean oneLinkDown) {
         Invariant probes = new AccurateProbes(options, cluster, synchrony, oneLinkDown);
-        return oneLinkDown ? List.of(probes) : List.of(probes, new DeparturesAreSeen(options, cluster, synchrony));
+        return oneLinkDown
+                ? List.of(probes)
+                : List.of(
+                        probes,
+                        new DeparturesAreSeen(options, cluster, synchrony),
+                        stability(options, cluster, synchrony));
+    }
+
+    private static Invariant stability(SwimOptions options, Cluster cluster, Synchrony synchrony) {
+        int members = options.initialGroupSize(cluster);
+        // a replica outside the group ignores clients
+        boolean allRespond = members == cluster.replicas();
+        return Stability.of(
+                synchrony,
+                options.pingTimeout(),
+                members > 1 ? Duration.ZERO : null,
+                event -> event == FaultSymptom.PING_TIMEOUT
+                        || (event == FaultSymptom.CLIENT_TIMEOUT && allRespond)
+                        || event instanceof SwimEvent.ProbeFailed
+                        || event instanceof SwimEvent.Refuted
+                        || (event instanceof SwimEvent.BeliefChanged changed && changed.now() != Status.LEFT));
     }
 
     @Override

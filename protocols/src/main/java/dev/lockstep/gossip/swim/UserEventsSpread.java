@@ -11,12 +11,8 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that every user event reaches the members that were up when it was accepted and stayed up. The deadline
@@ -28,19 +24,20 @@ import org.jspecify.annotations.Nullable;
 final class UserEventsSpread implements Invariant {
 
     private static final String NAME = "user-events-spread";
-private static final double FALSE_ALARM_PROBABILITY = 1e-9;
+    private static final double FALSE_ALARM_PROBABILITY = 1e-9;
 
     /** The handshake, the request and the response. */
     private static final int HOPS_PER_EXCHANGE = 4;
 
     private final UserEventTracker tracker = new UserEventTracker((spread, timeNanos) -> {});
-    
+
     private final AccurateViews views;
     private final int buffer;
-    
+
     private final long boundNanos;
     private long stableSinceNanos;
-    private long lamportClock; private long lost;
+    private long lamportClock;
+    private long lost;
 
     private UserEventsSpread(SwimOptions options, Cluster cluster, Synchrony synchrony) {
         SwimExtensions extensions = options.extensions();
@@ -49,7 +46,7 @@ private static final double FALSE_ALARM_PROBABILITY = 1e-9;
         views = new AccurateViews(options, cluster);
         buffer = extensions.userEvents().buffer();
         int rounds = Epidemics.roundsToAllBound(replicas, FALSE_ALARM_PROBABILITY / replicas);
-// push-pull skips suspects, so the first term allows for suspicions to end
+        // push-pull skips suspects, so the first term allows for suspicions to end
         double bound = ConvergenceBound.of(options, replicas, synchrony.hop()).toNanos()
                 + rounds * ((double) extensions.pushPullNanos(replicas) + exchange.toNanos());
         boundNanos = (long) bound;
@@ -57,15 +54,20 @@ private static final double FALSE_ALARM_PROBABILITY = 1e-9;
     }
 
     /** Returns the check, or a not-applicable placeholder if no push-pull exchange is certain to complete. */
-static Invariant of(SwimOptions options, Cluster cluster, Synchrony synchrony) {
-SwimExtensions extensions = options.extensions();
-Duration exchange = synchrony.hop().multipliedBy(HOPS_PER_EXCHANGE);
-// an exchange still in progress is abandoned at its timeout or when the next one starts
-boolean hasRepair = !extensions.pushPullInterval().isZero() && extensions.pushPullInterval().compareTo(exchange) >= 0 && extensions.pushPullTimeout().compareTo(exchange) >= 0;
-return hasRepair ? new UserEventsSpread(options, cluster, synchrony) : Invariant.notApplicable(NAME, "push-pull is disabled or too short for an exchange, and gossip is best effort");
-}
+    static Invariant of(SwimOptions options, Cluster cluster, Synchrony synchrony) {
+        SwimExtensions extensions = options.extensions();
+        Duration exchange = synchrony.hop().multipliedBy(HOPS_PER_EXCHANGE);
+        // an exchange still in progress is abandoned at its timeout or when the next one starts
+        boolean hasRepair = !extensions.pushPullInterval().isZero()
+                && extensions.pushPullInterval().compareTo(exchange) >= 0
+                && extensions.pushPullTimeout().compareTo(exchange) >= 0;
+        return hasRepair
+                ? new UserEventsSpread(options, cluster, synchrony)
+                : Invariant.notApplicable(
+                        NAME, "push-pull is disabled or too short for an exchange, and gossip is best effort");
+    }
 
-@Override
+    @Override
     public String name() {
         return NAME;
     }
@@ -113,10 +115,24 @@ return hasRepair ? new UserEventsSpread(options, cluster, synchrony) : Invariant
         }
     }
 
-    private boolean isRepairable(Spread spread) { return !spread.holders.isEmpty() && spread.lamportTime >= lamportClock - buffer; }
+    private boolean isRepairable(Spread spread) {
+        return !spread.holders.isEmpty() && spread.lamportTime >= lamportClock - buffer;
+    }
 
-private long awaited() { return tracker.pending().stream().filter(this::isRepairable).count(); }
+    private long awaited() {
+        return tracker.pending().stream().filter(this::isRepairable).count();
+    }
 
-@Override public List<Undecided> undecided() { long awaited = awaited();
-return awaited == 0 ? List.of() : List.of(new Undecided(NAME, "incomplete user events", 0, awaited + " of " + tracker.accepted() + " user events did not reach all live members: the run ended before their deadline")); }
+    @Override
+    public List<Undecided> undecided() {
+        long awaited = awaited();
+        return awaited == 0
+                ? List.of()
+                : List.of(new Undecided(
+                        NAME,
+                        "incomplete user events",
+                        0,
+                        awaited + " of " + tracker.accepted()
+                                + " user events did not reach all live members: the run ended before their deadline"));
+    }
 }

@@ -25,7 +25,7 @@ class AntiEntropyClientTest {
     @Test
     void aGossipClientRetriesReadsAtTheNextReplicaAndAbandonsWrites() {
         timeOut(new GossipProtocol(), WRITE, READ, READ);
-        assertThat(context.emitted()).containsExactly(new ClientEvent.Abandoned(0, "no answer"));
+        assertThat(context.emitted(ClientEvent.class)).containsExactly(new ClientEvent.Abandoned(0, "no answer"));
         assertThat(context.sentTo(1)).containsExactly(new Ask(1, READ), new Ask(2, READ));
         assertThat(context.sentTo(2)).isEmpty();
         assertThat(context.isSet(AntiEntropyClientTimer.ANSWER)).isTrue();
@@ -35,7 +35,7 @@ class AntiEntropyClientTest {
     void anAntiEntropyClientStaysWithItsReplica() {
         Node client = timeOut(new AntiEntropyProtocol(), READ);
         client.receive(context, NodeContext.ENVIRONMENT, new Invoke(1, WRITE));
-        assertThat(context.emitted()).containsExactly(new ClientEvent.Abandoned(0, "no answer"));
+        assertThat(context.emitted(ClientEvent.class)).containsExactly(new ClientEvent.Abandoned(0, "no answer"));
         assertThat(context.sentTo(0)).containsExactly(new Ask(0, READ), new Ask(1, WRITE));
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.gossip.FaultSymptom;
 import dev.lockstep.gossip.Peers;
 import dev.lockstep.gossip.antientropy.AntiEntropyEvent.Stored;
 import dev.lockstep.gossip.antientropy.AntiEntropyOptions.Direction;
@@ -75,7 +76,7 @@ class AntiEntropyProtocolTest {
         client.receive(context, NodeContext.ENVIRONMENT, new Invoke(1, new Get("a")));
         context.expire(AntiEntropyClientTimer.ANSWER);
         client.timeout(context, AntiEntropyClientTimer.ANSWER);
-        assertThat(context.emitted()).containsExactly(new Abandoned(0, "no answer"));
+        assertThat(context.emitted()).containsExactly(FaultSymptom.CLIENT_TIMEOUT, new Abandoned(0, "no answer"));
         assertThat(context.remainingNanos(AntiEntropyClientTimer.ANSWER))
                 .isEqualTo(Duration.ofSeconds(2).toNanos());
     }

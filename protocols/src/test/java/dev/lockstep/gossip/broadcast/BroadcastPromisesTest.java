@@ -64,21 +64,41 @@ class BroadcastPromisesTest {
         assertThat(agreement.problem()).isEqualTo("nodes {0, 2} have no live neighbours");
     }
 
-    @Test void aBroadcastIsAwaitedOnlyUntilItIsComplete() { link(0, 1); send(10, 0); reaches.finish(11); assertThat(reaches.undecided()).hasSize(1);
+    @Test
+    void aBroadcastIsAwaitedOnlyUntilItIsComplete() {
+        link(0, 1);
+        send(10, 0);
+        reaches.finish(11);
+        assertThat(reaches.undecided()).hasSize(1);
 
-reaches.observe(12, 1, new BroadcastEvent.Delivered(1, 1)); reaches.finish(13); reaches.finish(14); assertThat(reaches.undecided()).isEmpty(); assertThat(reaches.examined().count()).isOne(); }
+        reaches.observe(12, 1, new BroadcastEvent.Delivered(1, 1));
+        reaches.finish(13);
+        reaches.finish(14);
+        assertThat(reaches.undecided()).isEmpty();
+        assertThat(reaches.examined().count()).isOne();
+    }
 
-@Test void aLostBroadcastIsFoundWithoutALaterEvent() { link(0, 1); send(10, 0);
+    @Test
+    void aLostBroadcastIsFoundWithoutALaterEvent() {
+        link(0, 1);
+        send(10, 0);
 
-assertThatThrownBy(() -> reaches.finish(200)).hasMessageContaining("has not reached nodes {1}"); }
+        assertThatThrownBy(() -> reaches.finish(200)).hasMessageContaining("has not reached nodes {1}");
+    }
 
-@Test void aRecentOneSidedLinkIsUndecidedHoweverLongTheRunWas() {
-LinksAreMutual check = new LinksAreMutual(CLUSTER, new Synchrony(Duration.ZERO, Duration.ofNanos(1)), Duration.ZERO, Duration.ofNanos(100));
-check.observe(0, 0, new NodeLifecycle.Started(false)); check.observe(0, 1, new NodeLifecycle.Started(false)); check.observe(500, 0, new BroadcastEvent.Linked(1)); check.finish(501);
+    @Test
+    void aRecentOneSidedLinkIsUndecidedHoweverLongTheRunWas() {
+        LinksAreMutual check = new LinksAreMutual(
+                CLUSTER, new Synchrony(Duration.ZERO, Duration.ofNanos(1)), Duration.ZERO, Duration.ofNanos(100));
+        check.observe(0, 0, new NodeLifecycle.Started(false));
+        check.observe(0, 1, new NodeLifecycle.Started(false));
+        check.observe(500, 0, new BroadcastEvent.Linked(1));
+        check.finish(501);
 
-assertThat(check.undecided()).hasSize(1); }
+        assertThat(check.undecided()).hasSize(1);
+    }
 
-private void link(int one, int other) {
+    private void link(int one, int other) {
         reaches.observe(1, one, new BroadcastEvent.Linked(other));
         reaches.observe(1, other, new BroadcastEvent.Linked(one));
     }

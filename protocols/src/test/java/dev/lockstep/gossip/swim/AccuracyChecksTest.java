@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.check.Invariant;
+import dev.lockstep.gossip.ConvergesWithin;
 import dev.lockstep.gossip.swim.SwimEvent.BeliefChanged;
 import dev.lockstep.gossip.swim.SwimEvent.Joined;
 import dev.lockstep.gossip.swim.SwimEvent.ProbeFailed;
@@ -76,7 +77,9 @@ class AccuracyChecksTest {
         check.observe(30 * SECOND, 4, new MemberEvent.Leaving(0));
         check.observe(35 * SECOND, 4, new SwimEvent.Departed());
 
-        check.finish(36 * SECOND); assertThat(check.undecided()).hasSize(1);assertThatThrownBy(() -> check.finish(60 * SECOND)).hasMessageContaining("member 4 left while no message");
+        check.finish(36 * SECOND);
+        assertThat(check.undecided()).hasSize(1);
+        assertThatThrownBy(() -> check.finish(60 * SECOND)).hasMessageContaining("member 4 left while no message");
     }
 
     @Test
@@ -99,6 +102,17 @@ class AccuracyChecksTest {
                 .hasMessageContaining("overriding SUSPECT");
         assertThatThrownBy(() -> check.observe(0, 0, new BeliefChanged(2, Status.LEFT, Status.DEAD, 0, false)))
                 .hasMessageContaining("overriding LEFT");
+    }
+
+    @Test
+    void aLeaveMustComplete() {
+        Invariant check =
+                new ConvergesWithin("leaves-complete", new CompletedLeaves(), SYNCHRONY, Duration.ofSeconds(5));
+        check.observe(0, 3, new MemberEvent.Leaving(0));
+        check.observe(0, 4, new MemberEvent.Leaving(0));
+        check.observe(SECOND, 3, new SwimEvent.Departed());
+
+        assertThatThrownBy(() -> check.finish(16 * SECOND)).hasMessageContaining("members {4} are still leaving");
     }
 
     private static Invariant started(Invariant check) {

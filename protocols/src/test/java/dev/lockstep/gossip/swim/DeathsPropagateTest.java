@@ -1,6 +1,6 @@
 package dev.lockstep.gossip.swim;
-import static org.assertj.core.api.Assertions.assertThat;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.check.InvariantViolation;
@@ -60,17 +60,30 @@ class DeathsPropagateTest {
         assertThatThrownBy(() -> declaresDead(84, 2)).isInstanceOf(InvariantViolation.class);
     }
 
-    @Test void aDeathIsAwaitedUntilHalfOfTheMembersKnowIt() { crash(); declaresDead(20, 0); check.finish(21 * SECOND);
-assertThat(check.undecided()).hasSize(1);
+    @Test
+    void aDeathIsAwaitedUntilHalfOfTheMembersKnowIt() {
+        crash();
+        declaresDead(20, 0);
+        check.finish(21 * SECOND);
+        assertThat(check.undecided()).hasSize(1);
 
-for (int member = 1; member < 4; member++) { declaresDead(22, member); } check.finish(23 * SECOND);
-assertThat(check.undecided()).isEmpty(); assertThat(check.examined().count()).isOne(); }
+        for (int member = 1; member < 4; member++) {
+            declaresDead(22, member);
+        }
+        check.finish(23 * SECOND);
+        assertThat(check.undecided()).isEmpty();
+        assertThat(check.examined().count()).isOne();
+    }
 
-@Test void aMissedDeadlineIsFoundWithoutALaterEvent() { crash(); declaresDead(20, 0);
+    @Test
+    void aMissedDeadlineIsFoundWithoutALaterEvent() {
+        crash();
+        declaresDead(20, 0);
 
-assertThatThrownBy(() -> check.finish(40 * SECOND)).hasMessageContaining("only 1 of 8"); }
+        assertThatThrownBy(() -> check.finish(40 * SECOND)).hasMessageContaining("only 1 of 8");
+    }
 
-private static DeathsPropagate check(Lifeguard lifeguard) {
+    private static DeathsPropagate check(Lifeguard lifeguard) {
         return new DeathsPropagate(
                 SwimOptions.DEFAULTS.withLifeguard(lifeguard),
                 new Cluster(MEMBERS, 0),

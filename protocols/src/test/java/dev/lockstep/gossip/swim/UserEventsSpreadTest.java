@@ -1,9 +1,9 @@
 package dev.lockstep.gossip.swim;
-import dev.lockstep.check.Invariant;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.check.Invariant;
 import dev.lockstep.gossip.swim.UserEvent.Delivered;
 import dev.lockstep.gossip.swim.UserEvent.Source;
 import dev.lockstep.protocol.Cluster;
@@ -62,9 +62,15 @@ class UserEventsSpreadTest {
         assertDecided(check, 1);
     }
 
-    private static void assertDecided(Invariant check, long examined) { for (long endNanos : new long[] {SECOND, DAY}) { check.finish(endNanos); assertThat(check.undecided()).isEmpty(); assertThat(check.examined().count()).isEqualTo(examined); } }
+    private static void assertDecided(Invariant check, long examined) {
+        for (long endNanos : new long[] {SECOND, DAY}) {
+            check.finish(endNanos);
+            assertThat(check.undecided()).isEmpty();
+            assertThat(check.examined().count()).isEqualTo(examined);
+        }
+    }
 
-private static void assertUndecided(Invariant check, long endNanos, String cause) {
+    private static void assertUndecided(Invariant check, long endNanos, String cause) {
         check.finish(endNanos);
         assertThat(check.undecided())
                 .singleElement()
