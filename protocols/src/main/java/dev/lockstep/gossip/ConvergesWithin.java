@@ -4,6 +4,7 @@ import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.AdministrationEvent;
@@ -22,7 +23,7 @@ public final class ConvergesWithin implements Invariant {
     private final Agreement agreement;
     private final long boundNanos;
     private long lastDisturbanceNanos;
-    private long endNanos;
+    private long endNanos = -1;
     private boolean isCounted;
     private long quietPeriods;
 
@@ -48,7 +49,8 @@ public final class ConvergesWithin implements Invariant {
     @Override
     public Examined examined() {
         Examined subjects = agreement.examined();
-        return quietPeriods == 0 || subjects == null ? Examined.of(quietPeriods, "quiet periods") : subjects;
+        long periods = quietPeriods + (!isCounted && hasConverged() ? 1 : 0);
+        return periods == 0 || subjects == null ? Examined.of(periods, "quiet periods") : subjects;
     }
 
     @Override
@@ -64,9 +66,9 @@ public final class ConvergesWithin implements Invariant {
     @Override
     public void finish(long endNanos) {
         this.endNanos = endNanos;
-        check(endNanos);
-        if (hasConverged()) {
+        if (endNanos - lastDisturbanceNanos > boundNanos && !agreement.holds() && agreement.isPossible()) {
             countQuietPeriod();
+            throw notConverged();
         }
     }
 
@@ -104,11 +106,15 @@ public final class ConvergesWithin implements Invariant {
         }
         countQuietPeriod();
         if (!holds) {
-            throw violation("more than " + boundNanos / NANOS_PER_SECOND
-                            + " s after the last fault or other disturbance at "
-                            + lastDisturbanceNanos / NANOS_PER_SECOND + " s, " + agreement.problem())
-                    .rule("not-converged")
-                    .nodes(agreement.dissenters());
+            throw notConverged();
         }
+    }
+
+    private InvariantViolation notConverged() {
+        return violation("more than " + boundNanos / NANOS_PER_SECOND
+                        + " s after the last fault or other disturbance at "
+                        + lastDisturbanceNanos / NANOS_PER_SECOND + " s, " + agreement.problem())
+                .rule("not-converged")
+                .nodes(agreement.dissenters());
     }
 }
