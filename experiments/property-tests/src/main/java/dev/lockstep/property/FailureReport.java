@@ -1,5 +1,9 @@
 package dev.lockstep.property;
 
+import java.util.stream.Collectors;
+import java.util.Objects;
+import dev.lockstep.workload.ScriptedOperation;
+import dev.lockstep.workload.Script;
 import com.google.common.base.Throwables;
 import com.google.common.collect.Iterables;
 import dev.lockstep.data.DurationText;
@@ -30,7 +34,7 @@ final class FailureReport {
 
     private final String property;
     private final PropertyExecutionResult result;
-    private final Throwable failure;
+    private Throwable failure;
     private final Path directory;
     private final List<String> counterexample = new ArrayList<>();
     private final List<String> trace = new ArrayList<>();
@@ -60,12 +64,17 @@ final class FailureReport {
     /** Adds the last runs of the shrunk try, and saves them as capsules. */
     void addRuns(List<TriedRun> original, ShrunkRuns simplest) {
         List<TriedRun> shrunk = simplest.runs();
+failure = Objects.requireNonNullElse(simplest.error(), failure);
         int before = original.get(original.size() - 1).scenario().faults().size();
         FaultPlan faults = shrunk.get(shrunk.size() - 1).scenario().faults();
         counterexample.add("faults   " + (faults.size() == 0 ? "none" : String.valueOf(faults.size()))
                 + (faults.size() == before ? "" : " of " + before + " left after shrinking")
                 + (simplest.isCutShort() ? "; shrinking did not finish" : ""));
         faults.faults().forEach(fault -> counterexample.add("         " + Abridge.oneLine(fault.text())));
+        if (shrunk.get(shrunk.size() - 1).scenario().workload() instanceof Script script) {
+            int count = script.operations().size();
+            counterexample.add("load     " + count + (count == 1 ? " operation" : " operations"));
+        }
         for (int run = 1; run <= shrunk.size(); run++) {
             String qualifier = shrunk.size() == 1 ? "" : "run-" + run;
             SavedRun saved = SavedRun.of(shrunk.get(run - 1), directory, qualifier, failure, simplest.isCutShort());

@@ -19,13 +19,19 @@ public enum FaultKind {
     PARTITION,
     /** Links delay, drop, duplicate, reorder and corrupt messages. */
     DEGRADE,
-    /** Every other fault that exploration generates for the protocol, such as stops, stalls, disk faults and Byzantine replicas. */
+    /**
+     * Every other fault that exploration generates for the protocol, such as stops, stalls, disk faults, Byzantine replicas and
+     * triggers. Triggers inject only the listed kinds. Faults for one message type also require {@link #DEGRADE}.
+     */
     OTHER;
 
     static FaultKind of(Fault fault) {
-        return switch (FaultType.of(fault)) {
-            case CRASH -> ((NodeFault.Crash) fault).disk() == DiskFate.WIPE ? OTHER : CRASH;
-            case KILL -> CRASH;
+        return fault instanceof NodeFault.Crash crash && crash.disk() == DiskFate.WIPE ? OTHER : of(FaultType.of(fault));
+    }
+
+    static FaultKind of(FaultType type) {
+        return switch (type) {
+            case CRASH, KILL -> CRASH;
             case PAUSE -> PAUSE;
             case SLOW -> SLOW;
             case CLOCK -> CLOCK;

@@ -1,5 +1,6 @@
 package dev.lockstep.property;
 
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.explore.generate.ScenarioGenerator;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
@@ -12,7 +13,7 @@ import java.util.Random;
 import java.util.function.Predicate;
 
 /**
- * Generates fault plans as excerpts of the plans that exploration generates. The faults of an excerpt are consecutive,
+ * Generates fault plans as excerpts of the plans of exploration's long runs. The faults of an excerpt are consecutive,
  * so bursts stay together.
  *
  * @param faults the maximum number of faults in a plan
@@ -24,6 +25,24 @@ record FaultPlanGenerator(int faults, List<FaultKind> kinds, Duration healBy, bo
     private static final Duration FROM = Duration.ofSeconds(1);
     /** Swarm testing omits most kinds of faults from any one plan, so one attempt may yield too few. */
     private static final int ATTEMPTS = 8;
+
+    /** Returns the same limits for a short run. */
+    ScenarioGenerator.Limits limits(int actions, boolean mayBeOpen) {
+        return new ScenarioGenerator.Limits(
+                faults,
+                actions,
+                healBy,
+                this::allows,
+                fault -> allows(FaultType.of(fault)) && kinds.contains(FaultKind.of(fault)),
+                usesSockets,
+                mayBeOpen);
+    }
+
+    private boolean allows(FaultType type) {
+        // a property without DEGRADE may assume that links are reliable and timely
+        boolean degradesLinks = type == FaultType.DROP_MESSAGES || type == FaultType.DELAY_MESSAGES;
+        return kinds.contains(FaultKind.of(type)) && (!degradesLinks || kinds.contains(FaultKind.DEGRADE));
+    }
 
     /** Generates a plan within the fault model of the given fault-free scenario. */
     FaultPlan generate(Scenario cluster, Predicate<Fault> isAllowed, Random random) {

@@ -38,6 +38,11 @@ record FixedFields(List<String> assignments, Simplifier<Scenario> free) implemen
         return free.distance(scenario);
     }
 
+    /** Returns whether a scenario has the fixed values. */
+    boolean holdIn(Scenario scenario) {
+        return fixed(scenario).anyMatch(scenario::equals);
+    }
+
     /** Reapplies the assignments. Returns an empty stream if they make the scenario invalid. */
     private Stream<Scenario> fixed(Scenario scenario) {
         try {

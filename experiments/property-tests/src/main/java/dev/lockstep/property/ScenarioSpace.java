@@ -1,5 +1,12 @@
 package dev.lockstep.property;
 
+import java.util.TreeMap;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+import com.google.common.base.Suppliers;
+import dev.lockstep.explore.generate.ScenarioGenerator.ShortPhase;
+import dev.lockstep.scenario.ScenarioBuilder;
+import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.generate.ScenarioGenerator;
@@ -50,6 +57,7 @@ import org.jspecify.annotations.Nullable;
  * @param orderings the link ordering guarantees, simplest first
  * @param recovery the bound on recovery time, or null
  * @param linearizability whether linearizability is checked
+ * @param liveness whether runs end with the recovery phase and checks of exploration
  * @param set the fixed scenario fields, each as {@code path=value}
  */
 record ScenarioSpace(
@@ -63,7 +71,11 @@ record ScenarioSpace(
         List<LinkOrdering> orderings,
         @Nullable Duration recovery,
         boolean linearizability,
+        boolean liveness,
         List<String> set) {
+
+    /** The fraction of tries that are short runs. The others are excerpts of long runs, which have bursts. */
+    private static final double SHORT_RUNS = 0.75;
 
     /** Leaves time for an election, a fault, and some activity after it. */
     private static final Duration MIN_DURATION_BEFORE_TAIL = Duration.ofSeconds(3);
@@ -117,7 +129,7 @@ record ScenarioSpace(
                 List.of(simulated.kinds()),
                 Arrays.stream(simulated.orderings()).sorted().toList(),
                 simulated.recovery().isEmpty() ? null : duration("recovery", simulated.recovery()),
-                simulated.linearizability(),
+                simulated.linearizability(), simulated.liveness(),
                 List.of(simulated.set()));
     }
 
@@ -197,11 +209,15 @@ record ScenarioSpace(
         sizes.forEach(size -> FixedFields.in(baseline(new Cluster(size, clients)), set));
         Scenario simplest = baseline(new Cluster(sizes.get(0), 1));
         FaultPlanGenerator plans = plans(faults > 0 && Runner.usesSockets(FixedFields.in(simplest, set)));
+        SortedMap<StepType, Integer> unknown = new TreeMap<>(StepType.ORDER);
+        Supplier<SortedMap<StepType, Integer>> stepCounts = Suppliers.memoize(() -> faults > 0 && kinds.contains(FaultKind.OTHER)
+                ? PilotRuns.stepCounts(random -> FixedFields.in(scenario(plans, unknown, true, random), set))
+                : unknown);
         return new GeneratedArbitrary<>(
-                random -> FixedFields.in(scenario(plans, random), set),
+                random -> FixedFields.in(scenario(plans, stepCounts.get(), isShortRun(random), random), set),
                 edges(simplest).stream().map(edge -> FixedFields.in(edge, set)).toList(),
                 new FixedFields(
-                        set, new ScenarioSimplifier(new Frame(sizes, FixedFields.in(simplest, set), tail(recovery)))));
+                        set, new ScenarioSimplifier(new Frame(sizes, FixedFields.in(simplest, set), liveness ? null : tail(recovery)))));
     }
 
     /**
@@ -227,7 +243,11 @@ record ScenarioSpace(
         return new Cluster(sizes.get(random.nextInt(sizes.size())), 1 + random.nextInt(clients));
     }
 
-    private Scenario scenario(FaultPlanGenerator plans, Random random) {
+    private boolean isShortRun(Random random) {
+        return liveness || (faults > 0 && random.nextDouble() < SHORT_RUNS);
+    }
+
+    private Scenario scenario(FaultPlanGenerator plans, SortedMap<StepType, Integer> stepCounts, boolean isShortRun, Random random) {
         Scenario base = FixedFields.in(baseline(cluster(random)), set);
         Pins pins = new Pins(set);
         ScenarioGenerator generator = new ScenarioGenerator(random.nextLong());
@@ -239,8 +259,18 @@ record ScenarioSpace(
                 set);
         Set<OperationKind> operations =
                 OperationKinds.supported(Protocols.named(base.protocol()), cluster.options(), WorkloadSimplifier.PLAIN);
+        Workload steady = OperationKinds.restrict(workload(generator, cluster), operations);
+        if (isShortRun) {
+            ShortPhase phase = generator.shortPhase(base, pins, cluster, plans.limits(actions, !linearizability), stepCounts);
+            if (liveness) {
+                return phase.withRecoveryPhase();
+            }
+            ScenarioBuilder run = phase.withFixedDuration().toBuilder().checks(base.checks());
+            // an assignment to a part of the workload cannot address phases
+            return (pins.has("workload") ? run.workload(steady) : run).build();
+        }
         Scenario withFaults = cluster.toBuilder()
-                .workload(OperationKinds.restrict(workload(generator, cluster), operations))
+                .workload(steady)
                 .faults(plans.generate(cluster, fault -> true, random))
                 .checks(base.checks())
                 .shuffleTies(random.nextBoolean())

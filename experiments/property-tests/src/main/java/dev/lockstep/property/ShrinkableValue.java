@@ -54,6 +54,10 @@ final class ShrinkableValue<T> implements Shrinkable<T> {
         }));
     }
 
+    Simplifier<T> simplifier() {
+        return simplifier;
+    }
+
     /** Returns whether jqwik has tried all candidates of this value. */
     boolean isMinimal() {
         return isMinimal;

@@ -1,5 +1,7 @@
 package dev.lockstep.property;
 
+import org.jspecify.annotations.Nullable;
+import net.jqwik.api.Shrinkable;
 import dev.lockstep.property.TriedRuns.TriedRun;
 import dev.lockstep.shrink.NotReproducedException;
 import dev.lockstep.shrink.ShrinkLimits;
@@ -15,13 +17,15 @@ import net.jqwik.api.lifecycle.PropertyExecutionResult;
  * The runs to report for a failed property.
  *
  * @param isCutShort whether shrinking ended before it converged
+ * @param error the failure of the run, if shrinking has continued beyond jqwik's sample
  */
-record ShrunkRuns(List<TriedRun> runs, boolean isCutShort) {
+record ShrunkRuns(List<TriedRun> runs, boolean isCutShort, @Nullable ViolationError error) {
 
-    private static final ShrinkLimits LIMITS = new ShrinkLimits(200, Duration.ofSeconds(10), 1);
+    private static final ShrinkLimits LIMITS = new ShrinkLimits(1_000, Duration.ofSeconds(10), 1);
 
     /**
-     * Continues where jqwik ended, by removing steps with other seeds. jqwik's sample stays as it is, so that it still
+     * Continues where jqwik ended, with the shrinker of exploration: unlike jqwik, it sees the failed run, so it can turn
+     * the workload into single operations and triggers into plain faults. jqwik's sample stays as it is, so that it still
      * fails when jqwik repeats it. A scenario that the property has built itself is not changed.
      */
     static ShrunkRuns of(PropertyExecutionResult result, List<TriedRun> runs) {
@@ -30,32 +34,38 @@ record ShrunkRuns(List<TriedRun> runs, boolean isCutShort) {
                 .or(result::originalSample)
                 .orElse(null);
         if (sample == null) {
-            return new ShrunkRuns(runs, false);
+            return new ShrunkRuns(runs, false, null);
         }
         boolean isCutShort = sample.shrinkables().stream()
                 .anyMatch(part -> part instanceof ShrinkableValue<?> value && !value.isMinimal());
-        if (!isCutShort
-                && result.throwable().orElse(null) instanceof ViolationError error
-                && sample.shrinkables().stream()
-                        .anyMatch(part -> part instanceof ShrinkableValue<?>
-                                && error.scenario().equals(part.value()))) {
-            return withOtherSeeds(error, runs);
+        // otherwise shrinking is off, or too slow for a single step
+        boolean hasShrunk = !isCutShort
+                || result.shrunkSample().filter(shrunk -> shrunk.countShrinkingSteps() > 0).isPresent();
+        if (hasShrunk && result.throwable().orElse(null) instanceof ViolationError error) {
+            for (Shrinkable<?> part : sample.shrinkables()) {
+                if (part instanceof ShrinkableValue<?> value
+                        && value.simplifier() instanceof FixedFields fields
+                        && error.scenario().equals(value.value())) {
+                    return continued(error, fields, runs);
+                }
+            }
         }
-        return new ShrunkRuns(runs, isCutShort);
+        return new ShrunkRuns(runs, isCutShort, null);
     }
 
-    private static ShrunkRuns withOtherSeeds(ViolationError error, List<TriedRun> runs) {
+    private static ShrunkRuns continued(ViolationError error, FixedFields fields, List<TriedRun> runs) {
         try {
             Shrunk shrunk = new Shrinker(LIMITS)
-                    .removingOnlySteps()
+                    .constrainedBy(fields, fields::holdIn)
                     .shrink(error.scenario(), error.seed(), error.violation(), ShrinkListener.NONE);
             TriedRun simplest = new TriedRun(
                     shrunk.capsule().resolvedScenario(), shrunk.capsule().seed());
-            return new ShrunkRuns(
-                    shrunk.steps() < shrunk.stepsBefore() ? List.of(simplest) : runs, shrunk.isCutShort());
+            ViolationError simpler = new ViolationError(simplest.scenario(), simplest.seed(), shrunk.capsule().violation());
+            simpler.setStackTrace(error.getStackTrace());
+            return new ShrunkRuns(List.of(simplest), shrunk.isCutShort(), simpler);
         } catch (NotReproducedException nondeterministic) {
             // reported when the run is saved
-            return new ShrunkRuns(runs, false);
+            return new ShrunkRuns(runs, false, null);
         }
     }
 }

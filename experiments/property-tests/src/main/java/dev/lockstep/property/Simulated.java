@@ -29,7 +29,7 @@ public @interface Simulated {
     /** The virtual duration of a run, such as {@code 20s}. Shrinking may shorten it. */
     String duration() default "20s";
 
-    /** The maximum number of faults in a plan. */
+    /** The maximum number of faults in a plan. A trigger counts as one, however often it fires. */
     int faults() default 8;
 
     /** The maximum number of administrative actions in a run. The protocol defines the available actions. */
@@ -61,6 +61,13 @@ public @interface Simulated {
      * field {@code checks.linearizability=false}.
      */
     boolean linearizability() default false;
+
+    /**
+     * Whether runs end as in exploration, with its checks of the protocol's liveness and convergence bounds. A run then lasts until
+     * their deadlines, so {@link #duration} limits only the fault-injection phase, and a minority of the replicas may stay faulty.
+     * The deadlines hold only for the scenario as generated: change it with {@link #set}, not in the property.
+     */
+    boolean liveness() default false;
 
     /**
      * Scenario fields that are fixed instead of generated or shrunk, in the syntax of {@code lockstep run --set}:

@@ -1,5 +1,6 @@
 package dev.lockstep.property;
 
+import dev.lockstep.fault.FaultType;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.byzantine.Behaviours;
@@ -48,8 +49,10 @@ class ShrinkingTest {
             List.of(FaultKind.values()),
             List.of(LinkOrdering.values()),
             Duration.ofSeconds(8),
-            false,
+            false, false,
             List.of());
+
+    private static final Arbitrary<Scenario> SCENARIOS = SPACE .scenarios();
 
     @Property(tries = 10)
     void fixedOptionsThatEnableOperationsGetAWorkload(@ForAll long seed) {
@@ -63,8 +66,7 @@ class ShrinkingTest {
                 List.of(),
                 List.of(LinkOrdering.values()),
                 null,
-                false,
-                List.of("options.extensions.userEvents.enabled=true"));
+                false, false, List.of("options.extensions.userEvents.enabled=true"));
 
         assertThat(OperationKinds.usedBy(draw(space.scenarios(), seed).value().workload()))
                 .isNotEmpty()
@@ -74,7 +76,7 @@ class ShrinkingTest {
     @Example
     void scenariosHaveTheOptionsAndFaultsOfExploration() {
         List<Scenario> scenarios = LongStream.range(0, 40)
-                .mapToObj(seed -> draw(SPACE.scenarios(), seed).value())
+                .mapToObj(seed -> draw(SCENARIOS, seed).value())
                 .toList();
 
         assertThat(scenarios.stream().map(Scenario::options).distinct()).hasSizeGreaterThan(20);
@@ -88,14 +90,14 @@ class ShrinkingTest {
 
     @Property(tries = 100)
     void everyDrawnScenarioIsValidAndHealsInTime(@ForAll long seed) {
-        requireSound(draw(SPACE.scenarios(), seed).value());
+        requireSound(draw(SCENARIOS, seed).value());
     }
 
     @Tag("slow")
     @Property(tries = 2)
     void everyScenarioOnTheWayDownIsValidHealsInTimeAndIsSimpler(@ForAll long seed) {
         Random random = new Random(seed);
-        Shrinkable<Scenario> current = draw(SPACE.scenarios(), seed);
+        Shrinkable<Scenario> current = draw(SCENARIOS, seed);
         List<Shrinkable<Scenario>> simpler = shuffled(current.shrink(), random);
         while (!simpler.isEmpty()) {
             for (Shrinkable<Scenario> candidate : simpler.subList(0, Math.min(10, simpler.size()))) {
@@ -109,7 +111,7 @@ class ShrinkingTest {
 
     @Property(tries = 15)
     void whatEveryScenarioCausesShrinksToOneInWhichNothingHappens(@ForAll long seed) {
-        Scenario simplest = shrunk(draw(SPACE.scenarios(), seed), scenario -> true);
+        Scenario simplest = shrunk(draw(SCENARIOS, seed), scenario -> true);
 
         assertThat(simplest.faults()).isEqualTo(FaultPlan.NONE);
         assertThat(simplest.administration()).isEmpty();
@@ -123,7 +125,7 @@ class ShrinkingTest {
     void whatOneKindOfFaultCausesShrinksToOneShortFaultOfThatKind(@ForAll long seed) {
         Predicate<Scenario> fails = scenario -> scenario.faults().faults().stream()
                 .anyMatch(fault -> fault instanceof NodeFault.Crash crash && crash.disk() != DiskFate.KEEP);
-        Shrinkable<Scenario> drawn = draw(SPACE.scenarios(), seed);
+        Shrinkable<Scenario> drawn = draw(SCENARIOS, seed);
 
         if (fails.test(drawn.value())) {
             assertThat(shrunk(drawn, fails).faults().toString())
@@ -133,7 +135,7 @@ class ShrinkingTest {
 
     @Property(tries = 15)
     void whatOneActionCausesShrinksToThatAction(@ForAll long seed) {
-        Shrinkable<Scenario> drawn = draw(SPACE.scenarios(), seed);
+        Shrinkable<Scenario> drawn = draw(SCENARIOS, seed);
         List<ScheduledAction> actions = drawn.value().administration();
 
         if (!actions.isEmpty()) {
@@ -161,7 +163,7 @@ class ShrinkingTest {
 
     @Property(tries = 15)
     void scenariosReadBackFromTheirText(@ForAll long seed) {
-        Scenario scenario = draw(SPACE.scenarios(), seed).value();
+        Scenario scenario = draw(SCENARIOS, seed).value();
 
         assertThat(Scenario.fromYaml(ScenarioText.of(scenario)).toBuilder()
                         .name(scenario.name())
@@ -172,8 +174,8 @@ class ShrinkingTest {
     private static void requireSound(Scenario scenario) {
         scenario.validated();
         for (Fault fault : scenario.faults().faults()) {
-            assertThat(fault.window()).as(fault.text()).isNotNull();
-            assertThat(fault.at().plus(fault.window()).plusSeconds(8)).isLessThan(scenario.duration());
+            assertThat(FaultType.span(fault)).as(fault.text()).isNotNull();
+            assertThat(fault.at().plus(FaultType.span(fault)).plusSeconds(8)).isLessThan(scenario.duration());
         }
     }
 

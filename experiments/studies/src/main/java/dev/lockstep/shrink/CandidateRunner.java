@@ -1,5 +1,6 @@
 package dev.lockstep.shrink;
 
+import java.util.function.Predicate;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
@@ -36,6 +37,7 @@ final class CandidateRunner implements AutoCloseable {
     private final int rejectionsPerWorker;
     private final FailureShape shape;
     private final ShrinkLimits limits;
+private final Predicate<Scenario> isAllowed;
     private final BooleanSupplier isOver;
     private final IntConsumer counter;
     private final OrderedExecutor<Optional<Capsule>> pool;
@@ -53,11 +55,12 @@ final class CandidateRunner implements AutoCloseable {
      *
      * @param original the failing scenario, which is never tested as a candidate
      * @param failure the capsule of its run
+     * @param isAllowed selects the candidates that may run
      * @param isOver returns whether the time limit has been reached; called from several threads
      * @param counter receives the number of runs so far after each run
      */
     CandidateRunner(
-            Scenario original, Capsule failure, ShrinkLimits limits, BooleanSupplier isOver, IntConsumer counter) {
+            Scenario original, Capsule failure, ShrinkLimits limits, Predicate<Scenario> isAllowed, BooleanSupplier isOver, IntConsumer counter) {
         this.tried.add(new Attempt(original, failure.seed(), Long.MAX_VALUE));
         this.shape = FailureShape.of(failure.violation());
         // only the capsules of threaded libraries store a revision
@@ -65,6 +68,7 @@ final class CandidateRunner implements AutoCloseable {
                 ? REJECTIONS_PER_WORKER
                 : REJECTIONS_PER_THREADED_WORKER;
         this.limits = limits;
+this.isAllowed = isAllowed;
         this.isOver = isOver;
         this.counter = counter;
         this.pool = new OrderedExecutor<>("shrink-worker", limits.workers());
@@ -182,7 +186,7 @@ final class CandidateRunner implements AutoCloseable {
         }
 
         void add(Candidate candidate) {
-            if (!tried.contains(attempt(candidate))) {
+            if (!tried.contains(attempt(candidate)) && isAllowed.test(candidate.scenario())) {
                 entries.addLast(candidate);
                 pool.submit(() -> Optional.ofNullable(failing(attempt(candidate))));
             }

@@ -34,15 +34,15 @@ final class Descent {
     private static final int OTHER_SEEDS = 3;
 
     private final ShrinkListener listener;
-    private final ScenarioSimplifier simplifier;
+    private final Simplifier<Scenario> simplifier;
     private Scenario scenario;
     private Capsule capsule;
 
-    Descent(Scenario scenario, Capsule capsule, ShrinkListener listener) {
+    Descent(Scenario scenario, Capsule capsule, Simplifier<Scenario> simplifier, ShrinkListener listener) {
         this.scenario = scenario;
         this.capsule = capsule;
         this.listener = listener;
-        this.simplifier = new ScenarioSimplifier(Frame.of(scenario));
+        this.simplifier = simplifier;
     }
 
     /** Returns the simplest failing scenario so far. */
@@ -192,13 +192,6 @@ final class Descent {
                         .flatMap(offset -> fewer.stream().map(simpler -> new Candidate(0, simpler, seed + offset))),
                 runner,
                 Long.MAX_VALUE);
-    }
-
-    /** Removes steps, with this seed or others, and changes nothing else. */
-    void descendBySteps(CandidateRunner runner) {
-        do {
-            removeBackwards(runner);
-        } while (removeWithOtherSeed(runner));
     }
 
     /** Descends until neither this seed nor another allows a simplification. */

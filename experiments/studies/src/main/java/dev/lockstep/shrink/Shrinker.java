@@ -1,5 +1,7 @@
 package dev.lockstep.shrink;
 
+import java.util.function.Predicate;
+import java.util.function.Function;
 import com.google.common.base.Stopwatch;
 import com.google.common.base.Suppliers;
 import dev.lockstep.execution.OrderedExecutor;
@@ -29,7 +31,8 @@ public final class Shrinker {
 
     private final ShrinkLimits limits;
     private boolean boundsFirstRun;
-    private boolean removesOnlySteps;
+    private Function<Scenario, Simplifier<Scenario>> simplifiers = scenario -> new ScenarioSimplifier(Frame.of(scenario));
+    private Predicate<Scenario> isAllowed = scenario -> true;
     private volatile boolean isStopped;
 
     /** Creates a shrinker that applies the given limits to each failure. */
@@ -47,10 +50,11 @@ public final class Shrinker {
         return this;
     }
 
-    /** Restricts shrinking to the removal of steps, for callers that constrain the rest of the scenario. */
+    /** Applies a caller's constraints: its simplifier replaces the default one, and only allowed candidates run. */
     @Internal
-    public Shrinker removingOnlySteps() {
-        removesOnlySteps = true;
+    public Shrinker constrainedBy(Simplifier<Scenario> simplifier, Predicate<Scenario> allowed) {
+        simplifiers = scenario -> simplifier;
+        isAllowed = allowed;
         return this;
     }
 
@@ -74,28 +78,24 @@ public final class Shrinker {
         long firstNanos = System.nanoTime();
         Capsule original = original(scenario, seed, violation, firstNanos);
         long startNanos = boundsFirstRun ? firstNanos : System.nanoTime();
-        Descent descent = new Descent(scenario, original, listener);
+        Simplifier<Scenario> simplifier = simplifiers.apply(scenario);
+Descent descent = new Descent(scenario, original, simplifier, listener);
         try (CandidateRunner runner = new CandidateRunner(
                 scenario,
                 original,
-                limits,
+                limits, isAllowed,
                 () -> isStopped
                         || System.nanoTime() - startNanos > limits.longest().toNanos(),
                 descent::tried)) {
             BooleanSupplier isHalfSpent = () -> 2L * runner.runs() >= limits.mostRuns()
                     || System.nanoTime() - startNanos > limits.longest().toNanos() / 2;
-            if (removesOnlySteps) {
-                descent.descendBySteps(runner);
-            } else {
                 descent.thinOut(runner);
-                // A generated workload triggers a bug in many ways, so it survives changes that a minimal script does
-                // not.
+                // A generated workload triggers a bug in many ways, so it survives changes that a minimal script does not.
                 runner.phase(isHalfSpent, () -> descent.descendWithOtherSeeds(runner));
                 descent.descendWithScript(runner, true);
-                descent.retryFrom(new Descent(scenario, original, listener), runner);
+                descent.retryFrom(new Descent(scenario, original, simplifier, listener), runner);
                 descent.descendWithOtherSeeds(runner);
                 descent.descendWithoutTriggers(runner);
-            }
             Capsule simplest = descent.capsule();
             return new Shrunk(
                     simplest, Steps.count(resolved), Steps.count(descent.scenario()), runner.runs(), runner.isOver());

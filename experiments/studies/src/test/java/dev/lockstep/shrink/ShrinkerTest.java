@@ -109,7 +109,7 @@ class ShrinkerTest {
                 .orElseThrow();
 
         Shrunk shrunk = new Shrinker(limits(3, 100))
-                .removingOnlySteps()
+                .constrainedBy(new ScenarioSimplifier(Frame.of(delayed)), plain::equals)
                 .shrink(delayed, seed, violation(), ShrinkListener.NONE);
 
         assertThat(shrunk.steps()).isZero();
