@@ -1,9 +1,5 @@
 package dev.lockstep.property;
 
-import java.util.stream.Collectors;
-import java.util.Objects;
-import dev.lockstep.workload.ScriptedOperation;
-import dev.lockstep.workload.Script;
 import com.google.common.base.Throwables;
 import com.google.common.collect.Iterables;
 import dev.lockstep.data.DurationText;
@@ -13,12 +9,14 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.ConsoleText;
 import dev.lockstep.store.FileNames;
+import dev.lockstep.workload.Script;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import net.jqwik.api.lifecycle.FalsifiedSample;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
 import net.jqwik.api.state.ActionChain;
@@ -64,7 +62,7 @@ final class FailureReport {
     /** Adds the last runs of the shrunk try, and saves them as capsules. */
     void addRuns(List<TriedRun> original, ShrunkRuns simplest) {
         List<TriedRun> shrunk = simplest.runs();
-failure = Objects.requireNonNullElse(simplest.error(), failure);
+        failure = Objects.requireNonNullElse(simplest.error(), failure);
         int before = original.get(original.size() - 1).scenario().faults().size();
         FaultPlan faults = shrunk.get(shrunk.size() - 1).scenario().faults();
         counterexample.add("faults   " + (faults.size() == 0 ? "none" : String.valueOf(faults.size()))

@@ -26,7 +26,9 @@ public enum FaultKind {
     OTHER;
 
     static FaultKind of(Fault fault) {
-        return fault instanceof NodeFault.Crash crash && crash.disk() == DiskFate.WIPE ? OTHER : of(FaultType.of(fault));
+        return fault instanceof NodeFault.Crash crash && crash.disk() == DiskFate.WIPE
+                ? OTHER
+                : of(FaultType.of(fault));
     }
 
     static FaultKind of(FaultType type) {

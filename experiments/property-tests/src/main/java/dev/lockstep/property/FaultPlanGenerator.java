@@ -1,9 +1,9 @@
 package dev.lockstep.property;
 
-import dev.lockstep.fault.FaultType;
 import dev.lockstep.explore.generate.ScenarioGenerator;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.FaultModel;

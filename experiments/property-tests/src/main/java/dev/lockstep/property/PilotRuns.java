@@ -1,22 +1,22 @@
 package dev.lockstep.property;
 
-import java.util.function.Function;
-import java.util.TreeMap;
-import java.util.SortedMap;
-import java.util.Random;
-import java.util.Objects;
-import java.util.List;
-import java.util.ArrayList;
-import java.time.Duration;
 import com.google.common.collect.Comparators;
-import dev.lockstep.scenario.ProgressListener;
-import dev.lockstep.scenario.Runner;
-import dev.lockstep.scenario.Run;
-import dev.lockstep.scenario.Scenario;
-import dev.lockstep.fault.FaultPlan;
-import dev.lockstep.fault.Fault;
 import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.explore.guided.StepRecorder;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.Run;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /** Discovers the messages, events and timers of a protocol, which triggers and message faults name. */
 final class PilotRuns {

@@ -1,15 +1,11 @@
 package dev.lockstep.property;
 
-import java.util.TreeMap;
-import java.util.SortedMap;
-import java.util.function.Supplier;
 import com.google.common.base.Suppliers;
-import dev.lockstep.explore.generate.ScenarioGenerator.ShortPhase;
-import dev.lockstep.scenario.ScenarioBuilder;
-import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.generate.ScenarioGenerator;
+import dev.lockstep.explore.generate.ScenarioGenerator.ShortPhase;
+import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.fault.FaultPlan;
@@ -40,7 +36,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import net.jqwik.api.Arbitrary;
 import org.jspecify.annotations.Nullable;
 
@@ -105,6 +104,12 @@ record ScenarioSpace(
         if (orderings.isEmpty()) {
             throw new IllegalArgumentException("orderings={} must not be empty");
         }
+        for (String field : List.of("duration", "faults", "randomFaults")) {
+            if (liveness && new Pins(set).has(field)) {
+                throw new IllegalArgumentException("set=" + set + " must not fix " + field
+                        + " with liveness=true: the deadlines depend on the generated value");
+            }
+        }
         Duration minimum = MIN_DURATION_BEFORE_TAIL.plus(tail(recovery));
         if (duration.compareTo(minimum) < 0) {
             throw new IllegalArgumentException("duration=" + DurationText.format(duration) + " must be at least "
@@ -129,7 +134,8 @@ record ScenarioSpace(
                 List.of(simulated.kinds()),
                 Arrays.stream(simulated.orderings()).sorted().toList(),
                 simulated.recovery().isEmpty() ? null : duration("recovery", simulated.recovery()),
-                simulated.linearizability(), simulated.liveness(),
+                simulated.linearizability(),
+                simulated.liveness(),
                 List.of(simulated.set()));
     }
 
@@ -210,14 +216,17 @@ record ScenarioSpace(
         Scenario simplest = baseline(new Cluster(sizes.get(0), 1));
         FaultPlanGenerator plans = plans(faults > 0 && Runner.usesSockets(FixedFields.in(simplest, set)));
         SortedMap<StepType, Integer> unknown = new TreeMap<>(StepType.ORDER);
-        Supplier<SortedMap<StepType, Integer>> stepCounts = Suppliers.memoize(() -> faults > 0 && kinds.contains(FaultKind.OTHER)
-                ? PilotRuns.stepCounts(random -> FixedFields.in(scenario(plans, unknown, true, random), set))
-                : unknown);
+        Supplier<SortedMap<StepType, Integer>> stepCounts =
+                Suppliers.memoize(() -> faults > 0 && kinds.contains(FaultKind.OTHER)
+                        ? PilotRuns.stepCounts(random -> FixedFields.in(scenario(plans, unknown, true, random), set))
+                        : unknown);
         return new GeneratedArbitrary<>(
                 random -> FixedFields.in(scenario(plans, stepCounts.get(), isShortRun(random), random), set),
                 edges(simplest).stream().map(edge -> FixedFields.in(edge, set)).toList(),
                 new FixedFields(
-                        set, new ScenarioSimplifier(new Frame(sizes, FixedFields.in(simplest, set), liveness ? null : tail(recovery)))));
+                        set,
+                        new ScenarioSimplifier(
+                                new Frame(sizes, FixedFields.in(simplest, set), liveness ? null : tail(recovery)))));
     }
 
     /**
@@ -247,7 +256,8 @@ record ScenarioSpace(
         return liveness || (faults > 0 && random.nextDouble() < SHORT_RUNS);
     }
 
-    private Scenario scenario(FaultPlanGenerator plans, SortedMap<StepType, Integer> stepCounts, boolean isShortRun, Random random) {
+    private Scenario scenario(
+            FaultPlanGenerator plans, SortedMap<StepType, Integer> stepCounts, boolean isShortRun, Random random) {
         Scenario base = FixedFields.in(baseline(cluster(random)), set);
         Pins pins = new Pins(set);
         ScenarioGenerator generator = new ScenarioGenerator(random.nextLong());
@@ -257,20 +267,19 @@ record ScenarioSpace(
                         .network(generator.network(generated, pins, orderings))
                         .build(),
                 set);
+        if (isShortRun) {
+            ShortPhase phase =
+                    generator.shortPhase(base, pins, cluster, plans.limits(actions, !linearizability), stepCounts);
+            return liveness
+                    ? phase.withRecoveryPhase()
+                    : phase.withFixedDuration().toBuilder()
+                            .checks(base.checks())
+                            .build();
+        }
         Set<OperationKind> operations =
                 OperationKinds.supported(Protocols.named(base.protocol()), cluster.options(), WorkloadSimplifier.PLAIN);
-        Workload steady = OperationKinds.restrict(workload(generator, cluster), operations);
-        if (isShortRun) {
-            ShortPhase phase = generator.shortPhase(base, pins, cluster, plans.limits(actions, !linearizability), stepCounts);
-            if (liveness) {
-                return phase.withRecoveryPhase();
-            }
-            ScenarioBuilder run = phase.withFixedDuration().toBuilder().checks(base.checks());
-            // an assignment to a part of the workload cannot address phases
-            return (pins.has("workload") ? run.workload(steady) : run).build();
-        }
         Scenario withFaults = cluster.toBuilder()
-                .workload(steady)
+                .workload(OperationKinds.restrict(workload(generator, cluster), operations))
                 .faults(plans.generate(cluster, fault -> true, random))
                 .checks(base.checks())
                 .shuffleTies(random.nextBoolean())

@@ -1,7 +1,5 @@
 package dev.lockstep.property;
 
-import org.jspecify.annotations.Nullable;
-import net.jqwik.api.Shrinkable;
 import dev.lockstep.property.TriedRuns.TriedRun;
 import dev.lockstep.shrink.NotReproducedException;
 import dev.lockstep.shrink.ShrinkLimits;
@@ -10,8 +8,10 @@ import dev.lockstep.shrink.Shrinker;
 import dev.lockstep.shrink.Shrunk;
 import java.time.Duration;
 import java.util.List;
+import net.jqwik.api.Shrinkable;
 import net.jqwik.api.lifecycle.FalsifiedSample;
 import net.jqwik.api.lifecycle.PropertyExecutionResult;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The runs to report for a failed property.
@@ -19,7 +19,8 @@ import net.jqwik.api.lifecycle.PropertyExecutionResult;
  * @param isCutShort whether shrinking ended before it converged
  * @param error the failure of the run, if shrinking has continued beyond jqwik's sample
  */
-record ShrunkRuns(List<TriedRun> runs, boolean isCutShort, @Nullable ViolationError error) {
+record ShrunkRuns(
+        List<TriedRun> runs, boolean isCutShort, @Nullable ViolationError error) {
 
     private static final ShrinkLimits LIMITS = new ShrinkLimits(1_000, Duration.ofSeconds(10), 1);
 
@@ -40,7 +41,9 @@ record ShrunkRuns(List<TriedRun> runs, boolean isCutShort, @Nullable ViolationEr
                 .anyMatch(part -> part instanceof ShrinkableValue<?> value && !value.isMinimal());
         // otherwise shrinking is off, or too slow for a single step
         boolean hasShrunk = !isCutShort
-                || result.shrunkSample().filter(shrunk -> shrunk.countShrinkingSteps() > 0).isPresent();
+                || result.shrunkSample()
+                        .filter(shrunk -> shrunk.countShrinkingSteps() > 0)
+                        .isPresent();
         if (hasShrunk && result.throwable().orElse(null) instanceof ViolationError error) {
             for (Shrinkable<?> part : sample.shrinkables()) {
                 if (part instanceof ShrinkableValue<?> value
@@ -60,7 +63,8 @@ record ShrunkRuns(List<TriedRun> runs, boolean isCutShort, @Nullable ViolationEr
                     .shrink(error.scenario(), error.seed(), error.violation(), ShrinkListener.NONE);
             TriedRun simplest = new TriedRun(
                     shrunk.capsule().resolvedScenario(), shrunk.capsule().seed());
-            ViolationError simpler = new ViolationError(simplest.scenario(), simplest.seed(), shrunk.capsule().violation());
+            ViolationError simpler = new ViolationError(
+                    simplest.scenario(), simplest.seed(), shrunk.capsule().violation());
             simpler.setStackTrace(error.getStackTrace());
             return new ShrunkRuns(List.of(simplest), shrunk.isCutShort(), simpler);
         } catch (NotReproducedException nondeterministic) {

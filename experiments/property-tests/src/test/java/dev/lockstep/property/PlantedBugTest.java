@@ -6,6 +6,7 @@ import com.google.common.collect.Iterables;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.Replay;
+import dev.lockstep.workload.Script;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,13 +20,13 @@ class PlantedBugTest {
 
     @Tag("ci")
     @Test
-    void aForgottenVoteShrinksToOneCrash() {
+    void aForgottenVoteShrinksToOneRestart() {
         PropertyRun run = PropertyRun.of(Broken.Forgetful.class, folder);
 
         Capsule capsule = capsuleOf(run);
         assertThat(capsule.violation().invariant()).isEqualTo("term-monotonic");
         assertThat(run.lines()).anyMatch(line -> line.matches("faults   1 of \\d left after shrinking"));
-        assertThat(capsule.faults().toString()).matches("crash node \\d at 2s, restart after \\d+[mu]s");
+        assertThat(capsule.faults().toString()).matches("(crash|stop) node \\d at \\w+, restart after \\d+[mu]s");
         assertThat(capsule.resolvedScenario().nodes()).isEqualTo(3);
     }
 
@@ -37,6 +38,10 @@ class PlantedBugTest {
         assertThat(capsule.violation().invariant()).isEqualTo("stored-stays");
         assertThat(run.lines()).anyMatch(line -> line.matches("faults   1 of \\d left after shrinking"));
         assertThat(capsule.faults().toString()).matches("crash node \\d at .*, restart after .*, disk LOSE_UNSYNCED");
+        assertThat(capsule.resolvedScenario().workload())
+                .isInstanceOfSatisfying(
+                        Script.class, script -> assertThat(script.operations()).hasSizeLessThan(3));
+        assertThat(run.lines()).anyMatch(line -> line.matches("load     \\d operations?"));
         assertThat(capsule.resolvedScenario().nodes()).isEqualTo(3);
     }
 

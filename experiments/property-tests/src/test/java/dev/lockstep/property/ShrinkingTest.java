@@ -1,11 +1,11 @@
 package dev.lockstep.property;
 
-import dev.lockstep.fault.FaultType;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.network.LinkOrdering;
@@ -49,10 +49,11 @@ class ShrinkingTest {
             List.of(FaultKind.values()),
             List.of(LinkOrdering.values()),
             Duration.ofSeconds(8),
-            false, false,
+            false,
+            false,
             List.of());
 
-    private static final Arbitrary<Scenario> SCENARIOS = SPACE .scenarios();
+    private static final Arbitrary<Scenario> SCENARIOS = SPACE.scenarios();
 
     @Property(tries = 10)
     void fixedOptionsThatEnableOperationsGetAWorkload(@ForAll long seed) {
@@ -66,7 +67,9 @@ class ShrinkingTest {
                 List.of(),
                 List.of(LinkOrdering.values()),
                 null,
-                false, false, List.of("options.extensions.userEvents.enabled=true"));
+                false,
+                false,
+                List.of("options.extensions.userEvents.enabled=true"));
 
         assertThat(OperationKinds.usedBy(draw(space.scenarios(), seed).value().workload()))
                 .isNotEmpty()
@@ -129,7 +132,7 @@ class ShrinkingTest {
 
         if (fails.test(drawn.value())) {
             assertThat(shrunk(drawn, fails).faults().toString())
-                    .matches("crash node \\d at 1s, restart after (1s|\\d0*[mu]s), disk LOSE_UNSYNCED");
+                    .matches("crash node \\d at (\\ds|\\d0*[mu]s), restart after (1s|\\d0*[mu]s), disk LOSE_UNSYNCED");
         }
     }
 
@@ -158,7 +161,8 @@ class ShrinkingTest {
     void plansOnTheirOwnFitTheSmallestCluster(@ForAll long seed) {
         draw(SPACE.faultPlans(), seed)
                 .value()
-                .validate(new Cluster(3, 0), List.of("leader", "previous leader"), new Behaviours(List.of()));
+                .validate(
+                        new Cluster(3, 0), List.of("leader", "previous leader", "follower"), new Behaviours(List.of()));
     }
 
     @Property(tries = 15)
@@ -191,7 +195,7 @@ class ShrinkingTest {
     }
 
     /** Takes the first simpler value that fails, again and again. */
-    private static <T> T shrunk(Shrinkable<T> drawn, Predicate<T> fails) {
+    static <T> T shrunk(Shrinkable<T> drawn, Predicate<T> fails) {
         Shrinkable<T> current = drawn;
         Optional<Shrinkable<T>> next = Optional.of(drawn);
         while (next.isPresent()) {

@@ -1,6 +1,5 @@
 package dev.lockstep.shrink;
 
-import java.util.function.Predicate;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
@@ -17,6 +16,7 @@ import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +37,7 @@ final class CandidateRunner implements AutoCloseable {
     private final int rejectionsPerWorker;
     private final FailureShape shape;
     private final ShrinkLimits limits;
-private final Predicate<Scenario> isAllowed;
+    private final Predicate<Scenario> isAllowed;
     private final BooleanSupplier isOver;
     private final IntConsumer counter;
     private final OrderedExecutor<Optional<Capsule>> pool;
@@ -60,7 +60,12 @@ private final Predicate<Scenario> isAllowed;
      * @param counter receives the number of runs so far after each run
      */
     CandidateRunner(
-            Scenario original, Capsule failure, ShrinkLimits limits, Predicate<Scenario> isAllowed, BooleanSupplier isOver, IntConsumer counter) {
+            Scenario original,
+            Capsule failure,
+            ShrinkLimits limits,
+            Predicate<Scenario> isAllowed,
+            BooleanSupplier isOver,
+            IntConsumer counter) {
         this.tried.add(new Attempt(original, failure.seed(), Long.MAX_VALUE));
         this.shape = FailureShape.of(failure.violation());
         // only the capsules of threaded libraries store a revision
@@ -68,7 +73,7 @@ private final Predicate<Scenario> isAllowed;
                 ? REJECTIONS_PER_WORKER
                 : REJECTIONS_PER_THREADED_WORKER;
         this.limits = limits;
-this.isAllowed = isAllowed;
+        this.isAllowed = isAllowed;
         this.isOver = isOver;
         this.counter = counter;
         this.pool = new OrderedExecutor<>("shrink-worker", limits.workers());

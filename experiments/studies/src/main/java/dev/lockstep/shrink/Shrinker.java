@@ -1,7 +1,5 @@
 package dev.lockstep.shrink;
 
-import java.util.function.Predicate;
-import java.util.function.Function;
 import com.google.common.base.Stopwatch;
 import com.google.common.base.Suppliers;
 import dev.lockstep.execution.OrderedExecutor;
@@ -15,6 +13,8 @@ import dev.lockstep.store.Capsule;
 import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -31,7 +31,8 @@ public final class Shrinker {
 
     private final ShrinkLimits limits;
     private boolean boundsFirstRun;
-    private Function<Scenario, Simplifier<Scenario>> simplifiers = scenario -> new ScenarioSimplifier(Frame.of(scenario));
+    private Function<Scenario, Simplifier<Scenario>> simplifiers =
+            scenario -> new ScenarioSimplifier(Frame.of(scenario));
     private Predicate<Scenario> isAllowed = scenario -> true;
     private volatile boolean isStopped;
 
@@ -79,23 +80,24 @@ public final class Shrinker {
         Capsule original = original(scenario, seed, violation, firstNanos);
         long startNanos = boundsFirstRun ? firstNanos : System.nanoTime();
         Simplifier<Scenario> simplifier = simplifiers.apply(scenario);
-Descent descent = new Descent(scenario, original, simplifier, listener);
+        Descent descent = new Descent(scenario, original, simplifier, listener);
         try (CandidateRunner runner = new CandidateRunner(
                 scenario,
                 original,
-                limits, isAllowed,
+                limits,
+                isAllowed,
                 () -> isStopped
                         || System.nanoTime() - startNanos > limits.longest().toNanos(),
                 descent::tried)) {
             BooleanSupplier isHalfSpent = () -> 2L * runner.runs() >= limits.mostRuns()
                     || System.nanoTime() - startNanos > limits.longest().toNanos() / 2;
-                descent.thinOut(runner);
-                // A generated workload triggers a bug in many ways, so it survives changes that a minimal script does not.
-                runner.phase(isHalfSpent, () -> descent.descendWithOtherSeeds(runner));
-                descent.descendWithScript(runner, true);
-                descent.retryFrom(new Descent(scenario, original, simplifier, listener), runner);
-                descent.descendWithOtherSeeds(runner);
-                descent.descendWithoutTriggers(runner);
+            descent.thinOut(runner);
+            // A generated workload triggers a bug in many ways, so it survives changes that a minimal script does not.
+            runner.phase(isHalfSpent, () -> descent.descendWithOtherSeeds(runner));
+            descent.descendWithScript(runner, true);
+            descent.retryFrom(new Descent(scenario, original, simplifier, listener), runner);
+            descent.descendWithOtherSeeds(runner);
+            descent.descendWithoutTriggers(runner);
             Capsule simplest = descent.capsule();
             return new Shrunk(
                     simplest, Steps.count(resolved), Steps.count(descent.scenario()), runner.runs(), runner.isOver());

@@ -1,28 +1,18 @@
 package dev.lockstep.explore.generate;
 
-import java.util.stream.Stream;
-import java.util.function.Predicate;
-import java.util.SortedMap;
-import java.util.Objects;
-import java.util.Map;
-import java.util.EnumMap;
-import dev.lockstep.explore.generate.ShortRun.Setting;
-import dev.lockstep.explore.generate.ExploredChecks.Ending;
 import com.google.common.collect.Comparators;
-import dev.lockstep.workload.Phases;
-import dev.lockstep.workload.OperationKinds;
-import dev.lockstep.scenario.ScheduledAction;
-import dev.lockstep.scenario.checks.FaultModel;
-import dev.lockstep.fault.Trigger;
-import dev.lockstep.fault.NodeFault;
-import dev.lockstep.fault.FaultPlan;
-import dev.lockstep.fault.FaultType;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.data.RecordCopy;
 import dev.lockstep.explore.Pins;
+import dev.lockstep.explore.generate.ExploredChecks.Ending;
+import dev.lockstep.explore.generate.ShortRun.Setting;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultGenerator;
 import dev.lockstep.fault.FaultIntensity;
+import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.NodeFault;
+import dev.lockstep.fault.Trigger;
 import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.node.Internal;
@@ -30,12 +20,24 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.scenario.checks.Environment;
+import dev.lockstep.scenario.checks.FaultModel;
+import dev.lockstep.scenario.checks.HealingTimes;
+import dev.lockstep.workload.ClosedLoop;
+import dev.lockstep.workload.OperationKinds;
+import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * Generates short runs, and the parts of long ones, for callers such as property tests that limit the faults and choose
@@ -49,6 +51,9 @@ public final class ScenarioGenerator {
 
     /** The number of timeouts that an election and one step may take. */
     private static final int MIN_PHASE_TIMEOUTS = 10;
+
+    /** The load after the healing, in operations per longest timeout. */
+    private static final int HEALED_RATE = 4;
 
     private static final int ATTEMPTS_PER_COUNT = 2;
 
@@ -169,9 +174,14 @@ public final class ScenarioGenerator {
 
         /** Returns a run with the cluster's duration and no checks, whose load continues to the end. */
         public Scenario withFixedDuration() {
-            List<Workload> phases = new ArrayList<>(
-                    load(cluster.duration(), new WorkloadGenerator(draw, cluster, model.environment(), steps.times())));
-            phases.add((Workload) RecordCopy.with((Record) phases.remove(phases.size() - 1), "stop", null));
+            WorkloadGenerator generator = new WorkloadGenerator(draw, cluster, model.environment(), steps.times());
+            List<Workload> phases = load(cluster.duration(), generator);
+            Workload last = phases.remove(phases.size() - 1);
+            // a stuck closed loop invokes nothing after the healing, which leaves the progress check undecided
+            if (limits.mayBeOpen && last instanceof ClosedLoop closed) {
+                last = generator.open(HEALED_RATE, closed.start(), cluster.duration(), closed.operations(), true);
+            }
+            phases.add((Workload) RecordCopy.with((Record) last, "stop", null));
             return schedule(true)
                     .addTo(cluster.toBuilder())
                     .workload(OperationKinds.restrict(
@@ -183,6 +193,10 @@ public final class ScenarioGenerator {
         /** Returns a run with the checks of exploration, which lasts until their deadlines have expired. */
         public Scenario withRecoveryPhase() {
             Scenario scenario = recovering(clusters.checks().ending(draw, model));
+            if (scenario.equals(clusters.base())) {
+                throw new IllegalArgumentException(
+                        "set=" + clusters.pins().assignments() + " must be valid in every generated run");
+            }
             List<Fault> all = scenario.faults().faults().stream()
                     .filter(fault -> !(fault instanceof Fault.Heal))
                     .toList();
@@ -231,13 +245,30 @@ public final class ScenarioGenerator {
                 KeyedDraw next = new KeyedDraw(seed, "explore", "limited steps", attempt);
                 FaultSteps sampled =
                         new FaultSteps(next, group, times, FaultSteps.sample(next, variants, count), stepCounts);
-                if (sampled.times().healAt().compareTo(limits.healBy) <= 0
-                        && allowed(sampled).size() <= limits.faults) {
+                if (sampled.times().healAt().compareTo(limits.healBy) <= 0 && fits(allowed(sampled))) {
                     return sampled;
                 }
                 count -= attempt % ATTEMPTS_PER_COUNT == 0 ? Math.max(1, count / 5) : 0;
             }
             return new FaultSteps(draw, group, times, List.of(), stepCounts);
+        }
+
+        private boolean fits(List<Fault> candidates) {
+            if (candidates.size() > limits.faults) {
+                return false;
+            }
+            Duration recovery = clusters.base().checks().recovery();
+            if (recovery == null) {
+                return true;
+            }
+            // delayed and retransmitted messages outlast their faults, and the deadline counts from their arrival
+            Scenario faulty = cluster.toBuilder()
+                    .faults(new FaultPlan(focus.place(candidates)))
+                    .unvalidated();
+            return HealingTimes.of(faulty, seed)
+                    .healed()
+                    .filter(healed -> healed.plus(recovery).compareTo(cluster.duration()) > 0)
+                    .isEmpty();
         }
 
         /** Returns the cluster's time scales, compressed if the run is only a few timeouts long. */
@@ -266,7 +297,8 @@ public final class ScenarioGenerator {
             if (span == null) {
                 return Stream.empty();
             }
-            Duration excess = Comparators.max(Duration.ZERO, trigger.at().plus(span).minus(limits.healBy));
+            Duration excess =
+                    Comparators.max(Duration.ZERO, trigger.at().plus(span).minus(limits.healBy));
             Duration armed = Objects.requireNonNull(trigger.lasts()).minus(excess);
             return armed.compareTo(Duration.ZERO) > 0
                     ? Stream.of(trigger.injecting(inject).lasting(armed))
@@ -303,8 +335,13 @@ public final class ScenarioGenerator {
             // the dense load of long runs fills logs and batches, and leaves unsynced writes at every step
             if (draw.happens("dense load", HALF)) {
                 phases.removeIf(phase -> phase.start().compareTo(times.healAt()) < 0);
-                phases.add(0, generator.between(
-                        times.scale().shortest(), times.healAt(), limits.mayBeOpen, clusters.checks().hasDeadline()));
+                phases.add(
+                        0,
+                        generator.between(
+                                times.scale().shortest(),
+                                times.healAt(),
+                                limits.mayBeOpen,
+                                clusters.checks().hasDeadline()));
             }
             return phases;
         }

@@ -1,0 +1,120 @@
+package dev.lockstep.property;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.Trigger;
+import dev.lockstep.scenario.EchoProtocol;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.workload.Phases;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import net.jqwik.api.Shrinkable;
+import org.junit.jupiter.api.Test;
+
+class ScenarioSpaceTest {
+
+    @Simulated(protocol = "echo")
+    private static final class Defaults {}
+
+    @Simulated(
+            protocol = "echo",
+            faults = 3,
+            duration = "8s",
+            linearizability = true,
+            kinds = {FaultKind.CRASH, FaultKind.OTHER})
+    private static final class Limited {}
+
+    @Simulated(protocol = "raft", liveness = true, kinds = FaultKind.CRASH)
+    private static final class Live {}
+
+    @Simulated(protocol = "raft", liveness = true, set = "duration=30s")
+    private static final class LiveWithFixedEnd {}
+
+    @Test
+    void triesHaveTriggersMessageFaultsAndChangingLoad() {
+        List<Scenario> scenarios = sample(Defaults.class, 30);
+
+        assertThat(types(scenarios)).contains(FaultType.TRIGGER, FaultType.DELAY_MESSAGES);
+        assertThat(scenarios)
+                .anyMatch(scenario -> scenario.workload() instanceof Phases load
+                        && load.phases().size() > 3);
+        assertThat(scenarios).allMatch(scenario -> scenario.workload().stop() == null);
+        assertThat(scenarios).as("the seed determines the tries").containsSequence(sample(Defaults.class, 5));
+    }
+
+    @Test
+    void limitsAlsoApplyToTheFaultsThatTriggersInject() {
+        List<Scenario> scenarios = sample(Limited.class, 30);
+
+        assertThat(types(scenarios))
+                .contains(FaultType.TRIGGER)
+                .doesNotContain(FaultType.DELAY_MESSAGES, FaultType.DROP_MESSAGES);
+        for (Scenario scenario : scenarios) {
+            assertThat(scenario.faults().flattened().map(FaultKind::of)).isSubsetOf(FaultKind.CRASH, FaultKind.OTHER);
+            assertThat(scenario.faults().faults())
+                    .hasSizeLessThanOrEqualTo(3)
+                    .allMatch(fault -> fault.at().plus(FaultType.span(fault)).toMillis() <= 6_000);
+            assertThat(scenario.toYaml()).doesNotContain("openLoop");
+        }
+    }
+
+    @Test
+    void aTriggerShrinksToOneFiringOfOneFault() {
+        Predicate<Scenario> fails = scenario -> scenario.faults().hasTrigger();
+        Shrinkable<Scenario> failing = tries(Limited.class)
+                .filter(one -> fails.test(one.value()))
+                .findFirst()
+                .orElseThrow();
+
+        assertThat(ShrinkingTest.shrunk(failing, fails).faults().faults())
+                .singleElement()
+                .isInstanceOfSatisfying(Trigger.class, trigger -> {
+                    assertThat(trigger.times()).isOne();
+                    assertThat(trigger.inject()).hasSize(1);
+                });
+    }
+
+    @Test
+    void aPilotRunThatFailsStillReportsItsEarlierSteps() {
+        Scenario broken =
+                Scenario.builder("echo").options(new EchoProtocol.Options(0, 3)).build();
+
+        assertThat(Runner.run(broken, 0).violations().get(0).invariant()).isEqualTo("node-failed");
+        assertThat(PilotRuns.stepCounts(random -> broken)).isNotEmpty();
+    }
+
+    @Test
+    void livenessAddsTheChecksOfExplorationAndOnlyTheListedKinds() {
+        List<Scenario> scenarios = sample(Live.class, 20);
+
+        assertThat(scenarios).anyMatch(scenario -> scenario.checks().synchronousHop() != null);
+        assertThat(types(scenarios)).containsOnly(FaultType.CRASH, FaultType.HEAL);
+        assertThat(Simulations.check(scenarios.get(0), 1).undecided()).isEmpty();
+    }
+
+    @Test
+    void livenessRejectsAFixedDuration() {
+        assertThatThrownBy(() -> sample(LiveWithFixedEnd.class, 1))
+                .hasMessageContaining("must not fix duration with liveness=true");
+    }
+
+    private static Stream<FaultType> types(List<Scenario> scenarios) {
+        return scenarios.stream()
+                .flatMap(scenario -> scenario.faults().flattened())
+                .map(FaultType::of);
+    }
+
+    private static List<Scenario> sample(Class<?> annotated, int count) {
+        return tries(annotated).limit(count).map(Shrinkable::value).toList();
+    }
+
+    private static Stream<Shrinkable<Scenario>> tries(Class<?> annotated) {
+        return ScenarioSpace.of(annotated.getAnnotation(Simulated.class)).scenarios().generator(1).stream(
+                new Random(1));
+    }
+}
