@@ -1,8 +1,11 @@
 package dev.lockstep.property;
 
+import com.google.common.base.Suppliers;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.generate.ScenarioGenerator;
+import dev.lockstep.explore.generate.ScenarioGenerator.ShortPhase;
+import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.fault.FaultPlan;
@@ -33,7 +36,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import net.jqwik.api.Arbitrary;
 import org.jspecify.annotations.Nullable;
 
@@ -50,6 +56,7 @@ import org.jspecify.annotations.Nullable;
  * @param orderings the link ordering guarantees, simplest first
  * @param recovery the bound on recovery time, or null
  * @param linearizability whether linearizability is checked
+ * @param liveness whether runs end with the recovery phase and checks of exploration
  * @param set the fixed scenario fields, each as {@code path=value}
  */
 record ScenarioSpace(
@@ -63,7 +70,11 @@ record ScenarioSpace(
         List<LinkOrdering> orderings,
         @Nullable Duration recovery,
         boolean linearizability,
+        boolean liveness,
         List<String> set) {
+
+    /** The fraction of tries that are short runs. The others are excerpts of long runs, which have bursts. */
+    private static final double SHORT_RUNS = 0.75;
 
     /** Leaves time for an election, a fault, and some activity after it. */
     private static final Duration MIN_DURATION_BEFORE_TAIL = Duration.ofSeconds(3);
@@ -93,6 +104,12 @@ record ScenarioSpace(
         if (orderings.isEmpty()) {
             throw new IllegalArgumentException("orderings={} must not be empty");
         }
+        for (String field : List.of("duration", "faults", "randomFaults")) {
+            if (liveness && new Pins(set).has(field)) {
+                throw new IllegalArgumentException("set=" + set + " must not fix " + field
+                        + " with liveness=true: the deadlines depend on the generated value");
+            }
+        }
         Duration minimum = MIN_DURATION_BEFORE_TAIL.plus(tail(recovery));
         if (duration.compareTo(minimum) < 0) {
             throw new IllegalArgumentException("duration=" + DurationText.format(duration) + " must be at least "
@@ -118,6 +135,7 @@ record ScenarioSpace(
                 Arrays.stream(simulated.orderings()).sorted().toList(),
                 simulated.recovery().isEmpty() ? null : duration("recovery", simulated.recovery()),
                 simulated.linearizability(),
+                simulated.liveness(),
                 List.of(simulated.set()));
     }
 
@@ -197,11 +215,18 @@ record ScenarioSpace(
         sizes.forEach(size -> FixedFields.in(baseline(new Cluster(size, clients)), set));
         Scenario simplest = baseline(new Cluster(sizes.get(0), 1));
         FaultPlanGenerator plans = plans(faults > 0 && Runner.usesSockets(FixedFields.in(simplest, set)));
+        SortedMap<StepType, Integer> unknown = new TreeMap<>(StepType.ORDER);
+        Supplier<SortedMap<StepType, Integer>> stepCounts =
+                Suppliers.memoize(() -> faults > 0 && kinds.contains(FaultKind.OTHER)
+                        ? PilotRuns.stepCounts(random -> FixedFields.in(scenario(plans, unknown, true, random), set))
+                        : unknown);
         return new GeneratedArbitrary<>(
-                random -> FixedFields.in(scenario(plans, random), set),
+                random -> FixedFields.in(scenario(plans, stepCounts.get(), isShortRun(random), random), set),
                 edges(simplest).stream().map(edge -> FixedFields.in(edge, set)).toList(),
                 new FixedFields(
-                        set, new ScenarioSimplifier(new Frame(sizes, FixedFields.in(simplest, set), tail(recovery)))));
+                        set,
+                        new ScenarioSimplifier(
+                                new Frame(sizes, FixedFields.in(simplest, set), liveness ? null : tail(recovery)))));
     }
 
     /**
@@ -227,7 +252,12 @@ record ScenarioSpace(
         return new Cluster(sizes.get(random.nextInt(sizes.size())), 1 + random.nextInt(clients));
     }
 
-    private Scenario scenario(FaultPlanGenerator plans, Random random) {
+    private boolean isShortRun(Random random) {
+        return liveness || (faults > 0 && random.nextDouble() < SHORT_RUNS);
+    }
+
+    private Scenario scenario(
+            FaultPlanGenerator plans, SortedMap<StepType, Integer> stepCounts, boolean isShortRun, Random random) {
         Scenario base = FixedFields.in(baseline(cluster(random)), set);
         Pins pins = new Pins(set);
         ScenarioGenerator generator = new ScenarioGenerator(random.nextLong());
@@ -237,6 +267,15 @@ record ScenarioSpace(
                         .network(generator.network(generated, pins, orderings))
                         .build(),
                 set);
+        if (isShortRun) {
+            ShortPhase phase =
+                    generator.shortPhase(base, pins, cluster, plans.limits(actions, !linearizability), stepCounts);
+            return liveness
+                    ? phase.withRecoveryPhase()
+                    : phase.withFixedDuration().toBuilder()
+                            .checks(base.checks())
+                            .build();
+        }
         Set<OperationKind> operations =
                 OperationKinds.supported(Protocols.named(base.protocol()), cluster.options(), WorkloadSimplifier.PLAIN);
         Scenario withFaults = cluster.toBuilder()
