@@ -81,8 +81,6 @@ public final class PbftByzantine implements CatalogEntry {
                                 .withCompareAndSets(1)
                                 .withDeletes(1)))
                 .randomFaults(faults())
-                // no linearizability check: the history lacks the writes of Byzantine clients. Instead, an
-                // invariant checks each response against the order in which correct replicas executed
                 .checks(Checks.defaults()
                         .withoutWatchdog()
                         // twice the longest delay, to allow for disk and queueing time

@@ -58,7 +58,11 @@ class ForwardingTest {
             new Exemption(
                     "GroupedProtocol.behaviours .*",
                     "they assume the node ids of one cluster; scenarios reject them with groups"),
-            new Exemption(".*OfOrder.1.unanswered changes argument 0", "translates the id of the client"),
+            new Exemption(
+                    ".*OfOrder.1.(unanswered changes argument 0|answered changes argument 1)",
+                    "translates the id of the client"),
+            new Exemption(
+                    "ByzantineClients.1.unanswered .*", "calls resolve(), to learn whether the write was invoked"),
             new Exemption(
                     "(Damaged|.*ToSecond).contentHash changes the result|Damaged.kindName .*|.*Quiesce.(contentHash|kindName) .*",
                     "must be distinguishable from the original"),

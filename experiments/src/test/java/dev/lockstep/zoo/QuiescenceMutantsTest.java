@@ -21,7 +21,7 @@ class QuiescenceMutantsTest {
                 "quiescent-leader-never-wakes | quiescence-is-watched | faults: [crash: {at: 10s, node: follower}]",
                 "quiesces-without-a-watch | quiescence-is-watched | faults: []",
                 "wakes-without-election-timer | progress | faults: [crash: {at: 10s, node: leader}]",
-                "wakes-without-heartbeats | steady-leadership | checks: {synchronousHop: 10ms}"
+                "wakes-without-heartbeats | stability | checks: {synchronousHop: 10ms}"
             })
     void aQuiescentServerThatDoesNotWakeFailsACheck(String name, String check, String setting) throws Exception {
         Mutant mutant = Species.all().stream()

@@ -1,5 +1,6 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
 import static dev.lockstep.node.NodeAssertions.checkAtMost;
 import static dev.lockstep.node.NodeAssertions.checkBelow;
 import static dev.lockstep.node.NodeAssertions.checkEqual;
@@ -111,6 +112,20 @@ final class Checkpoints {
         }
         tally(sequence).add(message);
         tryStabilize(context, sequence);
+    }
+
+    /** Asserts that garbage is collected, and that the latest checkpoint is stable if it can be. */
+    void checkState() {
+        long first = own.firstKey();
+        checkEqual(first, replica.log.low(), "the log and the checkpoints begin at the stable checkpoint");
+        check(tallies.floorKey(first) == null, "votes up to the stable checkpoint are discarded");
+        ServiceState last = own.lastEntry().getValue();
+        Tally open = tallies.get(last.sequence());
+        if (open != null && journal.isIdle()) {
+            check(open.votes.has(replica.id), "a replica votes for its own checkpoint");
+            checkBelow(
+                    open.votes.count(last.digest()), replica.quorums.quorum(), "a checkpoint with a quorum is stable");
+        }
     }
 
     /** Returns the last stable checkpoint. */

@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Storage;
 import dev.lockstep.pbft.PbftOptions.Persistence;
@@ -141,6 +143,15 @@ final class Journal {
         if (!waiting.isEmpty()) {
             sync(context);
         }
+    }
+
+    /** Returns whether all messages have been released. */
+    boolean isIdle() {
+        return waiting.isEmpty();
+    }
+
+    void checkState() {
+        check(syncing || isIdle(), "messages wait only for a sync in progress");
     }
 
     private void sync(NodeContext context) {

@@ -1,6 +1,7 @@
 package dev.lockstep.pbft;
 
 import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkBelow;
 import static dev.lockstep.node.NodeAssertions.checkEqual;
 import static dev.lockstep.node.NodeAssertions.checkNot;
 import static dev.lockstep.node.NodeAssertions.checkSame;
@@ -212,6 +213,27 @@ final class Ordering {
     void recoverPrepared(Slot slot) {
         slot.stage = Stage.PREPARED;
         slot.commits.add(replica.id, slot.digest);
+    }
+
+    /** Asserts that the slot that blocks execution has advanced as far as its votes allow. */
+    void checkState() {
+        Slot next = replica.log.known(replica.executed + 1);
+        if (next != null && next.stage == Stage.PRE_PREPARED) {
+            checkBelow(next.prepares.count(next.digest), preparesNeeded, "a batch with enough prepares is prepared");
+            ViewMessage.Prepared proof = next.prepared();
+            check(proof == null || proof.view() != replica.view(), "a batch stays prepared in its view");
+        }
+        if (next != null && journal.isIdle()) {
+            check(
+                    !next.isAtLeast(Stage.PREPARED) || next.commits.has(replica.id),
+                    "a replica votes to commit a prepared batch");
+            check(
+                    next.stage != Stage.PREPARED || next.commits.count(next.digest) < commitsNeeded,
+                    "a batch with enough commits is committed");
+            check(
+                    next.stage != Stage.PRE_PREPARED || next.prepares.has(replica.id) || next.isProposed || next.chosen,
+                    "a replica votes for a batch that it has accepted");
+        }
     }
 
     private void accept(NodeContext context, Slot slot, PrePrepare assigned, Batch batch) {

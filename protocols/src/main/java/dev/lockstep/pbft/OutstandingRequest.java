@@ -160,6 +160,7 @@ final class OutstandingRequest {
         all.clear();
         outcomes.clear();
         replies = 0;
+        checkNot(committed.reaches(1) || all.reaches(1), "a new request has no replies");
     }
 
     private @Nullable Outcome fullResult(long digest) {

@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
 import static dev.lockstep.node.NodeAssertions.checkBelow;
 
 import dev.lockstep.node.Message;
@@ -95,6 +97,7 @@ final class PbftClient implements Node {
         } else if (message instanceof Invoke invoke) {
             onInvoke(context, invoke);
         }
+        checkState();
     }
 
     @Override
@@ -108,6 +111,13 @@ final class PbftClient implements Node {
             oldest = oldestOutstanding();
         }
         setTimer(context);
+        checkState();
+    }
+
+    private void checkState() {
+        check(free.size() == lanes.size() || (timerSet && !sent.isEmpty()), "an outstanding request has a retry timer");
+        check(free.isEmpty() || waiting.isEmpty(), "operations wait only while all lanes are busy");
+        checkAtMost(lanes.size(), options.clients().lanes(), "a client has at most clients.lanes requests in flight");
     }
 
     private void onInvoke(NodeContext context, Invoke invoke) {

@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
@@ -135,6 +137,8 @@ final class PbftNode implements Node {
             onRequest(context, from, request);
         } else if (message instanceof JournalSynced) {
             journal.onSynced(context);
+            proposer.propose(context); // this replica's own checkpoint may have advanced the watermarks
+
         } else if (message instanceof Checkpoint checkpoint) {
             checkpoints.onCheckpoint(context, from, checkpoint);
             transfer.fetchIfOutOfReach(context);
@@ -150,6 +154,7 @@ final class PbftNode implements Node {
 
     @Override
     public void timeout(NodeContext context, Timer due) {
+        checkNothingIsOverlooked();
         if (due == PbftTimer.VIEW_CHANGE) {
             timer.expired();
             if (replica.isActive() && transfer.delaysViewChange()) {
@@ -173,12 +178,30 @@ final class PbftNode implements Node {
         }
     }
 
+    /** Asserts that earlier callbacks did all the work that they could. Otherwise a timeout would hide the omission. */
+    private void checkNothingIsOverlooked() {
+        Slot next = replica.log.known(replica.executed + 1);
+        check(next == null || next.decided() == null, "a committed batch is executed as soon as it is next");
+        journal.checkState();
+        checkpoints.checkState();
+        pool.checkState(table, execution.isTentative());
+        if (replica.isActive()) {
+            timer.checkState();
+            proposer.checkState();
+            ordering.checkState();
+            requestHandler.checkState();
+        }
+    }
+
     private void onRequest(NodeContext context, int from, Request request) {
         if (requestHandler.onRequest(context, from, request)) {
             for (Slot slot : assembly.candidates()) {
                 ordering.tryAccept(context, slot);
             }
-            timer.requestArrived(context);
+            // the request may have completed a batch that was then executed
+            if (pool.isWaiting(request)) {
+                timer.requestArrived(context);
+            }
             proposer.propose(context);
         }
     }
@@ -205,6 +228,7 @@ final class PbftNode implements Node {
             assignChosen(context);
             proposer.continueAfter(Math.max(proposer.lastAssigned(), replica.executed));
             proposer.propose(context);
+            requestHandler.serveWaitingReads(context);
         }
     }
 

@@ -10,6 +10,7 @@ import dev.lockstep.pbft.byzantine.PbftBehaviours;
 import dev.lockstep.pbft.invariants.ParticipantsKeepUp;
 import dev.lockstep.pbft.invariants.PbftInvariants;
 import dev.lockstep.pbft.invariants.PbftLiveness;
+import dev.lockstep.pbft.invariants.PbftStability;
 import dev.lockstep.pbft.invariants.ReadsAreUpToDate;
 import dev.lockstep.pbft.invariants.ReplicasCatchUp;
 import dev.lockstep.pbft.invariants.ViewChangeBackoff;
@@ -254,6 +255,11 @@ public final class PbftProtocol implements Protocol<PbftOptions>, BuiltInStore<P
         return options.recovery().isOn()
                 ? List.of(all, Invariant.notApplicable("participants-keep-up", "proactive recovery is on"))
                 : List.of(all, new ParticipantsKeepUp(quorums, synchrony, step));
+    }
+
+    @Override
+    public List<Invariant> accuracy(PbftOptions options, Cluster cluster, Synchrony synchrony, boolean oneLinkDown) {
+        return oneLinkDown ? List.of() : List.of(PbftStability.of(options, cluster, synchrony));
     }
 
     /** Returns the request latency bound, because a lagging replica catches up in the same retransmission rounds. */

@@ -1,5 +1,6 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
 import static dev.lockstep.node.NodeAssertions.checkAtMost;
 
 import dev.lockstep.node.NodeContext;
@@ -42,6 +43,10 @@ final class Proposer {
             }
             lastAssigned++;
             Batch batch = pool.hasNext() ? new Batch(pool.next(batching)) : Batch.NULL;
+            checkAtMost(
+                    lastAssigned - replica.executed,
+                    batching.concurrentBatches(),
+                    "at most concurrentBatches are in flight");
             reportLimits(context, batch);
             checkAtMost(batch.size(), batching.maxRequests(), "a batch has at most maxRequests requests");
             ordering.propose(context, slot, batch);
@@ -53,6 +58,16 @@ final class Proposer {
     void reconfigure(NodeContext context, BatchingOptions changed) {
         batching = changed;
         propose(context);
+    }
+
+    /** Asserts that only the window or the watermarks delay a request. */
+    void checkState() {
+        check(
+                !replica.isActivePrimary()
+                        || lastAssigned - replica.executed >= batching.concurrentBatches()
+                        || lastAssigned >= replica.log.high()
+                        || !pool.hasNext(),
+                "a primary proposes while its window has room");
     }
 
     private boolean isWindowFull() {

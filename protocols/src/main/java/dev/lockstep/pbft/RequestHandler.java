@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.pbft.ClientMessage.Request;
@@ -79,6 +81,10 @@ final class RequestHandler {
                 serveRead(context, request);
             }
         }
+    }
+
+    void checkState() {
+        check(waitingReads.isEmpty() || !execution.isReadable(), "reads wait only while the state is not readable");
     }
 
     /** Returns whether this is the first copy of a large request, which the client also sent to the primary. */

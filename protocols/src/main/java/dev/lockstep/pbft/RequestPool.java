@@ -1,6 +1,8 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
 import static dev.lockstep.node.NodeAssertions.checkAtMost;
+import static dev.lockstep.node.NodeAssertions.checkBelow;
 
 import dev.lockstep.pbft.ClientMessage.Request;
 import java.util.ArrayDeque;
@@ -76,6 +78,18 @@ final class RequestPool {
     boolean isWaiting(Request request) {
         Request known = pending[lanes.index(request.client(), request.lane())];
         return known != null && known.timestamp() == request.timestamp();
+    }
+
+    /** Asserts that the awaited request is counted and has not been executed. */
+    void checkState(ClientTable table, boolean isTentative) {
+        Request awaited = oldest();
+        if (awaited != null) {
+            checkBelow(0, waiting, "a pending request is counted");
+            check(
+                    isTentative
+                            || !table.isExecuted(lanes.index(awaited.client(), awaited.lane()), awaited.timestamp()),
+                    "an executed request is no longer awaited");
+        }
     }
 
     /** Queues a request for ordering. */

@@ -2,6 +2,7 @@ package dev.lockstep.pbft;
 
 import static dev.lockstep.node.NodeAssertions.check;
 import static dev.lockstep.node.NodeAssertions.checkEqual;
+import static dev.lockstep.node.NodeAssertions.checkNot;
 
 import dev.lockstep.pbft.OrderingMessage.PrePrepare;
 import dev.lockstep.pbft.OrderingMessage.Prepare;
@@ -177,6 +178,7 @@ final class Slot {
         chosen = false;
         isProposed = false;
         prepareMessages = List.of();
+        checkNot(prepares.reaches(1) || commits.reaches(1), "no vote counts in a later view");
     }
 
     private @Nullable Certificate certificate(Quorums quorums) {

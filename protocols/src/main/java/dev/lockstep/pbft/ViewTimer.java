@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.pbft.ClientMessage.Request;
 import org.jspecify.annotations.Nullable;
@@ -93,6 +95,12 @@ final class ViewTimer {
     void expired() {
         running = false;
         expired = true;
+    }
+
+    /** Asserts that, in an active view, the timer runs only while a request is pending, and always while one is awaited. */
+    void checkState() {
+        check(!running || pool.isWaiting(), "the view-change timer runs only for a pending request");
+        check(running || pool.oldest() == null, "the view-change timer runs while a request is awaited");
     }
 
     private void start(NodeContext context) {

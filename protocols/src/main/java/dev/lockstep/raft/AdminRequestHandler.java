@@ -1,5 +1,8 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkNot;
+
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.raft.ClientMessage.ActionRequest;
 import dev.lockstep.raft.RaftAction.TransferLeadership;
@@ -40,12 +43,19 @@ final class AdminRequestHandler {
         waiters.reportInProgress(context, client, request);
     }
 
+    void checkState() {
+        if (waiters.hasAny() && server.role() instanceof Leader) {
+            check(transfer.isInProgress() || membership.isChanging(), "a client waits only for an action in progress");
+        }
+    }
+
     private void begin(NodeContext context, Leader leader, RaftAction action) {
         if (action instanceof TransferLeadership transferAction) {
             transfer.begin(context, leader, transferAction);
         } else if (transfer.isInProgress()) {
             waiters.reject(context, action, transfer.description() + " is under way");
         } else {
+            checkNot(transfer.isInProgress(), "no membership change begins during a transfer");
             membership.begin(context, leader, action);
         }
     }

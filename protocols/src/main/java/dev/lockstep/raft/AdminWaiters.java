@@ -39,6 +39,10 @@ final class AdminWaiters {
         return waiting.stream().anyMatch(known -> known.request.action().equals(action));
     }
 
+    boolean hasAny() {
+        return !waiting.isEmpty();
+    }
+
     /** Registers a client as waiting for the action that it requested. Idempotent. */
     void add(int client, ActionRequest request) {
         leaderRole = server.role();

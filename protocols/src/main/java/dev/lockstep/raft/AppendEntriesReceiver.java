@@ -124,6 +124,7 @@ final class AppendEntriesReceiver {
         checkAtMost(index, server.log.durableIndex(), "only durable entries are acknowledged");
         checkAtMost(index, follower.verifiedIndex, "only entries of this leader are acknowledged");
         server.persistent.checkSaved();
+        follower.acknowledgedIndex = index;
         context.send(follower.leader, new Appended(server.term(), follower.round, index));
     }
 }

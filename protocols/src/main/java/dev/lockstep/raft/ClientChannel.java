@@ -60,4 +60,7 @@ sealed interface ClientChannel permits RequestChannel, AtMostOnceChannel {
 
     /** Handles the end or the restart of a server's process. */
     default void onConnection(NodeContext context, ConnectionNotice notice) {}
+
+    /** Asserts the invariants that hold between callbacks. */
+    default void checkState() {}
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.check;
 import static dev.lockstep.node.NodeAssertions.checkNot;
 
 import dev.lockstep.node.NodeContext;
@@ -55,6 +56,10 @@ final class ClientRequestHandler {
             DeferredRequest next = deferred.removeFirst();
             serve(context, next.client(), next.command());
         }
+    }
+
+    void checkState() {
+        check(deferred.isEmpty() || transfer.isInProgress(), "requests are deferred only during a transfer");
     }
 
     /** Redirects the clients whose entries are still uncommitted, after this leader was removed and stepped down. */

@@ -1,5 +1,6 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.check;
 import static dev.lockstep.node.NodeAssertions.checkAtMost;
 
 import java.util.Arrays;
@@ -65,6 +66,7 @@ final class InFlight {
             count--;
         }
         checkAtMost(count, entries(), "each message in flight has an entry");
+        check(count > 0 || (entries() == 0 && bytes() == 0), "an empty window holds no entries or bytes");
         return before - count;
     }
 

@@ -56,6 +56,10 @@ final class Membership {
         }
     }
 
+    boolean isChanging() {
+        return change != null;
+    }
+
     /** Passes a follower's reply to the catch-up in progress, if any. */
     void onReply(NodeContext context, Leader leader, int from, ServerMessage reply) {
         if (change != null && change.catchUp != null && reply.term() == server.term()) {

@@ -1,5 +1,7 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.protocol.Operation;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -110,6 +112,7 @@ final class PendingOperations {
     }
 
     private void unlink(Pending pending) {
+        check(pending.sentBefore != null || pending == sentFirst, "only a sent operation leaves the retry queue");
         if (pending.sentBefore != null) {
             pending.sentBefore.sentAfter = pending.sentAfter;
         } else {

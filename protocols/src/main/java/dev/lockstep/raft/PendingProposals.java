@@ -24,6 +24,10 @@ final class PendingProposals {
         return requests.add(request) && !inherited.contains(request);
     }
 
+    boolean isEmpty() {
+        return requests.isEmpty() && inherited.isEmpty();
+    }
+
     void inherit(Command.Execute command) {
         inherited.add(Request.of(command));
     }

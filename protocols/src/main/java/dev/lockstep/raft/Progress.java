@@ -124,6 +124,17 @@ final class Progress {
         return !isFull && hasRoom(limits.pipelineEntries(), limits.pipelineBytes());
     }
 
+    /** Asserts that the limits allow a message of this size now. */
+    void checkWithin(ReplicationOptions limits, int entries, long bytes) {
+        checkAtMost(entries, limits.maxBatchEntries(), "a message has at most maxBatchEntries");
+        checkAtMost(entries, bytes, "the window counts the bytes of all entries");
+        check(entries <= 1 || bytes <= limits.maxBatchBytes(), "only a single entry may exceed maxBatchBytes");
+        if (entries > 0 && state == State.REPLICATE) {
+            checkBelow(inFlight.entries(), limits.pipelineEntries(), "sending stops at pipelineEntries");
+            checkBelow(inFlight.bytes(), limits.pipelineBytes(), "sending stops at pipelineBytes");
+        }
+    }
+
     /** Records a sent message that ends at {@code lastIndex}. It may have no entries. */
     void sent(long lastIndex, int entries, long bytes) {
         checkEqual(lastIndex, nextIndex - 1 + entries, "a message continues at nextIndex");

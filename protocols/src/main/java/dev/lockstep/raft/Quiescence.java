@@ -1,5 +1,7 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.checkEqual;
+
 import dev.lockstep.byzantine.ForwardingContext;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
@@ -237,6 +239,11 @@ final class Quiescence {
             context.sometimes(unreachable.cardinality() > 0, "a group quiesces without an unreachable member");
             context.cancelTimer(RaftTimer.HEARTBEAT);
             context.cancelTimer(RaftTimer.QUORUM);
+            checkEqual(server.commitIndex, server.log.lastIndex(), "a quiescent leader has no uncommitted entry");
+            checkEqual(
+                    leader.reads.size() + leader.newcomers.cardinality(),
+                    0,
+                    "no read or new server waits for a quiescent leader");
             sessionClock.suspend();
             quiesce(context, server.id);
         }

@@ -143,6 +143,7 @@ final class RaftClient implements Node {
         } else if (message instanceof ClientReply reply) {
             onSessionReply(context, from, reply);
         }
+        checkState();
     }
 
     private void onSessionReply(NodeContext context, int from, ClientReply reply) {
@@ -167,6 +168,12 @@ final class RaftClient implements Node {
         } else {
             (timer == RaftTimer.RETRY ? commands : reads).onTimeout(context);
         }
+        checkState();
+    }
+
+    private void checkState() {
+        commands.checkState();
+        reads.checkState();
     }
 
     private void onInvoke(NodeContext context, Invoke invoke) {

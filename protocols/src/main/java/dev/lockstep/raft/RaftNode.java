@@ -256,6 +256,8 @@ final class RaftNode implements Node {
             quiescence.advance(context);
         }
         server.checkState(applier.lastApplied());
+        clients.checkState();
+        adminHandler.checkState();
     }
 
     private void step(NodeContext context, int from, ServerMessage message, long term) {

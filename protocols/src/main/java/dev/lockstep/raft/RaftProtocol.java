@@ -27,10 +27,12 @@ import dev.lockstep.protocol.Roles;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.protocol.Tunable;
 import dev.lockstep.protocol.Tunable.Limit;
+import dev.lockstep.raft.invariants.ActionsEnd;
 import dev.lockstep.raft.invariants.MembersCatchUp;
 import dev.lockstep.raft.invariants.QuiescenceIsWatched;
 import dev.lockstep.raft.invariants.RaftInvariants;
 import dev.lockstep.raft.invariants.RaftLiveness;
+import dev.lockstep.raft.invariants.RaftStability;
 import dev.lockstep.raft.invariants.SteadyLeadership;
 import dev.lockstep.raft.invariants.WitnessQuorums;
 import dev.lockstep.raft.measures.AppliedOrder;
@@ -169,7 +171,31 @@ public final class RaftProtocol implements Protocol<RaftOptions>, BuiltInStore<R
                         : Invariant.notApplicable(
                                 "steady-leadership",
                                 "elections.adaptive.floor is below four times checks.synchronousHop"),
-                new MembersCatchUp(options, cluster.replicas(), initial, synchrony));
+                new MembersCatchUp(options, cluster.replicas(), initial, synchrony),
+                actionsEnd(options, cluster, synchrony));
+    }
+
+    private static Invariant actionsEnd(RaftOptions options, Cluster cluster, Synchrony synchrony) {
+        if (!options.elections().preVote() && !options.elections().stickiness()) {
+            return Invariant.notApplicable(
+                    ActionsEnd.NAME, "without pre-votes or stickiness, a removed server may depose every leader");
+        } else if (!cluster.initialRecords().isEmpty()) {
+            return Invariant.notApplicable(ActionsEnd.NAME, "the time to transfer the preloaded records is unknown");
+        }
+        return new ActionsEnd(
+                options,
+                cluster.replicas(),
+                options.membership().initial(cluster),
+                synchrony,
+                LivenessBound.of(options, synchrony));
+    }
+
+    @Override
+    public List<Invariant> accuracy(RaftOptions options, Cluster cluster, Synchrony synchrony, boolean oneLinkDown) {
+        return oneLinkDown
+                ? List.of()
+                : List.of(
+                        RaftStability.of(options, cluster, options.membership().initial(cluster), synchrony));
     }
 
     @Override

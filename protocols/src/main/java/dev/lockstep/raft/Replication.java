@@ -128,6 +128,7 @@ final class Replication {
      * immediately.
      */
     void onHeartbeatTimeout(NodeContext context, Leader leader) {
+        checkNothingIsOverlooked(leader);
         checkAtMost(leader.committedAtHeartbeat, server.commitIndex, "the commit index never decreases");
         checkAtMost(
                 leader.matchIndexes.of(server.id),
@@ -224,6 +225,29 @@ final class Replication {
         check(leader.sendsTo(follower), "entries go only to members and newcomers");
         leader.nextRound();
         send(context, leader, follower);
+    }
+
+    /** Asserts that earlier callbacks did all the work that they could. Otherwise a heartbeat would hide the omission. */
+    private void checkNothingIsOverlooked(Leader leader) {
+        if (server.log.isSyncing() || leader.releasedIndex < server.log.lastIndex()) {
+            return;
+        }
+        checkEqual(
+                leader.matchIndexes.of(server.id),
+                server.log.durableIndex(),
+                "a leader counts its own durable entries");
+        long replicated = leader.matchIndexes.majorityIndex();
+        check(
+                replicated <= server.commitIndex || replicated < leader.firstIndex,
+                "an entry of this term on a majority is committed");
+        check(
+                server.commitIndex < server.log.lastIndex() || leader.proposals.isEmpty(),
+                "applied proposals are released");
+        for (int receiver : leader.receivers) {
+            checkNot(
+                    leader.progress[receiver].state() == Progress.State.REPLICATE && hasMoreFor(leader, receiver),
+                    "entries are sent as soon as the window has room");
+        }
     }
 
     private void inheritRequests(Leader leader) {
@@ -383,6 +407,7 @@ final class Replication {
     private void transmit(
             NodeContext context, int follower, Progress progress, AppendEntries message, long entryBytes) {
         checkEqual(message.term(), server.term(), "a shared message is from the current term");
+        progress.checkWithin(options, message.entries().size(), entryBytes);
         context.send(follower, message);
         progress.sent(message.lastIndex(), message.entries().size(), entryBytes);
         if (skipsHeartbeats) {

@@ -1,5 +1,6 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.check;
 import static dev.lockstep.raft.RaftMessage.NOBODY;
 
 import dev.lockstep.node.NodeContext;
@@ -188,6 +189,17 @@ final class RequestChannel implements ClientChannel {
             retryOverdue(context);
         }
         setTimer(context);
+    }
+
+    @Override
+    public void checkState() {
+        Pending first = pending.oldest();
+        check(timerSet || (first == null && !searching), "a timer runs while an operation or a search is pending");
+        check(first == null || searching || first.isSent(), "operations are deferred only during a search");
+        Pending due = pending.leastRecentlySent();
+        check(
+                due == null ? first == null || !first.isSent() : pending.of(due.sequence) == due,
+                "exactly the pending operations are retried");
     }
 
     private void abandonOverdue(NodeContext context) {

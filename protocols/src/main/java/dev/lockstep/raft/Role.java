@@ -25,6 +25,9 @@ sealed interface Role {
         /** The highest index at which the log is known to match the leader's. */
         long verifiedIndex;
 
+        /** The index in the latest acknowledgment. */
+        long acknowledgedIndex;
+
         /** The round of the latest AppendEntries or InstallSnapshot, which acknowledgments echo. */
         long round;
 

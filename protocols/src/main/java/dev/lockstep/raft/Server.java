@@ -75,6 +75,11 @@ final class Server {
         }
         if (role instanceof Leader leader) {
             checkLeader(leader);
+        } else if (role instanceof Follower follower && isWithinFaultModel && !log.isSyncing()) {
+            checkEqual(
+                    follower.acknowledgedIndex,
+                    follower.verifiedIndex,
+                    "received entries are acknowledged or being synced");
         }
     }
 

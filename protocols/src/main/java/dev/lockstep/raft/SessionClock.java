@@ -1,5 +1,7 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.raft.Role.Leader;
 import dev.lockstep.statemachine.Command;
@@ -35,6 +37,7 @@ final class SessionClock {
 
     /** Appends a tick, unless the previous one is uncommitted or a leadership transfer is in progress. */
     void onTimeout(NodeContext context, Leader leader) {
+        check(isEnabled, "the session clock runs only if sessions expire");
         if (isSuspended) {
             isTickOverdue = true;
             return;

@@ -1,6 +1,8 @@
 package dev.lockstep.statemachine;
 
 import static dev.lockstep.node.NodeAssertions.checkAtMost;
+import static dev.lockstep.node.NodeAssertions.checkBelow;
+import static dev.lockstep.node.NodeAssertions.checkEqual;
 import static dev.lockstep.node.NodeAssertions.checkSame;
 
 import dev.lockstep.random.Mix;
@@ -63,12 +65,14 @@ final class Sessions {
         } else if (count == capacity && oldest != null) {
             remove(oldest);
         }
+        checkBelow(count, capacity, "the sessions fit the capacity");
         add(new Session(id, client, command.nonce(), ticks));
         return true;
     }
 
     /** Advances the logical clock, and expires the sessions that have been idle for too long. */
     void tick() {
+        checkState();
         ticks++;
         while (oldest != null && ticks - oldest.usedTick() > ticksToLast) {
             remove(oldest);
@@ -92,6 +96,7 @@ final class Sessions {
 
     /** Returns copies of the sessions for a snapshot, least recently used first. */
     List<SessionState> states() {
+        checkState();
         List<SessionState> states = new ArrayList<>(count);
         for (Session session = oldest; session != null; session = session.newer) {
             states.add(session.state());
@@ -112,6 +117,19 @@ final class Sessions {
     /** Adds a session to the hash after it was modified. */
     void afterChange(Session session) {
         hash += session.hash();
+    }
+
+    /** Asserts that the list, the count and the hash describe the same sessions. */
+    private void checkState() {
+        int linked = 0;
+        long sum = 0;
+        for (Session each = oldest; each != null; each = each.newer) {
+            checkAtMost(ticks - each.usedTick(), ticksToLast, "an idle session expires");
+            checkAtMost(++linked, count, "only open sessions are listed");
+            sum += each.hash();
+        }
+        checkEqual(linked, count, "all open sessions are listed");
+        checkEqual(sum, hash, "the hash covers the current sessions");
     }
 
     private void add(Session opened) {
@@ -143,6 +161,7 @@ final class Sessions {
             unlink(session);
             link(session);
         }
+        checkSame(newest, session, "the session in use is evicted last");
     }
 
     /** Returns a client's open session, or null. */

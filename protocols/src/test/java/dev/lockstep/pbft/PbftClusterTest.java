@@ -169,9 +169,9 @@ class PbftClusterTest {
     @Test
     @Tag("golden")
     void clustersUnderFaultsHaveTheirFingerprints() {
-        assertThat(fingerprint(OPTIONS)).isEqualTo("57b13dc9532f2210");
+        assertThat(fingerprint(OPTIONS)).isEqualTo("cd72af16c1aa8d42");
         assertThat(fingerprint(OPTIONS.withAuthentication(Authentication.SIGNATURES)))
-                .isEqualTo("4c2d206923b4804e");
+                .isEqualTo("a0d6a80d69b5c021");
     }
 
     private static String fingerprint(PbftOptions options) {

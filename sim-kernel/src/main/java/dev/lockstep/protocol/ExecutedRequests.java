@@ -3,6 +3,7 @@ package dev.lockstep.protocol;
 import dev.lockstep.node.Internal;
 import dev.lockstep.random.Mix;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -65,10 +66,10 @@ public final class ExecutedRequests {
     public void tell(ExecutionOrder.Listener listener) {
         for (int i = 0; i < size; i++) {
             int slot = slot(requests[i]);
-            Operation operation = operations[i];
+            Operation operation = Objects.requireNonNull(operations[i]);
             if (answered[slot] != 0) {
-                listener.answered(operationIds[slot]);
-            } else if (operation != null) {
+                listener.answered(operationIds[slot], clients[i], operation);
+            } else {
                 listener.unanswered(clients[i], operation);
             }
         }

@@ -1,6 +1,7 @@
 package dev.lockstep.protocol;
 
 import dev.lockstep.host.Observer;
+import dev.lockstep.node.Internal;
 import java.util.function.LongPredicate;
 
 /**
@@ -40,6 +41,12 @@ public interface ExecutionOrder extends Observer {
 
         /** Reports that the next operation is one whose client received a response. */
         void answered(long operationId);
+
+        /** Like {@link #answered(long)}, with what was executed. A Byzantine client may have sent something that it did not invoke. */
+        @Internal
+        default void answered(long operationId, int client, Operation operation) {
+            answered(operationId);
+        }
 
         /**
          * Reports that the next operation is one whose client received no response, so its id may be unknown.

@@ -174,6 +174,11 @@ class GroupObservers<T extends Observer> implements PartitionedObserver {
                     }
 
                     @Override
+                    public void answered(long operationId, int client, Operation operation) {
+                        listener.answered(operationId, ids.inRun(group, client), operation);
+                    }
+
+                    @Override
                     public void unanswered(int client, Operation operation) {
                         listener.unanswered(ids.inRun(group, client), operation);
                     }

@@ -26,14 +26,18 @@ final class ExecutionOrderResolver implements ExecutionOrder.Listener {
     /** The operations without a response, by client and request. Built on first use. */
     private @Nullable Map<ClientRequest, Deque<Long>> open;
 
-    private ExecutionOrderResolver(History<Operation, Outcome> history) {
+    ExecutionOrderResolver(History<Operation, Outcome> history) {
         this.history = history;
     }
 
     static long[] of(History<Operation, Outcome> history, ExecutionOrder order) {
         ExecutionOrderResolver found = new ExecutionOrderResolver(history);
         order.tell(found);
-        return Arrays.copyOf(found.ids, found.size);
+        return found.ids();
+    }
+
+    long[] ids() {
+        return Arrays.copyOf(ids, size);
     }
 
     @Override
@@ -46,6 +50,11 @@ final class ExecutionOrderResolver implements ExecutionOrder.Listener {
 
     @Override
     public void unanswered(int client, Operation operation) {
+        resolve(client, operation);
+    }
+
+    /** Appends the client's first matching operation without a response, and returns whether there is one. */
+    boolean resolve(int client, Operation operation) {
         if (open == null) {
             open = open();
         }
@@ -54,6 +63,7 @@ final class ExecutionOrderResolver implements ExecutionOrder.Listener {
         if (first != null) {
             answered(first);
         }
+        return first != null;
     }
 
     @LookupOnly("operations are found by what they ask for")

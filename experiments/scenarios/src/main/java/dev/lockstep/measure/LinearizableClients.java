@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>The check uses only client responses, and reports at the end of the run. If the protocol reports its execution
  * order, that order is tried first, but it is verified rather than trusted. A long history is checked in batches, and
- * its verified prefix is discarded. A run with a Byzantine client is undecided, because that client's writes are
- * missing from the history.
+ * its verified prefix is discarded. The responses to correct clients are checked despite {@link ByzantineClients},
+ * but nothing is discarded after the first compromise.
  */
 public final class LinearizableClients implements Invariant {
 
@@ -55,7 +55,7 @@ public final class LinearizableClients implements Invariant {
 
     private final Cluster cluster;
     private final @Nullable ExecutionOrder order;
-    private int byzantineClient = -1;
+    private final ByzantineClients byzantine = new ByzantineClients(history);
     private boolean isProven;
     private boolean isFinished;
     private List<Undecided> undecided = List.of();
@@ -94,6 +94,9 @@ public final class LinearizableClients implements Invariant {
 
     @Override
     public Examined examined() {
+        if (responses == 0 && hasNoCorrectClient()) {
+            return Examined.nothing("every client is Byzantine");
+        }
         return isFinished
                 ? Examined.of(responses, "responses")
                 : Examined.nothing("it runs at the end, and the run was cut short");
@@ -117,21 +120,23 @@ public final class LinearizableClients implements Invariant {
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof NodeLifecycle.Compromised && node >= cluster.replicas()) {
-            byzantineClient = node;
+            byzantine.add(node, timeNanos);
         } else if (event instanceof NodeLifecycle.Crashed && node >= cluster.replicas()) {
             lostBeforeNanos.put(node, Long.MAX_VALUE);
         } else if (event instanceof NodeLifecycle.Started) {
             lostBeforeNanos.replace(node, timeNanos);
         }
-        if (byzantineClient < 0) {
+        if (order != null) {
+            order.observe(timeNanos, node, event);
+        }
+        if (!byzantine.contains(node)) {
             responses += event instanceof ClientEvent.Succeeded ? 1 : 0;
             recorder.observe(timeNanos, node, event);
-            if (order != null) {
-                order.observe(timeNanos, node, event);
-            }
-            if (event instanceof ClientEvent.Invoked && ++invocations == nextBatch) {
+            if (event instanceof ClientEvent.Invoked && ++invocations == nextBatch && byzantine.count() == 0) {
                 compact();
             }
+        } else if (event instanceof ClientEvent.Invoked invoked) {
+            byzantine.invoke(invoked.operationId(), node, invoked.operation());
         }
     }
 
@@ -160,7 +165,10 @@ public final class LinearizableClients implements Invariant {
     }
 
     private long @Nullable [] executionOrder() {
-        return order == null ? null : ExecutionOrderResolver.of(history, order);
+        if (order == null) {
+            return null;
+        }
+        return byzantine.count() == 0 ? ExecutionOrderResolver.of(history, order) : byzantine.completeHistory(order);
     }
 
     /** Returns whether the history was checked and found linearizable. */
@@ -176,18 +184,8 @@ public final class LinearizableClients implements Invariant {
     @Override
     public void finish(long endNanos) {
         isFinished = true;
-        if (byzantineClient >= 0) {
-            undecided = List.of(new Undecided(
-                    NAME,
-                    "all keys",
-                    invocations,
-                    "client " + byzantineClient
-                            + " is Byzantine, so its writes are missing from the operation history"));
-            responses = 0;
-            return;
-        }
         if (responses == 0) {
-            undecided = withoutResponses(invocations);
+            undecided = hasNoCorrectClient() ? List.of() : withoutResponses(invocations);
             return;
         }
         Judgement<Operation, Outcome> judgement = checker.judge(executionOrder());
@@ -204,8 +202,17 @@ public final class LinearizableClients implements Invariant {
                 .toList();
         Contradiction<Operation, Outcome> contradiction = judgement.contradiction();
         if (contradiction != null) {
-            throw violationOf(contradiction);
+            String gap = byzantine.whyIncomplete();
+            if (gap == null) {
+                throw violationOf(contradiction);
+            }
+            undecided = List.of(new Undecided(
+                    NAME, "all keys", invocations, gap + "; without forged writes, " + text(contradiction)));
         }
+    }
+
+    private boolean hasNoCorrectClient() {
+        return byzantine.count() > 0 && byzantine.count() == cluster.clients();
     }
 
     static List<Undecided> withoutResponses(long invocations) {
@@ -228,19 +235,25 @@ public final class LinearizableClients implements Invariant {
         return violation(text(contradiction))
                 .rule("unexplained-" + contradiction.unexplained().operation().kind())
                 .nodes(involved.stream().mapToInt(Entry::client).toArray())
-                .operation(involved.stream().mapToLong(Entry::id).toArray())
+                .operation(involved.stream()
+                        .mapToLong(Entry::id)
+                        .filter(id -> id >= 0)
+                        .toArray())
                 .key(String.valueOf(contradiction.part()))
                 .occurredAt(latestNanos);
     }
 
-    private static String text(Contradiction<Operation, Outcome> contradiction) {
+    private String text(Contradiction<Operation, Outcome> contradiction) {
         Entry<Operation, Outcome> entry = contradiction.unexplained();
-        String words = contradiction.words(LinearizableClients::name);
+        String words = contradiction.words(this::name);
         return "no order of the operations on key " + contradiction.part() + " explains the result of " + name(entry)
                 + ": " + result(entry.result()) + (words.isEmpty() ? "" : "; " + words);
     }
 
-    private static String name(Entry<Operation, Outcome> entry) {
+    private String name(Entry<Operation, Outcome> entry) {
+        if (byzantine.contains(entry.client()) && entry.completedNanos() == Long.MAX_VALUE) {
+            return OperationText.of(entry.operation()) + " (of Byzantine client " + entry.client() + ")";
+        }
         return OperationText.withOrigin(OperationText.of(entry.operation()), entry.id(), entry.client()) + ", from "
                 + DurationText.formatNanos(entry.invokedNanos())
                 + (entry.completedNanos() == Long.MAX_VALUE

@@ -31,6 +31,9 @@ public final class Recovery implements Invariant {
     private final long boundNanos;
     private final PendingOperations pending = new PendingOperations();
     private final BitSet byzantine = new BitSet();
+
+    /** The clients that have invoked an operation. */
+    private final BitSet clients = new BitSet();
     /**
      * Operations in invocation order, so that the head is due first. Successful ones are skipped when they become due.
      */
@@ -73,7 +76,13 @@ public final class Recovery implements Invariant {
 
     @Override
     public Examined examined() {
-        return Examined.of(succeeded, "operations");
+        return succeeded == 0 && hasNoCorrectClient()
+                ? Examined.nothing("every active client is Byzantine")
+                : Examined.of(succeeded, "operations");
+    }
+
+    private boolean hasNoCorrectClient() {
+        return !clients.isEmpty() && clients.stream().allMatch(byzantine::get);
     }
 
     @Override
@@ -88,6 +97,7 @@ public final class Recovery implements Invariant {
         }
         if (event instanceof ClientEvent.Invoked) {
             inFlight++;
+            clients.set(node);
         } else if (event instanceof ClientEvent.Succeeded
                 || event instanceof ClientEvent.Failed
                 || event instanceof ClientEvent.Abandoned) {
@@ -131,7 +141,7 @@ public final class Recovery implements Invariant {
 
     @Override
     public List<Undecided> undecided() {
-        if (succeeded > 0 || (anySuccess.hasOccurred() && isIdle())) {
+        if (succeeded > 0 || hasNoCorrectClient() || (anySuccess.hasOccurred() && isIdle())) {
             return List.of();
         }
         String reason =

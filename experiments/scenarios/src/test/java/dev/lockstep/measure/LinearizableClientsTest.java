@@ -5,8 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.check.InvariantViolation;
-import dev.lockstep.check.Undecided;
-import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.model.KeyValueModel;
 import dev.lockstep.model.KeyValueModel.Cell;
 import dev.lockstep.protocol.ClientEvent;
@@ -54,23 +52,6 @@ class LinearizableClientsTest {
         succeed(50, 4, new Outcome(true, Value.of("c")));
         check.finish(60);
         assertThat(check.isProven()).isTrue();
-    }
-
-    @Test
-    void aRunWithAByzantineClientIsNotJudged() {
-        check.observe(5, 3, new NodeLifecycle.Compromised("conflicting-requests"));
-        invoke(10, 0, new Put("k", A));
-        succeed(20, 0, Outcome.DONE);
-        invoke(30, 1, new Get("k"));
-        succeed(40, 1, Outcome.DONE);
-        assertThatNoException().isThrownBy(() -> check.finish(50));
-        assertThat(check.isProven()).isFalse();
-        assertThat(check.undecided())
-                .containsExactly(new Undecided(
-                        "linearizability",
-                        "all keys",
-                        0,
-                        "client 3 is Byzantine, so its writes are missing from the operation history"));
     }
 
     @Test

@@ -18,6 +18,7 @@ import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Liveness;
+import dev.lockstep.scenario.NodeOverride;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.UndecidedChecks;
 import java.time.Duration;
@@ -33,6 +34,9 @@ public final class RunChecks {
 
     private static final String INVARIANTS = "invariants";
     private static final String CONVERGENCE = "convergence";
+
+    /** An accuracy check of this name has bounds of a few hops, which depend on the exact options. */
+    private static final String STABILITY = "stability";
 
     private final CheckedRun run;
     private final Checks settings;
@@ -89,12 +93,22 @@ public final class RunChecks {
                         ? "a single broken link is never the only fault"
                         : run.healing().whyNotHealed();
             }
-            if (obstacle == null) {
-                add(monitor.guard(check), null);
-            } else {
+            if (obstacle != null) {
                 skip(check.name(), obstacle);
+            } else if (!check.name().equals(STABILITY)) {
+                add(monitor.guard(check), null);
+            } else if (changesOptions()) {
+                skip(STABILITY, "options may change during the run");
+            } else {
+                add(monitor.guardTightBound(check), null);
             }
         }
+    }
+
+    private boolean changesOptions() {
+        List<NodeOverride> overrides = run.scenario().overrides();
+        return run.scenario().controllers() != null
+                || (overrides != null && overrides.stream().anyMatch(override -> override.options() != null));
     }
 
     private @Nullable String whyAccuracyDoesNotApply(Duration hop) {

@@ -60,6 +60,23 @@ final class SynchronyMonitor implements Observer {
         return new Guarded(check);
     }
 
+    /** Like {@link #guard}, for a bound so tight that a violation is also undecided if the queues cannot be watched. */
+    Invariant guardTightBound(Invariant check) {
+        return guard(new InterceptingCheck(check) {
+            @Override
+            Undecided intercept(InvariantViolation violation, long nowNanos) {
+                if (simulation != null) {
+                    throw violation;
+                }
+                return new Undecided(
+                        name(),
+                        "the period since " + DurationText.formatNanos(nowNanos),
+                        0,
+                        "real threads may exceed checks.synchronousHop: " + violation.detail());
+            }
+        });
+    }
+
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         sample(timeNanos);

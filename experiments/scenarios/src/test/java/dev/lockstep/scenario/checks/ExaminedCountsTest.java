@@ -24,7 +24,7 @@ class ExaminedCountsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             raft         | 4 | 1ms | ''
-            raft         | 4 | 60s | raft-safety steady-leadership members-catch-up
+            raft         | 4 | 60s | raft-safety steady-leadership members-catch-up stability
             pbft         | 4 | 60s | ''
             anti-entropy | 4 | 60s | ''
             swim         | 1 | 60s | ''

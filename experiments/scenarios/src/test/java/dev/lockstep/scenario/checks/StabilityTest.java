@@ -1,0 +1,79 @@
+package dev.lockstep.scenario.checks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import org.junit.jupiter.api.Test;
+
+class StabilityTest {
+
+    @Test
+    void aPbftRequestThatArrivesAfterItsCommitsCausesNoViewChange() {
+        RunResult result = run("""
+                protocol: pbft, options: {persistence: BLOCKING, batching: {inlineBytes: 0}, viewChangeTimeout: 200ms},
+                network: {ordering: DATAGRAM, reordering: {probability: 0.1, extraDelay: 20ms}},
+                workload: {openLoop: {rate: 2, arrivals: CONSTANT}}
+                """);
+
+        assertThat(stability(result).status()).isEqualTo(CheckStatus.PASSED);
+    }
+
+    @Test
+    void aPbftPrimaryProposesWhenItsOwnCheckpointCompletesTheQuorum() {
+        RunResult result = run("""
+                protocol: pbft, options: {log: {checkpointInterval: 1, watermarkDistance: 1}},
+                overrides: [{nodes: [0], disk: {fsync: 10ms}}], workload: {closedLoop: {outstanding: 2}}
+                """);
+
+        assertThat(result.operations().succeeded()).isGreaterThan(50);
+    }
+
+    @Test
+    void aPbftReplicaServesWaitingReadsAfterAStateTransfer() {
+        RunResult result = run("""
+                protocol: pbft, workload: {openLoop: {rate: 50, stop: 1050ms}},
+                options: {log: {checkpointInterval: 1, watermarkDistance: 2}, optimizations: {readOnly: true, tentative: true}},
+                network: {ordering: DATAGRAM}, faults: [dropMessages: {at: 500ms, lasts: 3s, type: Commit, to: [3]}]
+                """);
+
+        assertThat(result.violations()).isEmpty();
+    }
+
+    @Test
+    void raftIsStableAgainAfterAFault() {
+        RunResult result = run("""
+                protocol: raft, options: {electionTimeoutMin: 200ms, electionTimeoutMax: 400ms, heartbeatInterval: 50ms},
+                workload: {openLoop: {rate: 20}}, faults: [pause: {node: leader, at: 1s, lasts: 1s}]
+                """);
+
+        assertThat(stability(result).status()).isEqualTo(CheckStatus.PASSED);
+    }
+
+    @Test
+    void theCheckDoesNotRunIfOptionsChange() {
+        RunResult result = run("""
+                protocol: raft, workload: {openLoop: {rate: 1}},
+                overrides: [{nodes: [0], from: 1s, live: true, options: {replication: {batchDelay: 15ms}}}]
+                """);
+
+        assertThat(stability(result).reason()).isEqualTo("options may change during the run");
+    }
+
+    private static CheckResult stability(RunResult result) {
+        return result.checks().stream()
+                .filter(check -> check.name().equals("stability"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static RunResult run(String fields) {
+        return Runner.run(
+                Scenario.fromYaml(
+                        "{nodes: 4, clients: 1, duration: 4s, checks: {synchronousHop: 30ms}, " + fields + "}"),
+                1);
+    }
+}
