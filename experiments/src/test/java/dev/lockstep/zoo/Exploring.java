@@ -1,9 +1,4 @@
 package dev.lockstep.zoo;
-import java.util.EnumSet;
-import java.lang.management.ManagementFactory;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.stream.Stream;
 
 import dev.lockstep.explore.Finding;
 import dev.lockstep.explore.HuntListener;
@@ -15,8 +10,13 @@ import dev.lockstep.explore.StrategyName;
 import dev.lockstep.explore.Trail;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.StopWatch;
+import java.lang.management.ManagementFactory;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What {@code lockstep explore} does with the name of a protocol. */
 record Exploring(StrategyName strategy) implements Strategy {
@@ -37,7 +37,10 @@ record Exploring(StrategyName strategy) implements Strategy {
                 HuntPlan.USUAL_DEPTH,
                 0,
                 1,
-                EnumSet.of(StrategyName.GUIDED, StrategyName.MIXED, StrategyName.SHORT).contains(strategy) ? List.of() : null);
+                EnumSet.of(StrategyName.GUIDED, StrategyName.MIXED, StrategyName.SHORT)
+                                .contains(strategy)
+                        ? List.of()
+                        : null);
         return new Session(plan, budget, stopsAtFailure).run();
     }
 
@@ -48,8 +51,8 @@ record Exploring(StrategyName strategy) implements Strategy {
         private final Hunt.Budget budget;
         private final boolean stopsAtFailure;
         private final StopWatch planning = StopWatch.start();
-private @Nullable Thread worker;
-private long workerNanos;
+        private @Nullable Thread worker;
+        private long workerNanos;
 
         Session(HuntPlan plan, Hunt.Budget budget, boolean stopsAtFailure) {
             this.hunter = Hunter.of(plan, Trail.NONE, this);
@@ -66,15 +69,24 @@ private long workerNanos;
         }
 
         private double cpuSeconds() {
-if (worker == null) {
-ClassLoader mutant = Thread.currentThread().getContextClassLoader();
-worker = Thread.getAllStackTraces().keySet().stream().filter(thread -> thread.getName().contains("explore-worker"))
- .filter(thread -> Stream.iterate(thread.getContextClassLoader(), Objects::nonNull, ClassLoader::getParent).anyMatch(mutant::equals)).findFirst().orElse(null); }
-if (worker != null) { workerNanos = Math.max(workerNanos, ManagementFactory.getThreadMXBean().getThreadCpuTime(worker.getId())); }
-return planning.cpuSeconds() + workerNanos / 1e9;
-}
+            if (worker == null) {
+                ClassLoader mutant = Thread.currentThread().getContextClassLoader();
+                worker = Thread.getAllStackTraces().keySet().stream()
+                        .filter(thread -> thread.getName().contains("explore-worker"))
+                        .filter(thread -> Stream.iterate(
+                                        thread.getContextClassLoader(), Objects::nonNull, ClassLoader::getParent)
+                                .anyMatch(mutant::equals))
+                        .findFirst()
+                        .orElse(null);
+            }
+            if (worker != null) {
+                workerNanos = Math.max(
+                        workerNanos, ManagementFactory.getThreadMXBean().getThreadCpuTime(worker.getId()));
+            }
+            return planning.cpuSeconds() + workerNanos / 1e9;
+        }
 
-@Override
+        @Override
         public void ran(dev.lockstep.explore.Hunt soFar) {
             if (cpuSeconds() >= budget.cpuSeconds()) {
                 hunter.stop();

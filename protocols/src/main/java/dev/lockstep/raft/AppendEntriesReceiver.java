@@ -43,7 +43,9 @@ final class AppendEntriesReceiver {
         store(context, previous, message.entries()); // 3. and 4.
         follower.verifiedIndex = Math.max(follower.verifiedIndex, message.lastIndex());
         follower.round = Math.max(follower.round, message.round());
+        long known = Math.max(server.commitIndex, message.lastIndex());
         applier.commitTo(context, Math.min(message.leaderCommit(), message.lastIndex()), false); // 5.
+        checkAtMost(server.commitIndex, known, "a message commits only the entries that it has matched");
         if (server.log.durableIndex() < follower.verifiedIndex
                 && message.entries().isEmpty()) {
             // Acknowledge a heartbeat immediately, even if the disk is busy.

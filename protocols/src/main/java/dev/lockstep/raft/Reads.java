@@ -45,6 +45,14 @@ public final class Reads {
         this.followerReads = new FollowerReads(server, this);
         this.mode = server.options.reads().mode();
         this.leaseNanos = server.options.leaseNanos();
+        if (mode == ReadMode.LEASE) {
+            long onFastestClock =
+                    (long) (leaseNanos * (1 + server.options.reads().clockDriftBound()));
+            checkAtMost(
+                    onFastestClock,
+                    server.options.electionTimeoutMin().toNanos(),
+                    "a lease expires before any election timer");
+        }
     }
 
     /** Accepts a client's read. Unless it is served or rejected immediately, {@link #advance} completes it. */

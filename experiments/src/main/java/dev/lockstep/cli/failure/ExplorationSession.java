@@ -1,8 +1,8 @@
 package dev.lockstep.cli.failure;
-import dev.lockstep.cli.CommandSession;
 
 import static dev.lockstep.node.TimeUnits.ONE_SECOND_NANOS;
 
+import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ProgressDisplay;
 import dev.lockstep.execution.OrderedExecutor;
 import dev.lockstep.explore.Finding;
@@ -44,7 +44,7 @@ final class ExplorationSession implements HuntListener {
     private final ExplorationStore store;
     private final PrintStream messages;
     private final ProgressDisplay progress;
-private final @Nullable ProgressLog log;
+    private final @Nullable ProgressLog log;
     private final CorpusStore corpus;
     private final Hunter explorer;
     private final FailureArtifacts artifacts;
@@ -54,11 +54,12 @@ private final @Nullable ProgressLog log;
             HuntPlan plan,
             ExplorationStore store,
             @Nullable RunPlace place,
-            CommandSession session, ProgressDisplay progress) {
+            CommandSession session,
+            ProgressDisplay progress) {
         this.plan = plan;
         this.store = store;
         this.messages = session.messages();
-this.log = session.isInteractive() ? null : new ProgressLog(session.err());
+        this.log = session.isInteractive() ? null : new ProgressLog(session.err());
         this.progress = progress;
         this.corpus = store.openCorpus();
         this.explorer = Hunter.of(plan, store.before(), corpus, place, this);
@@ -151,11 +152,13 @@ this.log = session.isInteractive() ? null : new ProgressLog(session.err());
                 soFar.states(),
                 soFar.findings().size());
         double seconds = soFar.wallSeconds() - store.before().hunt().wallSeconds();
-if (log != null) { log.reached(seconds, soFar.cpuSeconds(), message); }
-if (plan.budget() == null) {
+        if (log != null) {
+            log.reached(seconds, soFar.cpuSeconds(), message);
+        }
+        if (plan.budget() == null) {
             progress.reached(soFar.runs(), plan.runs(), message);
         } else {
-            
+
             progress.reached((long) (seconds * ONE_SECOND_NANOS), plan.budget().toNanos(), message);
         }
         if (store.isDue()) {

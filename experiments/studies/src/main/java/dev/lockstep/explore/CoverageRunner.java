@@ -1,8 +1,4 @@
 package dev.lockstep.explore;
-import dev.lockstep.scenario.CheckStatus;
-import java.util.stream.Collectors;
-import dev.lockstep.explore.generate.EarlyEnd;
-import dev.lockstep.scenario.ProgressListener;
 
 import dev.lockstep.coverage.CoverageSummary;
 import dev.lockstep.coverage.InstrumentedProtocol;
@@ -12,9 +8,12 @@ import dev.lockstep.coverage.Records;
 import dev.lockstep.coverage.RunCoverage;
 import dev.lockstep.execution.CountingThread;
 import dev.lockstep.execution.OrderedExecutor;
+import dev.lockstep.explore.generate.EarlyEnd;
 import dev.lockstep.explore.guided.StepRecorder;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
@@ -42,7 +41,7 @@ final class CoverageRunner {
 
     private final ClassLoader originalLoader = Thread.currentThread().getContextClassLoader();
     private final BooleanSupplier isOver;
-private final boolean mayEndEarly;
+    private final boolean mayEndEarly;
     private final Set<Optional<FailureShape>> confirmed = new HashSet<>();
     private volatile @Nullable InstrumentedProtocol instrumented;
     private volatile List<String> notes = List.of();
@@ -56,9 +55,12 @@ private final boolean mayEndEarly;
     record Finished(
             Tried tried, Set<Long> states, List<CheckResult> checks, CoverageSummary coverage, String fingerprint) {
 
-        private boolean hasPassed() { return tried.failure() == null && checks.stream().noneMatch(check -> check.status() == CheckStatus.UNDECIDED); }
+        private boolean hasPassed() {
+            return tried.failure() == null
+                    && checks.stream().noneMatch(check -> check.status() == CheckStatus.UNDECIDED);
+        }
 
-private Optional<FailureShape> shape() {
+        private Optional<FailureShape> shape() {
             return Optional.ofNullable(tried.failure()).map(capsule -> FailureShape.of(capsule.violation()));
         }
     }
@@ -76,14 +78,14 @@ private Optional<FailureShape> shape() {
     /** Creates a runner that shares the instrumented classes of another. */
     CoverageRunner(CoverageRunner other, boolean mayEndEarly, BooleanSupplier isOver) {
         this.isOver = isOver;
-this.mayEndEarly = mayEndEarly;
+        this.mayEndEarly = mayEndEarly;
         this.instrumented = other.instrumented;
         this.notes = other.notes;
     }
 
     CoverageRunner(String protocol, @Nullable List<String> cover, boolean mayEndEarly, BooleanSupplier isOver) {
         this.isOver = isOver;
-this.mayEndEarly = mayEndEarly;
+        this.mayEndEarly = mayEndEarly;
         if (cover == null) {
             disable("it is switched off");
             return;
@@ -169,24 +171,32 @@ this.mayEndEarly = mayEndEarly;
 
     private Finished execute(Scenario scenario, long seed, @Nullable InstrumentedProtocol protocol) {
         Scenario runnable = protocol == null ? scenario : copy(scenario, protocol.loader());
-PlannedRun planned = new PlannedRun(scenario, seed);
-StopWatch watch = StopWatch.start();
-if (!mayEndEarly || !EarlyEnd.isAllowed(runnable, seed)) { return execute(planned, runnable, protocol, null, watch); }
-EarlyEnd end = new EarlyEnd(runnable);
-Finished finished = execute(planned, runnable, protocol, end, watch);
-// a capsule replays the whole scenario, so a failure must be that of the whole run
-return end.hasStopped() && !finished.hasPassed() ? execute(planned, runnable, protocol, null, watch) : finished;
-}
+        PlannedRun planned = new PlannedRun(scenario, seed);
+        StopWatch watch = StopWatch.start();
+        if (!mayEndEarly || !EarlyEnd.isAllowed(runnable, seed)) {
+            return execute(planned, runnable, protocol, null, watch);
+        }
+        EarlyEnd end = new EarlyEnd(runnable);
+        Finished finished = execute(planned, runnable, protocol, end, watch);
+        // a capsule replays the whole scenario, so a failure must be that of the whole run
+        return end.hasStopped() && !finished.hasPassed() ? execute(planned, runnable, protocol, null, watch) : finished;
+    }
 
-/** Executes {@code runnable}, which is the planned scenario with the classes of the instrumented protocol, if there is one. */
-private Finished execute(PlannedRun planned, Scenario runnable, @Nullable InstrumentedProtocol protocol, @Nullable EarlyEnd end, StopWatch watch) {
-Coverage states = new Coverage(runnable.cluster());
-Run run = Runner.prepare(runnable, planned.seed(), end == null ? List.of(states) : List.of(states, end));
-ProgressListener progress = ProgressListener.both(run.stoppingWhen(isOver), end == null ? ProgressListener.NONE : end.stopping(run));
-RunCoverage coverage = new RunCoverage(run);
+    /** Executes {@code runnable}, which is the planned scenario with the classes of the instrumented protocol, if there is one. */
+    private Finished execute(
+            PlannedRun planned,
+            Scenario runnable,
+            @Nullable InstrumentedProtocol protocol,
+            @Nullable EarlyEnd end,
+            StopWatch watch) {
+        Coverage states = new Coverage(runnable.cluster());
+        Run run = Runner.prepare(runnable, planned.seed(), end == null ? List.of(states) : List.of(states, end));
+        ProgressListener progress = ProgressListener.both(
+                run.stoppingWhen(isOver), end == null ? ProgressListener.NONE : end.stopping(run));
+        RunCoverage coverage = new RunCoverage(run);
         StepRecorder steps = new StepRecorder(run.scenario());
         if (steps.hasPhase()) {
-            run.listen(steps); steps.track(run.roles());
+            run.listen(steps);
         }
         int[] hits = new int[protocol == null ? 0 : protocol.counters()];
         if (protocol != null) {
@@ -198,7 +208,9 @@ RunCoverage coverage = new RunCoverage(run);
         }
         Set<Long> features = coverage.features();
         features.addAll(states.states());
-        Tried tried = new Tried(planned.scenario(), planned.seed(),
+        Tried tried = new Tried(
+                planned.scenario(),
+                planned.seed(),
                 run.simulation().events(),
                 watch.cpuSeconds(),
                 features,

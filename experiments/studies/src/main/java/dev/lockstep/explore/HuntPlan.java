@@ -89,9 +89,11 @@ public record HuntPlan(
     }
 
     /** Returns whether the strategy chooses the length of the runs, so that they may end once their checks are decided. */
-boolean mayEndRunsEarly() { return strategy != StrategyName.RANDOM && !pins.has("duration") && !pins.has("workload"); }
+    boolean mayEndRunsEarly() {
+        return strategy != StrategyName.RANDOM && !pins.has("duration") && !pins.has("workload");
+    }
 
-@Internal
+    @Internal
     public SeedSchedule schedule(List<Integer> mergedRuns) {
         return new SeedSchedule(seeds, shard == null ? Shard.WHOLE : shard, mergedRuns);
     }

@@ -61,7 +61,8 @@ public final class RemoteRunner {
             long seed,
             @Nullable List<String> cover,
             @Nullable String disabledReason,
-            boolean mayEndEarly, long timeLimitNanos) {}
+            boolean mayEndEarly,
+            long timeLimitNanos) {}
 
     /** An executor's response. Both fields are null if the instrumented classes threw an exception. */
     private record Reply(@Nullable Result result, @Nullable String exception) {}
@@ -139,7 +140,9 @@ public final class RemoteRunner {
                 ScenarioTree.of(run.scenario()).toJson(),
                 run.seed(),
                 disabledReason == null ? plan.cover() : null,
-                disabledReason, plan.mayEndRunsEarly(), budgetLeft == null ? Long.MAX_VALUE : budgetLeft.plus(GRACE).toNanos());
+                disabledReason,
+                plan.mayEndRunsEarly(),
+                budgetLeft == null ? Long.MAX_VALUE : budgetLeft.plus(GRACE).toNanos());
         Reply reply = LockstepMapper.json().read(send(request), Reply.class);
         if (reply.exception != null) {
             throw new IllegalStateException(
@@ -201,8 +204,8 @@ public final class RemoteRunner {
                 .computeIfAbsent(
                         Optional.ofNullable(request.cover),
                         cover -> new CoverageRunner(scenario.protocol(), cover.orElse(null), false, () -> false));
-        CoverageRunner runner =
-                new CoverageRunner(shared, request.mayEndEarly, () -> System.nanoTime() - startNanos > request.timeLimitNanos);
+        CoverageRunner runner = new CoverageRunner(
+                shared, request.mayEndEarly, () -> System.nanoTime() - startNanos > request.timeLimitNanos);
         if (request.disabledReason != null) {
             runner.disable(request.disabledReason);
         }

@@ -1,5 +1,4 @@
 package dev.lockstep.explore;
-import java.time.Duration;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
@@ -11,6 +10,7 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Violation;
 import dev.lockstep.shrink.FailureShape;
 import dev.lockstep.store.Capsule;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -30,15 +30,14 @@ public final class ResultAccumulator {
 
     private final Set<Long> states;
     private final double secondsBefore;
-private final double cpuSecondsBefore;
-private final long startCpuNanos = processCpuNanos();
+    private final double cpuSecondsBefore;
+    private final long startCpuNanos = processCpuNanos();
     private final long startNanos = System.nanoTime();
     private long runs;
     private long events;
-    
-/** The CPU time of the runs since the exploration was started or resumed. */
-private double runCpuSeconds;
 
+    /** The CPU time of the runs since the exploration was started or resumed. */
+    private double runCpuSeconds;
 
     private CheckSummary checks;
     private CoverageSummary coverage;
@@ -120,11 +119,19 @@ private double runCpuSeconds;
     }
 
     /** Returns the CPU time of the process, including compilation and garbage collection, unless remote runs have used more. */
-private double cpuSeconds() { return cpuSecondsBefore + Math.max(runCpuSeconds, (processCpuNanos() - startCpuNanos) / NANOS_PER_SECOND); }
+    private double cpuSeconds() {
+        return cpuSecondsBefore + Math.max(runCpuSeconds, (processCpuNanos() - startCpuNanos) / NANOS_PER_SECOND);
+    }
 
-private static long processCpuNanos() { return ProcessHandle.current().info().totalCpuDuration().orElse(Duration.ZERO).toNanos(); }
+    private static long processCpuNanos() {
+        return ProcessHandle.current()
+                .info()
+                .totalCpuDuration()
+                .orElse(Duration.ZERO)
+                .toNanos();
+    }
 
-/** Returns whether the given time has elapsed since the exploration was started or resumed. */
+    /** Returns whether the given time has elapsed since the exploration was started or resumed. */
     public boolean hasElapsed(long nanos) {
         return elapsedNanos() >= nanos;
     }
@@ -144,7 +151,8 @@ private static long processCpuNanos() { return ProcessHandle.current().info().to
                 runs,
                 events,
                 states.size(),
-                wallSeconds, cpuSeconds(),
+                wallSeconds,
+                cpuSeconds(),
                 isInterrupted,
                 List.copyOf(findings),
                 scope,

@@ -25,8 +25,9 @@ class StrategyTest {
     @EnumSource(StrategyName.class)
     void theSameSeedGivesTheSameScenarioWhichItsTextGivesToo(StrategyName name) {
         Strategy first = name.on(base, Pins.NONE);
-Strategy second = name.on(base, Pins.NONE);
-for (long seed = 1; seed <= SampleSize.scaled(40); seed++) { Scenario drawn = first.scenario(seed);
+        Strategy second = name.on(base, Pins.NONE);
+        for (long seed = 1; seed <= SampleSize.scaled(40); seed++) {
+            Scenario drawn = first.scenario(seed);
             assertThat(drawn).isEqualTo(second.scenario(seed));
             assertThat(Scenario.fromYaml(drawn.toYaml())).isEqualTo(drawn);
         }
@@ -39,12 +40,12 @@ for (long seed = 1; seed <= SampleSize.scaled(40); seed++) { Scenario drawn = fi
             mode = EnumSource.Mode.EXCLUDE)
     void whatIsPinnedStays(StrategyName name) {
         Pins pins = new Pins(List.of("nodes=7", "options.snapshots.everyEntries=11"));
-Scenario pinned = ScenarioTree.of(base).with(pins.assignments()).bind();
-Strategy strategy = name.on(pinned, pins);
+        Scenario pinned = ScenarioTree.of(base).with(pins.assignments()).bind();
+        Strategy strategy = name.on(pinned, pins);
         for (long seed = 1; seed <= SampleSize.scaled(20); seed++) {
             Scenario drawn = strategy.scenario(seed);
 
-assertThat(drawn).isNotEqualTo(pinned);
+            assertThat(drawn).isNotEqualTo(pinned);
             assertThat(drawn.nodes()).isEqualTo(7);
             assertThat(drawn.options().toString()).contains("everyEntries=11");
         }

@@ -1,11 +1,10 @@
 package dev.lockstep.scenario.checks;
-import java.util.Arrays;
-import com.google.common.cache.CacheBuilder;
-import com.google.common.cache.LoadingCache;
-import com.google.common.cache.CacheLoader;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import com.google.common.cache.CacheBuilder;
+import com.google.common.cache.CacheLoader;
+import com.google.common.cache.LoadingCache;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.network.Bandwidth;
 import dev.lockstep.network.BurstLoss;
@@ -21,11 +20,10 @@ import dev.lockstep.scenario.Machines;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.Optional;
-import java.util.stream.DoubleStream;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -51,9 +49,10 @@ public final class Environment {
     private static final double NEGLIGIBLE = 1e-6;
 
     /** Generating and checking one short run estimates the same distributions dozens of times. */
-private static final LoadingCache<Distribution, Estimates> ESTIMATES = CacheBuilder.newBuilder().maximumSize(256).build(CacheLoader.from(Estimates::of));
+    private static final LoadingCache<Distribution, Estimates> ESTIMATES =
+            CacheBuilder.newBuilder().maximumSize(256).build(CacheLoader.from(Estimates::of));
 
-private final Scenario scenario;
+    private final Scenario scenario;
     private final NetworkConfig network;
     private final double delayNanos;
     private final double slowSyncNanos;
@@ -234,15 +233,15 @@ private final Scenario scenario;
 
     private record Estimates(double median, double max) {
 
-static Estimates of(Distribution nanos) {
-double[] samples = new double[SAMPLES];
-Arrays.setAll(samples, i -> Math.max(0, nanos.sample(Mix.mix64(i + 1))));
-Arrays.sort(samples);
-return new Estimates(samples[SAMPLES / 2], samples[SAMPLES - 1]);
-}
-}
+        static Estimates of(Distribution nanos) {
+            double[] samples = new double[SAMPLES];
+            Arrays.setAll(samples, i -> Math.max(0, nanos.sample(Mix.mix64(i + 1))));
+            Arrays.sort(samples);
+            return new Estimates(samples[SAMPLES / 2], samples[SAMPLES - 1]);
+        }
+    }
 
-/** Rounds up to a multiple of 0.1 ms, which keeps generated scenarios readable. */
+    /** Rounds up to a multiple of 0.1 ms, which keeps generated scenarios readable. */
     private static Duration roundedUp(double nanos) {
         return Duration.ofNanos((long) (Math.max(1, Math.ceil(nanos / 1e5)) * 1e5));
     }

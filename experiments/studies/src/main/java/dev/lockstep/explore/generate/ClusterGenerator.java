@@ -1,5 +1,4 @@
 package dev.lockstep.explore.generate;
-import dev.lockstep.scenario.Deployment;
 
 import com.google.common.base.Suppliers;
 import dev.lockstep.explore.Pins;
@@ -8,6 +7,7 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.scenario.Checks;
+import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Protocols;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 public final class ClusterGenerator {
 
     /** Most bugs need only a few replicas, and the cost of a run grows at least in proportion to their number. */
-private static final List<Integer> SIZES = List.of(3, 3, 3, 3, 4, 4, 4, 4, 4, 5, 5, 5, 6, 7);
+    private static final List<Integer> SIZES = List.of(3, 3, 3, 3, 4, 4, 4, 4, 4, 5, 5, 5, 6, 7);
     /** Cluster sizes for protocols without quorums. These include larger clusters, which expose slow convergence. */
     private static final List<Integer> SIZES_WITHOUT_QUORUM = List.of(3, 4, 5, 7, 16, 32);
 
@@ -108,12 +108,18 @@ private static final List<Integer> SIZES = List.of(3, 3, 3, 3, 4, 4, 4, 4, 4, 5,
      * the generated ones are too short.
      */
     Scenario cluster(KeyedDraw draw, Cluster size) {
-        Deployment<?> own = idle.toBuilder().nodes(size.replicas()).clients(size.clients()).unvalidated().deployment();
-// Client timeouts fail operations without any bug if success is required as soon as the faults end, if the
-// network keeps losing messages, or if an administrator removes a client's server.
-boolean mayGiveUp = own.clientsGiveUp() || !(checks.hasDeadline() || isLossy || FaultSchedule.isAdministered(draw));
-Record options = OptionGenerator.of(own, draw, other -> (mayGiveUp || !other.clientsGiveUp()) && checks.applyTo(other));
-Scenario generated = cluster(draw, size, pins.options(options, idle, size));
+        Deployment<?> own = idle.toBuilder()
+                .nodes(size.replicas())
+                .clients(size.clients())
+                .unvalidated()
+                .deployment();
+        // Client timeouts fail operations without any bug if success is required as soon as the faults end, if the
+        // network keeps losing messages, or if an administrator removes a client's server.
+        boolean mayGiveUp =
+                own.clientsGiveUp() || !(checks.hasDeadline() || isLossy || FaultSchedule.isAdministered(draw));
+        Record options =
+                OptionGenerator.of(own, draw, other -> (mayGiveUp || !other.clientsGiveUp()) && checks.applyTo(other));
+        Scenario generated = cluster(draw, size, pins.options(options, idle, size));
         if (!pins.hasTimeoutOf(base.options()) && new FaultModel(generated).timeoutsCover(HOPS_PER_TIMEOUT)) {
             return generated;
         }

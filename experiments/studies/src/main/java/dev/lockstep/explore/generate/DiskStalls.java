@@ -21,12 +21,12 @@ public final class DiskStalls {
             List.of(DiskFate.KEEP, DiskFate.LOSE_UNSYNCED, DiskFate.TORN_TAIL);
 
     /**
- * The disk states that discard pending writes. A crash that ends a stall uses one, so that the backlog does not
- * keep the disk busy after the healing.
- */
-static final List<DiskFate> LOSSY_FATES = List.of(DiskFate.LOSE_UNSYNCED, DiskFate.TORN_TAIL);
+     * The disk states that discard pending writes. A crash that ends a stall uses one, so that the backlog does not
+     * keep the disk busy after the healing.
+     */
+    static final List<DiskFate> LOSSY_FATES = List.of(DiskFate.LOSE_UNSYNCED, DiskFate.TORN_TAIL);
 
-/** Keeps the slowdown factor finite for a disk without latency. */
+    /** Keeps the slowdown factor finite for a disk without latency. */
     private static final double MIN_SYNC_NANOS = 10_000;
 
     private final double syncNanos;
@@ -57,7 +57,7 @@ static final List<DiskFate> LOSSY_FATES = List.of(DiskFate.LOSE_UNSYNCED, DiskFa
      * @param write the duration of a write during the stall
      */
     public Optional<NodeFault.Slow> stall(NodeTarget node, Duration at, Duration lasts, Duration write) {
-        
+
         if (overlaps(node, at, lasts)) {
             return Optional.empty();
         }
@@ -67,16 +67,16 @@ static final List<DiskFate> LOSSY_FATES = List.of(DiskFate.LOSE_UNSYNCED, DiskFa
     }
 
     boolean overlaps(NodeTarget node, Duration at, Duration lasts) {
-Duration end = at.plus(lasts);
+        Duration end = at.plus(lasts);
         return slowdowns.stream()
                 // a role may resolve to any node
                 .filter(other -> other.node().equals(node) || other.node().isRole() || node.isRole())
                 .anyMatch(other -> other.at().compareTo(end) < 0
                         && (other.lasts() == null
                                 || other.at().plus(other.lasts()).compareTo(at) > 0));
-}
+    }
 
-/** Returns the slowdown factor that makes a write take the given time. */
+    /** Returns the slowdown factor that makes a write take the given time. */
     double factor(Duration write) {
         return Math.max(2, Math.rint((double) write.toNanos() / syncNanos));
     }

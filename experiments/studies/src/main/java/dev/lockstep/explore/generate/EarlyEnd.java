@@ -1,36 +1,37 @@
 package dev.lockstep.explore.generate;
-import dev.lockstep.protocol.AdministrationEvent;
-import java.util.BitSet;
-import dev.lockstep.protocol.ClientEvent;
+
 import com.google.common.collect.Comparators;
-import dev.lockstep.scenario.Deployment;
-import java.time.Duration;
-import dev.lockstep.fault.Fault;
-import dev.lockstep.groups.GroupIds;
-import java.util.stream.IntStream;
 import dev.lockstep.check.Invariant;
-import dev.lockstep.protocol.KeyedDraw;
-import java.util.LinkedHashMap;
-import java.util.List;
-import dev.lockstep.scenario.Liveness;
-import java.util.Map;
+import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.NodeFault;
+import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.NodeLifecycle;
-import org.jspecify.annotations.Nullable;
 import dev.lockstep.host.Observer;
-import java.util.Optional;
-import dev.lockstep.workload.Phases;
-import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.AdministrationEvent;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.ReplicaProgress;
+import dev.lockstep.protocol.Synchrony;
+import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.Liveness;
+import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
+import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Script;
 import dev.lockstep.workload.ScriptedOperation;
-import java.util.stream.Stream;
-import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.workload.Workload;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Detects when the rest of a generated run would only wait for deadlines that have already been met. Those are worst-case bounds, and
@@ -41,127 +42,174 @@ import dev.lockstep.workload.Workload;
  */
 public final class EarlyEnd implements Observer {
 
-/** Long enough for several elections. */
-static final int QUIET_TIMEOUTS = 14;
+    /** Long enough for several elections. */
+    static final int QUIET_TIMEOUTS = 14;
 
-/** The fraction of runs that never end early, because some bugs need a long time without faults. */
-private static final double FULL_LENGTH = 0.1;
+    /** The fraction of runs that never end early, because some bugs need a long time without faults. */
+    private static final double FULL_LENGTH = 0.1;
 
-private static final Synchrony INSTANT = new Synchrony(Duration.ZERO, Duration.ofNanos(1));
+    private static final Synchrony INSTANT = new Synchrony(Duration.ZERO, Duration.ofNanos(1));
 
-private final int groupSize;
-private final long timeoutNanos;
+    private final int groupSize;
+    private final long timeoutNanos;
 
-/** The invocations without a response, by operation id. */
-private final Map<Long, Invocation> pending = new LinkedHashMap<>();
+    /** The invocations without a response, by operation id. */
+    private final Map<Long, Invocation> pending = new LinkedHashMap<>();
 
-private final BitSet byzantine = new BitSet();
+    private final BitSet byzantine = new BitSet();
 
-/** The replicas that are expected to follow the log. */
-private final BitSet members = new BitSet();
+    /** The replicas that are expected to follow the log. */
+    private final BitSet members = new BitSet();
 
-private final long[] positions;
-private final long[] advancedNanos;
-private int openActions;
-private long disturbedNanos;
-private boolean hasStopped;
+    private final long[] positions;
+    private final long[] advancedNanos;
+    private int openActions;
+    private long disturbedNanos;
+    private boolean hasStopped;
 
-private record Invocation(int client, long timeNanos) {}
+    private record Invocation(int client, long timeNanos) {}
 
-public EarlyEnd(Scenario scenario) {
-this.groupSize = scenario.nodes() / scenario.groups();
-this.timeoutNanos = TimeoutScale.of(scenario.deployment()).longest().toNanos();
-this.positions = new long[scenario.nodes()];
-this.advancedNanos = new long[scenario.nodes()];
-}
+    public EarlyEnd(Scenario scenario) {
+        this.groupSize = scenario.nodes() / scenario.groups();
+        this.timeoutNanos = TimeoutScale.of(scenario.deployment()).longest().toNanos();
+        this.positions = new long[scenario.nodes()];
+        this.advancedNanos = new long[scenario.nodes()];
+    }
 
-/** Returns whether a generated run may end early. An external system has checks that only the end of a run triggers. */
-public static boolean isAllowed(Scenario scenario, long seed) {
-return !new KeyedDraw(seed, "explore", "early end", 0).happens("full length", FULL_LENGTH) && !scenario.deployment().isExternalSystem()
-  && reportsPendingConvergence(Deployment.of(scenario.protocol(), scenario.options(), GroupIds.of(scenario.groups(), scenario.cluster()).one()));
-}
+    /** Returns whether a generated run may end early. An external system has checks that only the end of a run triggers. */
+    public static boolean isAllowed(Scenario scenario, long seed) {
+        return !new KeyedDraw(seed, "explore", "early end", 0).happens("full length", FULL_LENGTH)
+                && !scenario.deployment().isExternalSystem()
+                && reportsPendingConvergence(Deployment.of(
+                        scenario.protocol(),
+                        scenario.options(),
+                        GroupIds.of(scenario.groups(), scenario.cluster()).one()));
+    }
 
-/** A convergence check that is never undecided would pass a run that ends before its deadline. */
-private static <O extends Record> boolean reportsPendingConvergence(Deployment<O> group) {
-try {
-for (Invariant check : group.protocol().convergence(group.options(), group.cluster(), INSTANT)) {
-if (check.getClass().getMethod("undecided").getDeclaringClass() == Invariant.class && !check.interests().isEmpty()) { return false; }
-}
-return true;
-} catch (IllegalArgumentException | NoSuchMethodException noBound) { return false; }
-}
+    /** A convergence check that is never undecided would pass a run that ends before its deadline. */
+    private static <O extends Record> boolean reportsPendingConvergence(Deployment<O> group) {
+        try {
+            for (Invariant check : group.protocol().convergence(group.options(), group.cluster(), INSTANT)) {
+                if (check.getClass().getMethod("undecided").getDeclaringClass() == Invariant.class
+                        && !check.interests().isEmpty()) {
+                    return false;
+                }
+            }
+            return true;
+        } catch (IllegalArgumentException | NoSuchMethodException noBound) {
+            return false;
+        }
+    }
 
-@Override
-public List<Class<? extends ProtocolEvent>> interests() {
-return List.of(ClientEvent.class, ReplicaProgress.class, ReplicaProgress.Members.class, AdministrationEvent.class, NodeLifecycle.class);
-}
+    @Override
+    public List<Class<? extends ProtocolEvent>> interests() {
+        return List.of(
+                ClientEvent.class,
+                ReplicaProgress.class,
+                ReplicaProgress.Members.class,
+                AdministrationEvent.class,
+                NodeLifecycle.class);
+    }
 
-@Override
-public void observe(long timeNanos, int node, ProtocolEvent event) {
-boolean isReplica = node >= 0 && node < positions.length;
-if (event instanceof ClientEvent.Invoked invoked) {
-pending.put(invoked.operationId(), new Invocation(node, timeNanos));
-} else if (event instanceof ClientEvent.Succeeded success) {
-pending.remove(success.operationId());
-} else if (isReplica && event instanceof ReplicaProgress progress) {
-if (progress.appliedPosition() > positions[node]) { members.set(node, members.get(node) || positions[node] == 0); advancedNanos[node] = timeNanos; }
-positions[node] = progress.appliedPosition();
-} else if (isReplica && event instanceof ReplicaProgress.Members changed) {
-for (int replica = 0; replica < groupSize; replica++) { members.set(node - node % groupSize + replica, changed.hasMember(replica)); }
-disturbedNanos = timeNanos;
-} else if (event instanceof ClientEvent failure) {
-pending.remove(failure.operationId());
-disturbedNanos = timeNanos;
-} else if (event instanceof AdministrationEvent) {
-openActions += event instanceof AdministrationEvent.Requested ? 1 : -1;
-disturbedNanos = timeNanos;
-} else if (event instanceof NodeLifecycle.Compromised) {
-byzantine.set(node);
-} else if (event instanceof NodeLifecycle.Crashed) {
-pending.values().removeIf(invocation -> invocation.client == node);
-disturbedNanos = timeNanos;
-}
-}
+    @Override
+    public void observe(long timeNanos, int node, ProtocolEvent event) {
+        boolean isReplica = node >= 0 && node < positions.length;
+        if (event instanceof ClientEvent.Invoked invoked) {
+            pending.put(invoked.operationId(), new Invocation(node, timeNanos));
+        } else if (event instanceof ClientEvent.Succeeded success) {
+            pending.remove(success.operationId());
+        } else if (isReplica && event instanceof ReplicaProgress progress) {
+            if (progress.appliedPosition() > positions[node]) {
+                members.set(node, members.get(node) || positions[node] == 0);
+                advancedNanos[node] = timeNanos;
+            }
+            positions[node] = progress.appliedPosition();
+        } else if (isReplica && event instanceof ReplicaProgress.Members changed) {
+            for (int replica = 0; replica < groupSize; replica++) {
+                members.set(node - node % groupSize + replica, changed.hasMember(replica));
+            }
+            disturbedNanos = timeNanos;
+        } else if (event instanceof ClientEvent failure) {
+            pending.remove(failure.operationId());
+            disturbedNanos = timeNanos;
+        } else if (event instanceof AdministrationEvent) {
+            openActions += event instanceof AdministrationEvent.Requested ? 1 : -1;
+            disturbedNanos = timeNanos;
+        } else if (event instanceof NodeLifecycle.Compromised) {
+            byzantine.set(node);
+        } else if (event instanceof NodeLifecycle.Crashed) {
+            pending.values().removeIf(invocation -> invocation.client == node);
+            disturbedNanos = timeNanos;
+        }
+    }
 
-/** Returns a listener that stops a run once it has settled. The run must have this observer. */
-public ProgressListener stopping(Run run) {
-Scenario scenario = run.scenario();
-Liveness liveness = scenario.checks().liveness();
-Duration loadStop = loadStop(scenario.workload());
-Optional<Duration> healed = liveness == null ? run.healedAt() : Optional.of(liveness.from());
-if (healed.isEmpty() || (loadStop == null && liveness == null)) { return ProgressListener.NONE; }
-List<Fault> faults = run.resolvedFaults().faults();
-long plannedNanos = Stream.concat(faults.stream().map(Fault::at), run.administration().stream().map(ScheduledAction::at)).reduce(healed.get(), Comparators::max).toNanos();
-long permanent = loadStop != null ? 0 : faults.stream().filter(fault -> fault.window() == null && !(fault instanceof NodeFault.Byzantine)).count();
-return (nowNanos, endNanos, events) -> {
-// while the load continues, recent operations and entries are still in flight
-long dueNanos = loadStop == null ? nowNanos - 2 * timeoutNanos : nowNanos;
-if (nowNanos < endNanos && nowNanos > Math.max(plannedNanos, disturbedNanos) + QUIET_TIMEOUTS * timeoutNanos
-   && (loadStop == null || nowNanos > loadStop.toNanos() + 2 * timeoutNanos) && areClientsServed(dueNanos) && laggingReplicas(dueNanos) <= permanent) {
-run.observedSimulation().stop();
-hasStopped = true;
-}
-};
-}
+    /** Returns a listener that stops a run once it has settled. The run must have this observer. */
+    public ProgressListener stopping(Run run) {
+        Scenario scenario = run.scenario();
+        Liveness liveness = scenario.checks().liveness();
+        Duration loadStop = loadStop(scenario.workload());
+        Optional<Duration> healed = liveness == null ? run.healedAt() : Optional.of(liveness.from());
+        if (healed.isEmpty() || (loadStop == null && liveness == null)) {
+            return ProgressListener.NONE;
+        }
+        List<Fault> faults = run.resolvedFaults().faults();
+        long plannedNanos = Stream.concat(
+                        faults.stream().map(Fault::at),
+                        run.administration().stream().map(ScheduledAction::at))
+                .reduce(healed.get(), Comparators::max)
+                .toNanos();
+        long permanent = loadStop != null
+                ? 0
+                : faults.stream()
+                        .filter(fault -> fault.window() == null && !(fault instanceof NodeFault.Byzantine))
+                        .count();
+        return (nowNanos, endNanos, events) -> {
+            // while the load continues, recent operations and entries are still in flight
+            long dueNanos = loadStop == null ? nowNanos - 2 * timeoutNanos : nowNanos;
+            if (nowNanos < endNanos
+                    && nowNanos > Math.max(plannedNanos, disturbedNanos) + QUIET_TIMEOUTS * timeoutNanos
+                    && (loadStop == null || nowNanos > loadStop.toNanos() + 2 * timeoutNanos)
+                    && areClientsServed(dueNanos)
+                    && laggingReplicas(dueNanos) <= permanent) {
+                run.observedSimulation().stop();
+                hasStopped = true;
+            }
+        };
+    }
 
-public boolean hasStopped() { return hasStopped; }
+    public boolean hasStopped() {
+        return hasStopped;
+    }
 
-private static @Nullable Duration loadStop(Workload load) {
-if (load instanceof Phases phases) { return loadStop(phases.phases().get(phases.phases().size() - 1)); }
-return load instanceof Script script ? script.operations().stream().map(ScriptedOperation::at).reduce(Duration.ZERO, Comparators::max) : load.stop();
-}
+    private static @Nullable Duration loadStop(Workload load) {
+        if (load instanceof Phases phases) {
+            return loadStop(phases.phases().get(phases.phases().size() - 1));
+        }
+        return load instanceof Script script
+                ? script.operations().stream().map(ScriptedOperation::at).reduce(Duration.ZERO, Comparators::max)
+                : load.stop();
+    }
 
-private boolean areClientsServed(long dueNanos) {
-return openActions == 0 && pending.values().stream().allMatch(invocation -> invocation.timeNanos > dueNanos || byzantine.get(invocation.client));
-}
+    private boolean areClientsServed(long dueNanos) {
+        return openActions == 0
+                && pending.values().stream()
+                        .allMatch(invocation -> invocation.timeNanos > dueNanos || byzantine.get(invocation.client));
+    }
 
-private int laggingReplicas(long dueNanos) {
-int lagging = 0;
-for (int first = 0; first < positions.length; first += groupSize) {
-int[] correct = IntStream.range(first, first + groupSize).filter(replica -> members.get(replica) && !byzantine.get(replica)).toArray();
-long front = IntStream.of(correct).mapToLong(replica -> positions[replica]).max().orElse(0);
-for (int replica : correct) { lagging += positions[replica] < front && advancedNanos[replica] <= dueNanos ? 1 : 0; }
-}
-return lagging;
-}
+    private int laggingReplicas(long dueNanos) {
+        int lagging = 0;
+        for (int first = 0; first < positions.length; first += groupSize) {
+            int[] correct = IntStream.range(first, first + groupSize)
+                    .filter(replica -> members.get(replica) && !byzantine.get(replica))
+                    .toArray();
+            long front = IntStream.of(correct)
+                    .mapToLong(replica -> positions[replica])
+                    .max()
+                    .orElse(0);
+            for (int replica : correct) {
+                lagging += positions[replica] < front && advancedNanos[replica] <= dueNanos ? 1 : 0;
+            }
+        }
+        return lagging;
+    }
 }

@@ -58,7 +58,9 @@ public record Exclusion(List<String> protocols, List<String> items, String reaso
             of(
                     ANY,
                     "no protocol declares which options may differ between replicas; short runs change live options on all",
-                    "overrides.options", "overrides.from", "overrides.live"),
+                    "overrides.options",
+                    "overrides.from",
+                    "overrides.live"),
             of(
                     ANY,
                     "would forge signed values in protocols that do not model signatures",

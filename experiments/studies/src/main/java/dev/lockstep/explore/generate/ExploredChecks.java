@@ -123,15 +123,19 @@ final class ExploredChecks {
     }
 
     /** Returns whether the protocol has the bounds that the user has asked to check, under these options. */
-boolean applyTo(Deployment<?> deployment) {
-Duration hop = requested.synchronousHop();
-try {
-if (hop != null) { deployment.convergence(new Synchrony(Duration.ZERO, hop)); }
-return true;
-} catch (IllegalArgumentException noBound) { return false; }
-}
+    boolean applyTo(Deployment<?> deployment) {
+        Duration hop = requested.synchronousHop();
+        try {
+            if (hop != null) {
+                deployment.convergence(new Synchrony(Duration.ZERO, hop));
+            }
+            return true;
+        } catch (IllegalArgumentException noBound) {
+            return false;
+        }
+    }
 
-/** Returns the checks for running the user's scenario unchanged. */
+    /** Returns the checks for running the user's scenario unchanged. */
     Checks asWritten() {
         return linearizability ? requested.withLinearizability() : requested;
     }

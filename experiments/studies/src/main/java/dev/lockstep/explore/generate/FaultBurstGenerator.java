@@ -6,7 +6,6 @@ import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.fault.PreviousRoles;
-import dev.lockstep.host.DiskFate;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
@@ -132,7 +131,10 @@ final class FaultBurstGenerator {
         }
         Duration down = times.capped(at, times.brief(draw, "last down"));
         add(new NodeFault.Crash(
-                victim, at, down, draw.oneOf("last disk", isStalled ? DiskStalls.LOSSY_FATES : DiskStalls.SURVIVABLE_FATES)));
+                victim,
+                at,
+                down,
+                draw.oneOf("last disk", isStalled ? DiskStalls.LOSSY_FATES : DiskStalls.SURVIVABLE_FATES)));
     }
 
     /**

@@ -1,9 +1,7 @@
 package dev.lockstep.explore.generate;
-import com.google.common.collect.Comparators;
-import dev.lockstep.protocol.KeyedDraw;
-import java.util.Comparator;
 
 import com.google.common.base.CaseFormat;
+import com.google.common.collect.Comparators;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.byzantine.StructuralMutation;
 import dev.lockstep.data.DurationDistribution;
@@ -20,10 +18,12 @@ import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.checks.FaultModel;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -41,7 +41,7 @@ final class FaultCatalog {
     private static final int RARE = 1;
     private static final int COMMON = 4;
     private static final int FREQUENT = 8;
-private static final int MAX_LOOP_CRASHES = 16;
+    private static final int MAX_LOOP_CRASHES = 16;
 
     private final Deployment<?> deployment;
     private final Cluster cluster;
@@ -69,7 +69,10 @@ private static final int MAX_LOOP_CRASHES = 16;
         List<String> roles = deployment.roles().names();
         this.byRole = roles.isEmpty() || replicas.size() == 1
                 ? byId
-                : concat(roles, List.of("follower")).stream().distinct().sorted(Comparator.comparing(role -> !role.equals(deployment.roles().leaderRole())))
+                : concat(roles, List.of("follower")).stream()
+                        .distinct()
+                        .sorted(Comparator.comparing(
+                                role -> !role.equals(deployment.roles().leaderRole())))
                         .map(NodeTarget::role)
                         .map(Target::of)
                         .toList();
@@ -102,7 +105,11 @@ private static final int MAX_LOOP_CRASHES = 16;
                                 machines,
                                 slot -> new NodeFault.Kill(slot.node(), slot.at(), slot.lasts())));
             case STOP -> List.of(row.one("", RARE, machines, FaultCatalog::stop));
-            case RESTART -> List.of(row.many("", RARE, byId, FaultCatalog::earlyRestart), row.many("crash loop", FREQUENT, concat(byId, all), FaultCatalog::crashLoop).using(Budget.SLOWDOWN));
+            case RESTART ->
+                List.of(
+                        row.many("", RARE, byId, FaultCatalog::earlyRestart),
+                        row.many("crash loop", FREQUENT, concat(byId, all), FaultCatalog::crashLoop)
+                                .using(Budget.SLOWDOWN));
             case REBOOT ->
                 List.of(row.one(
                         "",
@@ -226,27 +233,33 @@ private static final int MAX_LOOP_CRASHES = 16;
     }
 
     /** Crashes a node again and again while its slow disk still syncs what the previous incarnation wrote. */
-private static List<Fault> crashLoop(Slot slot) {
-KeyedDraw draw = slot.draw();
-Duration write = slot.times().stalledWrite(draw, "write");
-TimeoutScale writes = new TimeoutScale(write, write);
-List<Fault> faults = new ArrayList<>();
-faults.add(new NodeFault.Slow(slot.node(), slot.at(), slot.lasts(), 1, new DiskStalls(slot.times()).factor(write)));
-Duration at = slot.at();
-for (int i = 0; i < MAX_LOOP_CRASHES; i++) {
-// the process crashes at any time, and the machine soon after the restart
-boolean isPowerFailure = i % 2 == 1;
-String key = i + " of " + slot.node();
-at = at.plus(isPowerFailure ? writes.sample(draw, "up " + key, HALF, 4) : slot.timeouts("up " + key, HALF, 1));
-if (at.plus(write).compareTo(slot.at().plus(slot.window())) < 0) {
-faults.add(new NodeFault.Crash(slot.node(), at, write, isPowerFailure ? draw.oneOf("disk " + key, DiskStalls.LOSSY_FATES) : DiskFate.KEEP));
-faults.add(new NodeFault.Restart(slot.node(), at.plus(write.dividedBy(10))));
-}
-}
-return faults;
-}
+    private static List<Fault> crashLoop(Slot slot) {
+        KeyedDraw draw = slot.draw();
+        Duration write = slot.times().stalledWrite(draw, "write");
+        TimeoutScale writes = new TimeoutScale(write, write);
+        List<Fault> faults = new ArrayList<>();
+        faults.add(new NodeFault.Slow(
+                slot.node(), slot.at(), slot.lasts(), 1, new DiskStalls(slot.times()).factor(write)));
+        Duration at = slot.at();
+        for (int i = 0; i < MAX_LOOP_CRASHES; i++) {
+            // the process crashes at any time, and the machine soon after the restart
+            boolean isPowerFailure = i % 2 == 1;
+            String key = i + " of " + slot.node();
+            at = at.plus(
+                    isPowerFailure ? writes.sample(draw, "up " + key, HALF, 4) : slot.timeouts("up " + key, HALF, 1));
+            if (at.plus(write).compareTo(slot.at().plus(slot.window())) < 0) {
+                faults.add(new NodeFault.Crash(
+                        slot.node(),
+                        at,
+                        write,
+                        isPowerFailure ? draw.oneOf("disk " + key, DiskStalls.LOSSY_FATES) : DiskFate.KEEP));
+                faults.add(new NodeFault.Restart(slot.node(), at.plus(write.dividedBy(10))));
+            }
+        }
+        return faults;
+    }
 
-private static Fault stall(Slot slot) {
+    private static Fault stall(Slot slot) {
         return new NodeFault.Stall(
                 slot.node(), slot.at(), slot.lasts(), slot.draw().happens("block", HALF));
     }
@@ -346,9 +359,9 @@ private static Fault stall(Slot slot) {
                     slot.peers());
             if (!behaviour.isForClients()) {
                 // structural mutation stands for all the attacks that the protocol does not list
-int weight = isStructural ? behaviours.generated().size() : RARE;
-variants.add(row.one(behaviour.name(), weight, links(), generator)
-                        .using(Budget.FAULTY_REPLICA));
+                int weight = isStructural ? behaviours.generated().size() : RARE;
+                variants.add(
+                        row.one(behaviour.name(), weight, links(), generator).using(Budget.FAULTY_REPLICA));
             } else if (cluster.clients() > 1) {
                 // a correct client remains, whose operations are checked
                 List<Target> targets = concat(
@@ -369,16 +382,31 @@ variants.add(row.one(behaviour.name(), weight, links(), generator)
                         links().stream().filter(link -> !link.peers().isEmpty()).toList(),
                         oneLink),
                 row.one("with clients", FREQUENT, byRole, slot -> split(slot, 0)),
-                row.many("with late messages", FREQUENT, byRole, this::splitWithLateMessages),row.one("with replicas and clients", COMMON, byRole, slot -> split(slot, replicas.size() / 2)));
+                row.many("with late messages", FREQUENT, byRole, this::splitWithLateMessages),
+                row.one("with replicas and clients", COMMON, byRole, slot -> split(slot, replicas.size() / 2)));
     }
 
     /** Delays the last messages to a replica until long after it has been separated from their senders. */
-private List<Fault> splitWithLateMessages(Slot slot) {
-Duration before = Comparators.min(slot.at(), slot.timeouts("late for", 0.1, 0.25));
-return slot.lasts() == null ? List.of(split(slot, 0)) : List.of(new LinkFault.Degrade(slot.at().minus(before), before, replicas, slot.self(), DurationDistribution.uniform(before, slot.window().plus(before)), 0, 0, 0, 0), split(slot, 0));
-}
+    private List<Fault> splitWithLateMessages(Slot slot) {
+        Duration before = Comparators.min(slot.at(), slot.timeouts("late for", 0.1, 0.25));
+        return slot.lasts() == null
+                ? List.of(split(slot, 0))
+                : List.of(
+                        new LinkFault.Degrade(
+                                slot.at().minus(before),
+                                before,
+                                replicas,
+                                slot.self(),
+                                DurationDistribution.uniform(
+                                        before, slot.window().plus(before)),
+                                0,
+                                0,
+                                0,
+                                0),
+                        split(slot, 0));
+    }
 
-/** Separates a replica, some clients and up to {@code companions} other replicas from the rest. */
+    /** Separates a replica, some clients and up to {@code companions} other replicas from the rest. */
     private Fault split(Slot slot, int companions) {
         Set<NodeTarget> side = new LinkedHashSet<>(slot.self());
         for (int i = 0; i < Math.min(companions, replicas.size() - 2); i++) {

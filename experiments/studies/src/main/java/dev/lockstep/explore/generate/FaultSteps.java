@@ -1,5 +1,4 @@
 package dev.lockstep.explore.generate;
-import java.util.Optional;
 
 import com.google.common.collect.Comparators;
 import dev.lockstep.explore.generate.FaultVariant.Budget;
@@ -20,6 +19,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Stream;
@@ -74,8 +74,9 @@ final class FaultSteps {
             if (!step.isPermanent()) {
                 KeyedDraw draw = new KeyedDraw(run.bits("steps"), "explore", "step", placed.size());
                 // a step with a fixed target lasts until the cluster has reacted, and does not overlap the next
-boolean isAimed = step.target() != null;
-Duration lasts = isAimed ? longest.sample(draw, "lasts", 2.5, isSingle ? 6 : 3.5) : duration(step, draw, before);
+                boolean isAimed = step.target() != null;
+                Duration lasts =
+                        isAimed ? longest.sample(draw, "lasts", 2.5, isSingle ? 6 : 3.5) : duration(step, draw, before);
                 placed.add(new Placed(step, draw, at, lasts));
                 end = Comparators.max(end, at.plus(lasts));
                 at = at.plus(isAimed ? lasts.plus(before.scale().shortest()) : gap(draw, before, lasts));
@@ -114,15 +115,21 @@ Duration lasts = isAimed ? longest.sample(draw, "lasts", 2.5, isSingle ? 6 : 3.5
         Set<Budget> used = EnumSet.noneOf(Budget.class);
         List<Step> steps = new ArrayList<>();
         if (!ofFaultyReplica.isEmpty() && count > 0 && draw.happens("faulty replica", HALF)) {
-steps.add(new Step(draw.oneOf("first", ofFaultyReplica)));
-used.add(Budget.FAULTY_REPLICA);
-}
-// only leader changes make a Byzantine replica lead, and make any replica send certificates
-boolean hasFailovers = draw.happens("failovers", steps.isEmpty() ? 0.1 : 0.7);
-Optional<Step> failover = variants.stream().filter(variant -> hasFailovers && variant.type() == FaultType.ISOLATE).map(isolation -> new Step(isolation, isolation.targets().get(0), false)).findFirst();
-for (int i = steps.size(); i < count && !weighted.isEmpty(); i++) {
-FaultVariant variant = draw.oneOf("variant " + (repeats ? draw.below("which " + i, distinct) : i), weighted);
-if (failover.isPresent() && draw.happens("failover " + i, 0.7)) { steps.add(failover.get()); } else if (variant.budget() == Budget.NONE || used.add(variant.budget())) {
+            steps.add(new Step(draw.oneOf("first", ofFaultyReplica)));
+            used.add(Budget.FAULTY_REPLICA);
+        }
+        // only leader changes make a Byzantine replica lead, and make any replica send certificates
+        boolean hasFailovers = draw.happens("failovers", steps.isEmpty() ? 0.1 : 0.7);
+        Optional<Step> failover = variants.stream()
+                .filter(variant -> hasFailovers && variant.type() == FaultType.ISOLATE)
+                .map(isolation -> new Step(isolation, isolation.targets().get(0), false))
+                .findFirst();
+        for (int i = steps.size(); i < count && !weighted.isEmpty(); i++) {
+            FaultVariant variant =
+                    draw.oneOf("variant " + (repeats ? draw.below("which " + i, distinct) : i), weighted);
+            if (failover.isPresent() && draw.happens("failover " + i, 0.7)) {
+                steps.add(failover.get());
+            } else if (variant.budget() == Budget.NONE || used.add(variant.budget())) {
                 steps.add(new Step(variant));
             }
         }
@@ -187,8 +194,9 @@ if (failover.isPresent() && draw.happens("failover " + i, 0.7)) { steps.add(fail
 
     /** Roles are often vacant between faults, so some steps name replicas by id or by their previous role. */
     private Target sampleTarget(FaultVariant variant, KeyedDraw draw) {
-        Target target =
-                draw.happens("first target", variant.budget() == Budget.NONE ? 0.3 : HALF) ? variant.targets().get(0) : draw.oneOf("target", variant.targets());
+        Target target = draw.happens("first target", variant.budget() == Budget.NONE ? 0.3 : HALF)
+                ? variant.targets().get(0)
+                : draw.oneOf("target", variant.targets());
         NodeTarget node = target.nodes().get(0);
         if (target.nodes().size() > 1 || !isReplica(node)) {
             return target;

@@ -1,5 +1,4 @@
 package dev.lockstep.explore.generate;
-import dev.lockstep.fault.FaultPlan;
 
 import com.google.common.collect.ImmutableSortedMap;
 import dev.lockstep.explore.generate.FaultVariant.Budget;
@@ -7,6 +6,7 @@ import dev.lockstep.explore.generate.FaultVariant.Slot;
 import dev.lockstep.explore.generate.FaultVariant.Target;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultIntensity;
+import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
@@ -58,9 +58,7 @@ final class MachineFaultGenerator {
         Stream.of(FaultType.KILL, FaultType.RESET_CONNECTION)
                 .filter(type -> run.happens(type.name(), HALF))
                 .forEach(this::add);
-        if (random.slows() == 0
-                && run.rarely("overload")
-                ) {
+        if (random.slows() == 0 && run.rarely("overload")) {
             addOverload(listed);
         }
         boolean hasNoByzantineFaults =
@@ -76,33 +74,38 @@ final class MachineFaultGenerator {
             for (KeyedDraw draw : draws(variant.name())) {
                 Target target = draw.oneOf("target", variant.targets());
                 boolean keepsTarget = !target.peers().isEmpty() || draw.happens("own target", HALF);
-                add(variant, slot(draw, keepsTarget ? target.nodes().get(0) : replica(draw.bits("node")), target.peers()));
-}
+                add(
+                        variant,
+                        slot(draw, keepsTarget ? target.nodes().get(0) : replica(draw.bits("node")), target.peers()));
+            }
         }
     }
 
     /** Adds an overload, unless it would overlap a listed slowdown. */
-private void addOverload(List<Fault> listed) {
-Slot slot = slot(draws("overload").get(0), NodeTarget.role("any"), List.of());
-if (!new DiskStalls(times, new FaultPlan(listed)).overlaps(slot.node(), slot.at(), slot.window())) {
-add(catalog.variants(FaultType.OVERLOAD).get(0), slot);
-}
-}
+    private void addOverload(List<Fault> listed) {
+        Slot slot = slot(draws("overload").get(0), NodeTarget.role("any"), List.of());
+        if (!new DiskStalls(times, new FaultPlan(listed)).overlaps(slot.node(), slot.at(), slot.window())) {
+            add(catalog.variants(FaultType.OVERLOAD).get(0), slot);
+        }
+    }
 
-/** Adds faults that lose synced data, on no more replicas than the protocol tolerates as faulty. */
+    /** Adds faults that lose synced data, on no more replicas than the protocol tolerates as faulty. */
     private void addDataLoss() {
         List<FaultVariant> variants =
                 variants(Budget.FAULTY_REPLICA, FaultType.CRASH, FaultType.CORRUPT_DISK, FaultType.RESTORE_BACKUP);
         long first = run.below("first to lose data", deployment.cluster().replicas());
         for (KeyedDraw draw : draws("data loss")) {
             add(
-                    draw.oneOf("how", variants), slot(draw, replica(first + draw.below("loser", deployment.survivedByzantine())), List.of()));
+                    draw.oneOf("how", variants),
+                    slot(draw, replica(first + draw.below("loser", deployment.survivedByzantine())), List.of()));
         }
     }
 
-    private void add(FaultVariant variant, Slot slot) { faults.addAll(variant.generator().apply(slot)); }
+    private void add(FaultVariant variant, Slot slot) {
+        faults.addAll(variant.generator().apply(slot));
+    }
 
-private Slot slot(KeyedDraw draw, NodeTarget node, List<NodeTarget> peers) {
+    private Slot slot(KeyedDraw draw, NodeTarget node, List<NodeTarget> peers) {
         Duration at =
                 from.plusMillis(draw.below("at", times.healAt().minus(from).toMillis()));
         Duration lasts = times.capped(at, times.scale().sample(draw, "lasts", 0.05, 5));

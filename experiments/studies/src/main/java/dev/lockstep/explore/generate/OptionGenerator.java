@@ -1,5 +1,4 @@
 package dev.lockstep.explore.generate;
-import java.util.function.Predicate;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
@@ -12,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** Samples a protocol's options with its own generator. */
@@ -22,12 +22,12 @@ final class OptionGenerator {
     private OptionGenerator() {}
 
     /** Returns generated options that suit a run, or else the user's. */
-static Record of(Deployment<?> base, KeyedDraw draw, Predicate<Deployment<?>> suits) {
-KeyedDraw next = draw;
+    static Record of(Deployment<?> base, KeyedDraw draw, Predicate<Deployment<?>> suits) {
+        KeyedDraw next = draw;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Record options = base.randomOptions(next);
             if (suits.test(base.with(options, base.cluster()))) {
-return options;
+                return options;
             }
             next = new KeyedDraw(draw.bits("options"), "explore", "options", attempt);
         }

@@ -44,7 +44,7 @@ final class RecoveryPhase {
     private final FaultModel model;
     private final FaultTiming times;
     private final Ending ending;
-private final boolean mayEndEarly;
+    private final boolean mayEndEarly;
     private final WorkloadGenerator loads;
     private final List<Fault> faults;
 
@@ -79,7 +79,7 @@ private final boolean mayEndEarly;
         this.model = model;
         this.times = times;
         this.ending = ending;
-this.mayEndEarly = EarlyEnd.isAllowed(model.scenario(), seed);
+        this.mayEndEarly = EarlyEnd.isAllowed(model.scenario(), seed);
         Duration healAt = times.healAt();
         this.faulty = PowerFailures.of(model.scenario(), seed)
                 .restrict(schedule.addTo(model.scenario().toBuilder())
@@ -128,18 +128,23 @@ this.mayEndEarly = EarlyEnd.isAllowed(model.scenario(), seed);
         List<Workload> phases = new ArrayList<>(load.until(loadStop, loads));
         if (deployment.isLinearizable() && !clusters.pins().has("workload")) {
             // a last request shows whether idle replicas still serve clients
-phases.add(loads.probe(mayEndEarly ? Comparators.min(end, earlyProbe(loadStop)) : end, clusters.operations(faulty)));
-end = end.plus(tail());
+            phases.add(loads.probe(
+                    mayEndEarly ? Comparators.min(end, earlyProbe(loadStop)) : end, clusters.operations(faulty)));
+            end = end.plus(tail());
         }
         return builder(phases, plan).duration(end.plusSeconds(1));
     }
 
     /** A request could rescue a stuck replica, so a silent run first gives the checks time to notice one. */
-private Duration earlyProbe(Duration loadStop) {
-return ending == Ending.SILENT ? settled().plus(times.scale().longest().multipliedBy(EarlyEnd.QUIET_TIMEOUTS)).plus(tail()) : loadStop.plus(tail());
-}
+    private Duration earlyProbe(Duration loadStop) {
+        return ending == Ending.SILENT
+                ? settled()
+                        .plus(times.scale().longest().multipliedBy(EarlyEnd.QUIET_TIMEOUTS))
+                        .plus(tail())
+                : loadStop.plus(tail());
+    }
 
-private ScenarioBuilder endUnderLoad(Load load, @Nullable Function<Duration, List<Fault>> permanent) {
+    private ScenarioBuilder endUnderLoad(Load load, @Nullable Function<Duration, List<Fault>> permanent) {
         // permanent faults replace the healing, or hit the cluster once it has a leader again
         boolean isLate = ending == Ending.CORE_ONLY && draw.happens("late", HALF);
         Duration permanentAt = isLate ? settled().plus(tail()) : times.healAt().plusMillis(1);
@@ -148,8 +153,8 @@ private ScenarioBuilder endUnderLoad(Load load, @Nullable Function<Duration, Lis
         // convergence deadlines start at the last request, so after a complete healing the load must stop early enough
         boolean awaitsConvergence = ending == Ending.LOADED && !deployment.isExternalSystem();
         Duration half = plan.horizon().dividedBy(2);
-Duration loaded = mayEndEarly ? Comparators.min(half, times.healAt().plus(tail())) : half;
-Duration loadStop = awaitsConvergence ? from.plus(loaded) : null;
+        Duration loaded = mayEndEarly ? Comparators.min(half, times.healAt().plus(tail())) : half;
+        Duration loadStop = awaitsConvergence ? from.plus(loaded) : null;
         Duration end = (loadStop == null ? from : loadStop).plus(plan.horizon()).plus(tail());
         if (ending == Ending.CORE_ONLY) {
             addHeal(times.healAt());

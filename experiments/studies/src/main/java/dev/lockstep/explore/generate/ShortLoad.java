@@ -83,8 +83,14 @@ record ShortLoad(
                     case BURSTS -> bursts(generator, start, mix);
                 });
         if (stop.compareTo(healAt) > 0) {
-            // reads and writes of the same keys reveal what the faults have lost; stuck clients would stop a closed loop
-            phases.add(open(generator, 2 * SPARSE_RATE, healAt, stop, mix(generator, READ_FRACTIONS.get(0), VALUE_BYTES.get(1))));
+            // reads and writes of the same keys reveal what the faults have lost; stuck clients would stop a closed
+            // loop
+            phases.add(open(
+                    generator,
+                    2 * SPARSE_RATE,
+                    healAt,
+                    stop,
+                    mix(generator, READ_FRACTIONS.get(0), VALUE_BYTES.get(1))));
         }
         return phases;
     }

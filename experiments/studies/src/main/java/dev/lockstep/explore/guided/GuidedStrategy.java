@@ -112,7 +112,11 @@ public final class GuidedStrategy implements Strategy {
     private Map<RunFamily, Double> priorities() {
         Map<RunFamily, Double> priorities = new EnumMap<>(RunFamily.class);
         families.forEach(family -> priorities.put(family, family.priority));
-        if (enumeration == null || !enumeration.hasNext()) { priorities.remove(RunFamily.ENUMERATED); } else if (enumeration.hasSingles()) { priorities.put(RunFamily.ENUMERATED, RunFamily.LONG.priority); }
+        if (enumeration == null || !enumeration.hasNext()) {
+            priorities.remove(RunFamily.ENUMERATED);
+        } else if (enumeration.hasSingles()) {
+            priorities.put(RunFamily.ENUMERATED, RunFamily.LONG.priority);
+        }
         if (corpus.isEmpty()) {
             priorities.remove(RunFamily.MUTATED);
         }

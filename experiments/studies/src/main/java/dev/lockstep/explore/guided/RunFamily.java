@@ -11,8 +11,10 @@ public enum RunFamily {
     /** Variants of the runs that reached something new. */
     MUTATED(1);
 
-/** Its relative part of the budget if all yields are equal. Long runs have the most faults per event. */
-final double priority;
+    /** Its relative part of the budget if all yields are equal. Long runs have the most faults per event. */
+    final double priority;
 
-RunFamily(double priority) { this.priority = priority; }
+    RunFamily(double priority) {
+        this.priority = priority;
+    }
 }

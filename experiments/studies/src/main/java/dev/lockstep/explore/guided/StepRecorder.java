@@ -1,5 +1,4 @@
 package dev.lockstep.explore.guided;
-import dev.lockstep.protocol.Roles;
 
 import com.google.common.collect.ImmutableSortedMap;
 import dev.lockstep.explore.generate.FaultPhase;
@@ -132,15 +131,6 @@ public final class StepRecorder implements TriggerListener {
                 ? logSamples.computeIfAbsent(Mix.mix(kindOf(line), situation), this::newSample)
                 : sample(replica.previous, counter, situation);
         replica.previous = counter;
-offer(sample, node, peer, timeNanos);
-if (state != null && point == TriggerPoint.EMIT && state.update(node, subject)) { offer(stateSamples.computeIfAbsent(state.seenFrom(node), this::newSample), node, peer, timeNanos); }
-}
-
-private @Nullable AbstractState state;
-private final Map<Long, Sample> stateSamples = new HashMap<>();
-public void track(Roles roles) { state = new AbstractState(replicas.length, roles); }
-
-private static void offer(Sample sample, int node, int peer, long timeNanos) {
         if (Draws.below(Mix.mix(timeNanos, sample.count), ++sample.count) == 0) {
             sample.node = node;
             sample.peer = peer;

@@ -1,56 +1,74 @@
 package dev.lockstep.explore.generate;
-import dev.lockstep.scenario.checks.FaultModel;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
 import com.google.common.collect.ImmutableSortedMap;
-import dev.lockstep.protocol.KeyedDraw;
-import java.util.List;
-import java.util.Map;
-import dev.lockstep.scenario.NodeOverride;
-import org.junit.jupiter.params.ParameterizedTest;
-import dev.lockstep.workload.Phases;
 import dev.lockstep.explore.Pins;
+import dev.lockstep.explore.StartingPoint;
+import dev.lockstep.explore.generate.ShortRun.Setting;
+import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.sampling.SampleSize;
+import dev.lockstep.scenario.NodeOverride;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.explore.StartingPoint;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.provider.ValueSource;
+import dev.lockstep.scenario.checks.FaultModel;
+import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Workload;
-import static org.assertj.core.api.Assertions.assertThat;
-import dev.lockstep.explore.generate.ShortRun.Setting;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ShortRunGeneratorTest {
 
-@ParameterizedTest
-@ValueSource(strings = {"raft", "pbft", "swim"})
-void sampledRunsAreSmallAndStayWithinTheFaultModel(String protocol) {
-ClusterGenerator clusters = new ClusterGenerator(StartingPoint.of(protocol), Pins.NONE);
-for (int seed = 0; seed < SampleSize.scaled(150); seed++) {
-ShortRunGenerator generator = new ShortRunGenerator(clusters, new KeyedDraw(seed, "test", "cluster", 0));
-Scenario scenario = generator.scenario(generator.sample(seed), seed, ImmutableSortedMap.of());
+    @ParameterizedTest
+    @ValueSource(strings = {"raft", "pbft", "swim"})
+    void sampledRunsAreSmallAndStayWithinTheFaultModel(String protocol) {
+        ClusterGenerator clusters = new ClusterGenerator(StartingPoint.of(protocol), Pins.NONE);
+        for (int seed = 0; seed < SampleSize.scaled(150); seed++) {
+            ShortRunGenerator generator = new ShortRunGenerator(clusters, new KeyedDraw(seed, "test", "cluster", 0));
+            Scenario scenario = generator.scenario(generator.sample(seed), seed, ImmutableSortedMap.of());
 
-assertThat(scenario.nodes()).isLessThanOrEqualTo(5);
-assertThat(new FaultModel(scenario).violated()).as("seed %d", seed).isEmpty();
-}
-}
+            assertThat(scenario.nodes()).isLessThanOrEqualTo(5);
+            assertThat(new FaultModel(scenario).violated()).as("seed %d", seed).isEmpty();
+        }
+    }
 
-@Test
-void theLoadTheMembershipAndLiveOptionsChangeDuringARun() {
-ClusterGenerator clusters = new ClusterGenerator(StartingPoint.of("raft"), Pins.NONE);
-ShortRunGenerator generator = new ShortRunGenerator(clusters, new KeyedDraw(1, "test", "cluster", 0));
-ShortRun run = new ShortRun(generator.variants().stream().skip(5).limit(3).map(ShortRun.Step::new).toList(), Map.of(Setting.LOAD, ShortLoad.Shape.CHANGING, Setting.ADMINISTRATION, true, Setting.LIVE_OPTIONS, true));
+    @Test
+    void theLoadTheMembershipAndLiveOptionsChangeDuringARun() {
+        ClusterGenerator clusters = new ClusterGenerator(StartingPoint.of("raft"), Pins.NONE);
+        ShortRunGenerator generator = new ShortRunGenerator(clusters, new KeyedDraw(1, "test", "cluster", 0));
+        ShortRun run = new ShortRun(
+                generator.variants().stream()
+                        .skip(5)
+                        .limit(3)
+                        .map(ShortRun.Step::new)
+                        .toList(),
+                Map.of(
+                        Setting.LOAD,
+                        ShortLoad.Shape.CHANGING,
+                        Setting.ADMINISTRATION,
+                        true,
+                        Setting.LIVE_OPTIONS,
+                        true));
 
-Scenario scenario = generator.scenario(run, 1, ImmutableSortedMap.of());
+        Scenario scenario = generator.scenario(run, 1, ImmutableSortedMap.of());
 
-assertThat(((Phases) scenario.workload()).phases()).filteredOn(Workload::isOpen).hasSizeGreaterThan(2);
-assertThat(scenario.administration()).isNotEmpty();
-assertThat(scenario.overrides()).anyMatch(NodeOverride::appliesLive);
-}
+        assertThat(((Phases) scenario.workload()).phases())
+                .filteredOn(Workload::isOpen)
+                .hasSizeGreaterThan(2);
+        assertThat(scenario.administration()).isNotEmpty();
+        assertThat(scenario.overrides()).anyMatch(NodeOverride::appliesLive);
+    }
 
-@ParameterizedTest
-@ValueSource(strings = {"options.replication.batchDelay=1ms", "options.replication={batchDelay: 1ms}"})
-void aPinnedOptionDoesNotChangeDuringARun(String pin) {
-Scenario base = ScenarioTree.of(StartingPoint.of("raft")).with(List.of(pin)).bind();
+    @ParameterizedTest
+    @ValueSource(strings = {"options.replication.batchDelay=1ms", "options.replication={batchDelay: 1ms}"})
+    void aPinnedOptionDoesNotChangeDuringARun(String pin) {
+        Scenario base =
+                ScenarioTree.of(StartingPoint.of("raft")).with(List.of(pin)).bind();
 
-assertThat(OptionGenerator.liveOptions(new ClusterGenerator(base, new Pins(List.of(pin))), base.deployment())).isEmpty();
-}
+        assertThat(OptionGenerator.liveOptions(new ClusterGenerator(base, new Pins(List.of(pin))), base.deployment()))
+                .isEmpty();
+    }
 }
