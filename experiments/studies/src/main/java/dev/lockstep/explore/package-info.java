@@ -9,12 +9,13 @@
  *
  * <ul>
  *   <li>{@code generate} builds a scenario from a seed.
- *   <li>{@code guided} mutates the runs that increased coverage.
+ *   <li>{@code enumerate} plans single faults, pairs and triples.
+ *   <li>{@code guided} divides the budget, and mutates the runs that increased coverage.
  *   <li>{@code exhaustive} enumerates the delivery orders of a small cluster.
  *   <li>{@code store} saves, resumes and merges explorations.
  * </ul>
  *
- * <p>All four use the types of this package, which in turn selects among them. {@code guided} also uses {@code generate}
+ * <p>All five use the types of this package, which in turn selects among them. {@code guided} also uses {@code generate}, {@code enumerate}
  * and {@code store}; dependencies between the subpackages are one-way.
  *
  * <p>Its types are internal. Users run {@code lockstep explore}.
