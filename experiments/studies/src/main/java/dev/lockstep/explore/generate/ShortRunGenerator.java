@@ -29,7 +29,6 @@ import java.util.SortedMap;
  */
 public final class ShortRunGenerator {
 
-    private static final double HALF = 0.5;
     private static final double FAULT_FREE = 0.05;
     private static final int MAX_STEPS = 10;
 
