@@ -244,9 +244,11 @@ final class Replication {
                 server.commitIndex < server.log.lastIndex() || leader.proposals.isEmpty(),
                 "applied proposals are released");
         for (int receiver : leader.receivers) {
-            checkNot(
-                    leader.progress[receiver].state() == Progress.State.REPLICATE && hasMoreFor(leader, receiver),
-                    "entries are sent as soon as the window has room");
+            // entries that wait for the leader's disk may be left to a heartbeat
+            boolean isPipelined = options.parallelDiskWrite()
+                    && !server.options.isWitness(receiver)
+                    && leader.progress[receiver].state() == Progress.State.REPLICATE;
+            checkNot(isPipelined && hasMoreFor(leader, receiver), "entries are sent as soon as the window has room");
         }
     }
 
