@@ -10,7 +10,6 @@ import dev.lockstep.host.Observer;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.AdministrationEvent;
 import dev.lockstep.protocol.ClientEvent;
-import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.ReplicaProgress;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.scenario.Deployment;
@@ -45,8 +44,8 @@ public final class EarlyEnd implements Observer {
     /** Long enough for several elections. */
     static final int QUIET_TIMEOUTS = 14;
 
-    /** The fraction of runs that never end early, because some bugs need a long time without faults. */
-    private static final double FULL_LENGTH = 0.1;
+    /** One seed in this many never ends early, because some bugs need a long time without faults. */
+    private static final int FULL_LENGTH_EVERY = 5;
 
     private static final Synchrony INSTANT = new Synchrony(Duration.ZERO, Duration.ofNanos(1));
 
@@ -78,7 +77,7 @@ public final class EarlyEnd implements Observer {
 
     /** Returns whether a generated run may end early. An external system has checks that only the end of a run triggers. */
     public static boolean isAllowed(Scenario scenario, long seed) {
-        return !new KeyedDraw(seed, "explore", "early end", 0).happens("full length", FULL_LENGTH)
+        return Math.floorMod(seed, FULL_LENGTH_EVERY) != 1
                 && !scenario.deployment().isExternalSystem()
                 && reportsPendingConvergence(Deployment.of(
                         scenario.protocol(),
