@@ -9,6 +9,7 @@ import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.network.LinkOrdering;
@@ -40,6 +41,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import net.jqwik.api.Arbitrary;
 import org.jspecify.annotations.Nullable;
 
@@ -270,11 +272,7 @@ record ScenarioSpace(
         if (isShortRun) {
             ShortPhase phase =
                     generator.shortPhase(base, pins, cluster, plans.limits(actions, !linearizability), stepCounts);
-            return liveness
-                    ? phase.withRecoveryPhase()
-                    : phase.withFixedDuration().toBuilder()
-                            .checks(base.checks())
-                            .build();
+            return liveness ? phase.withRecoveryPhase() : withChecks(phase.withFixedDuration(), base.checks());
         }
         Set<OperationKind> operations =
                 OperationKinds.supported(Protocols.named(base.protocol()), cluster.options(), WorkloadSimplifier.PLAIN);
@@ -285,6 +283,22 @@ record ScenarioSpace(
                 .shuffleTies(random.nextBoolean())
                 .build();
         return RandomActions.addTo(withFaults, actions, healBy(duration), random);
+    }
+
+    /**
+     * A protocol that declares no quorum may keep its state only in memory. If every replica may have restarted, a stall is therefore
+     * only undecided, unless the property asks for {@code recovery}.
+     */
+    private static Scenario withChecks(Scenario run, Checks checks) {
+        long restarts = run.faults().faults().stream()
+                .flatMap(fault -> Stream.concat(Stream.of(fault), FaultType.handler(fault).mayInject(fault).stream()))
+                .filter(fault -> FaultType.of(fault).nodeState() == FaultType.NodeState.DOWN)
+                .count();
+        boolean mayStall =
+                run.deployment().quorum() == 0 && restarts >= run.nodes() / run.groups() && !checks.hasSetWatchdog();
+        return run.toBuilder()
+                .checks(mayStall ? checks.withWatchdog(run.duration()) : checks)
+                .build();
     }
 
     /** Returns a baseline scenario: default network, simple workload and no faults. */

@@ -44,7 +44,7 @@ public final class EarlyEnd implements Observer {
     /** Long enough for several elections. */
     static final int QUIET_TIMEOUTS = 14;
 
-    /** One seed in this many never ends early, because some bugs need a long time without faults. */
+    /** One seed in this many outlasts its deadlines, because some bugs need a long time without faults. */
     private static final int FULL_LENGTH_EVERY = 5;
 
     private static final Synchrony INSTANT = new Synchrony(Duration.ZERO, Duration.ofNanos(1));
@@ -75,8 +75,17 @@ public final class EarlyEnd implements Observer {
         this.advancedNanos = new long[scenario.nodes()];
     }
 
-    /** Returns whether a generated run may end early. An external system has checks that only the end of a run triggers. */
+    /** Returns whether a generated run may end early. One that must outlast its deadlines still can, if its last request follows them. */
     public static boolean isAllowed(Scenario scenario, long seed) {
+        Deployment<?> deployment = scenario.deployment();
+        boolean endsWithProbe = deployment.isLinearizable()
+                && scenario.checks().liveness() == null
+                && scenario.workload() instanceof Phases;
+        return (endsWithProbe && !deployment.isExternalSystem()) || maySkipDeadlines(scenario, seed);
+    }
+
+    /** An external system has checks that only the end of a run triggers. */
+    static boolean maySkipDeadlines(Scenario scenario, long seed) {
         return Math.floorMod(seed, FULL_LENGTH_EVERY) != 1
                 && !scenario.deployment().isExternalSystem()
                 && reportsPendingConvergence(Deployment.of(

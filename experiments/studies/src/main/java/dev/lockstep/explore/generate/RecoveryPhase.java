@@ -79,7 +79,7 @@ final class RecoveryPhase {
         this.model = model;
         this.times = times;
         this.ending = ending;
-        this.mayEndEarly = EarlyEnd.isAllowed(model.scenario(), seed);
+        this.mayEndEarly = EarlyEnd.maySkipDeadlines(model.scenario(), seed);
         Duration healAt = times.healAt();
         this.faulty = PowerFailures.of(model.scenario(), seed)
                 .restrict(schedule.addTo(model.scenario().toBuilder())
@@ -128,9 +128,11 @@ final class RecoveryPhase {
         List<Workload> phases = new ArrayList<>(load.until(loadStop, loads));
         if (deployment.isLinearizable() && !clusters.pins().has("workload")) {
             // a last request shows whether idle replicas still serve clients
-            phases.add(loads.probe(
-                    mayEndEarly ? Comparators.min(end, earlyProbe(loadStop)) : end, clusters.operations(faulty)));
-            end = end.plus(tail());
+            Duration probeAt = mayEndEarly ? Comparators.min(end, earlyProbe(loadStop)) : end;
+            phases.add(loads.probe(probeAt, clusters.operations(faulty)));
+            // only a run in which that request hangs lasts until its deadline
+            end = probeAt.plus(deployment.isExternalSystem() ? Duration.ZERO : plan.horizon())
+                    .plus(tail());
         }
         return builder(phases, plan).duration(end.plusSeconds(1));
     }

@@ -24,7 +24,7 @@ import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.scenario.checks.Environment;
 import dev.lockstep.scenario.checks.FaultModel;
 import dev.lockstep.scenario.checks.HealingTimes;
-import dev.lockstep.workload.ClosedLoop;
+import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.OperationKinds;
 import dev.lockstep.workload.Phases;
 import dev.lockstep.workload.Workload;
@@ -177,10 +177,6 @@ public final class ScenarioGenerator {
             WorkloadGenerator generator = new WorkloadGenerator(draw, cluster, model.environment(), steps.times());
             List<Workload> phases = load(cluster.duration(), generator);
             Workload last = phases.remove(phases.size() - 1);
-            // a stuck closed loop invokes nothing after the healing, which leaves the progress check undecided
-            if (limits.mayBeOpen && last instanceof ClosedLoop closed) {
-                last = generator.open(HEALED_RATE, closed.start(), cluster.duration(), closed.operations(), true);
-            }
             phases.add((Workload) RecordCopy.with((Record) last, "stop", null));
             return schedule(true)
                     .addTo(cluster.toBuilder())
@@ -332,6 +328,14 @@ public final class ScenarioGenerator {
             FaultTiming times = steps.times();
             List<Workload> phases = new ArrayList<>(
                     new ShortLoad(clusters, draw, chosen, times, steps.changes()).until(stop, generator));
+            if (phases.get(phases.size() - 1) instanceof OpenLoop healed
+                    && healed.start().equals(times.healAt())) {
+                phases.set(
+                        phases.size() - 1,
+                        limits.mayBeOpen
+                                ? generator.open(HEALED_RATE, healed.start(), stop, healed.operations(), true)
+                                : generator.closed(HEALED_RATE, healed.start(), stop, healed.operations()));
+            }
             // the dense load of long runs fills logs and batches, and leaves unsynced writes at every step
             if (draw.happens("dense load", HALF)) {
                 phases.removeIf(phase -> phase.start().compareTo(times.healAt()) < 0);

@@ -31,6 +31,7 @@ public final class ShortRunGenerator {
 
     private static final double FAULT_FREE = 0.05;
     private static final int MAX_STEPS = 10;
+    private static final int SOAK_TIMEOUTS = 60;
 
     private final ClusterGenerator clusters;
     private final FaultModel model;
@@ -119,14 +120,7 @@ public final class ShortRunGenerator {
         Map<Setting, Object> chosen = choose(run, draw);
         Ending ending = ending(run, draw);
         FaultSteps steps = new FaultSteps(
-                draw,
-                group,
-                FaultTiming.of(
-                        cluster,
-                        model.environment(),
-                        PowerFailures.of(cluster, seed).warmUp()),
-                run.steps(),
-                stepCounts);
+                draw, group, FaultTiming.of(cluster, model.environment(), warmUp(run, seed)), run.steps(), stepCounts);
         FaultTiming times = steps.times();
         List<Fault> faults = new ArrayList<>(steps.transientFaults());
         // a client that requests an administrative action must survive to see its outcome
@@ -147,6 +141,13 @@ public final class ShortRunGenerator {
         return Boolean.TRUE.equals(chosen.get(Setting.LIVE_OPTIONS)) && !isFallback(scenario)
                 ? OptionGenerator.withLiveChanges(clusters, scenario, draw, steps.changes())
                 : scenario;
+    }
+
+    /** Faults keep restarting nodes, so the runs without faults that have their full length also test a long uptime. */
+    private Duration warmUp(ShortRun run, long seed) {
+        return run.steps().isEmpty() && !group.isExternalSystem() && !EarlyEnd.maySkipDeadlines(cluster, seed)
+                ? TimeoutScale.of(group).longest().multipliedBy(SOAK_TIMEOUTS)
+                : PowerFailures.of(cluster, seed).warmUp();
     }
 
     /** Returns whether this is the user's scenario, which replaces a run that conflicts with a pin. */
