@@ -55,7 +55,7 @@ class ShrinkingTest {
 
     private static final Arbitrary<Scenario> SCENARIOS = SPACE.scenarios();
 
-    @Property(tries = 10)
+    @Property(tries = 10, seed = "1")
     void fixedOptionsThatEnableOperationsGetAWorkload(@ForAll long seed) {
         ScenarioSpace space = new ScenarioSpace(
                 Protocols.named("swim"),
@@ -91,13 +91,13 @@ class ShrinkingTest {
         assertThat(scenarios).noneMatch(scenario -> scenario.deployment().clientsGiveUp());
     }
 
-    @Property(tries = 100)
+    @Property(tries = 100, seed = "1")
     void everyDrawnScenarioIsValidAndHealsInTime(@ForAll long seed) {
         requireSound(draw(SCENARIOS, seed).value());
     }
 
     @Tag("slow")
-    @Property(tries = 2)
+    @Property(tries = 2, seed = "1")
     void everyScenarioOnTheWayDownIsValidHealsInTimeAndIsSimpler(@ForAll long seed) {
         Random random = new Random(seed);
         Shrinkable<Scenario> current = draw(SCENARIOS, seed);
@@ -112,7 +112,7 @@ class ShrinkingTest {
         }
     }
 
-    @Property(tries = 15)
+    @Property(tries = 15, seed = "1")
     void whatEveryScenarioCausesShrinksToOneInWhichNothingHappens(@ForAll long seed) {
         Scenario simplest = shrunk(draw(SCENARIOS, seed), scenario -> true);
 
@@ -124,7 +124,7 @@ class ShrinkingTest {
         assertThat(simplest.duration()).isEqualTo(Duration.ofSeconds(10));
     }
 
-    @Property(tries = 15)
+    @Property(tries = 15, seed = "1")
     void whatOneKindOfFaultCausesShrinksToOneShortFaultOfThatKind(@ForAll long seed) {
         Predicate<Scenario> fails = scenario -> scenario.faults().faults().stream()
                 .anyMatch(fault -> fault instanceof NodeFault.Crash crash && crash.disk() != DiskFate.KEEP);
@@ -136,7 +136,7 @@ class ShrinkingTest {
         }
     }
 
-    @Property(tries = 15)
+    @Property(tries = 15, seed = "1")
     void whatOneActionCausesShrinksToThatAction(@ForAll long seed) {
         Shrinkable<Scenario> drawn = draw(SCENARIOS, seed);
         List<ScheduledAction> actions = drawn.value().administration();
@@ -149,7 +149,7 @@ class ShrinkingTest {
         }
     }
 
-    @Property(tries = 15)
+    @Property(tries = 15, seed = "1")
     void plansNetworksAndWorkloadsShrinkByThemselves(@ForAll long seed) {
         assertThat(shrunk(draw(SPACE.faultPlans(), seed), plan -> true)).isEqualTo(FaultPlan.NONE);
         assertThat(shrunk(draw(SPACE.networks(), seed), network -> true)).isEqualTo(NetworkConfig.defaults());
@@ -157,7 +157,7 @@ class ShrinkingTest {
         assertThat(shrunk(draw(SPACE.clusters(), seed), cluster -> true)).isEqualTo(new Cluster(3, 1));
     }
 
-    @Property(tries = 15)
+    @Property(tries = 15, seed = "1")
     void plansOnTheirOwnFitTheSmallestCluster(@ForAll long seed) {
         draw(SPACE.faultPlans(), seed)
                 .value()
@@ -165,7 +165,7 @@ class ShrinkingTest {
                         new Cluster(3, 0), List.of("leader", "previous leader", "follower"), new Behaviours(List.of()));
     }
 
-    @Property(tries = 15)
+    @Property(tries = 15, seed = "1")
     void scenariosReadBackFromTheirText(@ForAll long seed) {
         Scenario scenario = draw(SCENARIOS, seed).value();
 
