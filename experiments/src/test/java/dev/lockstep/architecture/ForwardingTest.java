@@ -73,9 +73,8 @@ class ForwardingTest {
             new Exemption("ByzantineNode.InterceptingContext.send .*", "sends through the chain of behaviours"),
             new Exemption("InterceptedNode.Tap.storage .*", "returns a FaultyStorage, which is checked by itself"),
             new Exemption(
-                    "GuidedStrategy.(learn|plan|scenario) .*",
+                    "GuidedStrategy.(combinations|draft|scenario) .*",
                     "its source generates unguided scenarios, which it changes"),
-            new Exemption(".*MixedStrategy.scenario .*", "is the scenario of plan(), which forwards"),
             new Exemption("ClusterRoles.(interests|isDeferrable|observe) .*", "creates its own parts, one per group"),
             new Exemption(
                     "(RaftInvariants|PbftInvariants|StreamedLinearizability).isDeferrable .*",
