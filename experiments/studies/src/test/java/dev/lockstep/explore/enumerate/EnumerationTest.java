@@ -101,7 +101,7 @@ class EnumerationTest {
                 .map(jobs -> Explorations.run(new HuntPlan(
                         StartingPoint.of("register"),
                         Pins.NONE,
-                        StrategyName.GUIDED,
+                        StrategyName.SHORT,
                         Seeds.range(1, 30),
                         null,
                         1,
