@@ -1,7 +1,6 @@
 package dev.lockstep.explore.generate;
 
 import com.google.common.base.CaseFormat;
-import com.google.common.collect.Comparators;
 import dev.lockstep.byzantine.Behaviours;
 import dev.lockstep.byzantine.StructuralMutation;
 import dev.lockstep.data.DurationDistribution;
@@ -18,16 +17,12 @@ import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.protocol.ByzantineBehaviour;
 import dev.lockstep.protocol.Cluster;
-import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.checks.FaultModel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -41,7 +36,6 @@ final class FaultCatalog {
     private static final int RARE = 1;
     private static final int COMMON = 4;
     private static final int FREQUENT = 8;
-    private static final int MAX_LOOP_CRASHES = 16;
 
     private final Deployment<?> deployment;
     private final Cluster cluster;
@@ -104,11 +98,11 @@ final class FaultCatalog {
                                 FREQUENT,
                                 machines,
                                 slot -> new NodeFault.Kill(slot.node(), slot.at(), slot.lasts())));
-            case STOP -> List.of(row.one("", RARE, machines, FaultCatalog::stop));
+            case STOP -> List.of(row.one("", RARE, machines, SlotFaults::stop));
             case RESTART ->
                 List.of(
-                        row.many("", RARE, byId, FaultCatalog::earlyRestart),
-                        row.many("crash loop", FREQUENT, concat(byId, all), FaultCatalog::crashLoop)
+                        row.many("", RARE, byId, SlotFaults::earlyRestart),
+                        row.many("crash loop", FREQUENT, concat(byId, all), SlotFaults::crashLoop)
                                 .using(Budget.SLOWDOWN));
             case REBOOT ->
                 List.of(row.one(
@@ -119,7 +113,7 @@ final class FaultCatalog {
             case PAUSE ->
                 List.of(row.one(
                         "", COMMON, machines, slot -> new NodeFault.Pause(slot.node(), slot.at(), slot.lasts())));
-            case MEMORY_PRESSURE -> List.of(row.one("", RARE, byRole, FaultCatalog::memoryPressure));
+            case MEMORY_PRESSURE -> List.of(row.one("", RARE, byRole, SlotFaults::memoryPressure));
             case SLOW -> slowdowns(row, machines);
             case OVERLOAD ->
                 List.of(row.one("", RARE, wholeCluster(), this::overload).using(Budget.SLOWDOWN));
@@ -140,12 +134,16 @@ final class FaultCatalog {
                                 RARE,
                                 machines,
                                 slot -> new NodeFault.DiskFull(slot.node(), slot.at(), slot.lasts())));
-            case RESTORE_BACKUP -> dataLoss(row, "", FaultCatalog::oldBackup);
+            case RESTORE_BACKUP -> dataLoss(row, "", SlotFaults::oldBackup);
             case CORRUPT_DISK ->
                 concat(
-                        List.of(row.one("REFUSE", RARE, byRole, slot -> corruption(slot, DataFault.Recovery.REFUSE))),
-                        dataLoss(row, "TRUNCATE", slot -> corruption(slot, DataFault.Recovery.TRUNCATE)));
-            case STALL -> List.of(row.one("", RARE, byRole, FaultCatalog::stall));
+                        List.of(row.one(
+                                "REFUSE",
+                                RARE,
+                                byRole,
+                                slot -> SlotFaults.corruption(slot, DataFault.Recovery.REFUSE))),
+                        dataLoss(row, "TRUNCATE", slot -> SlotFaults.corruption(slot, DataFault.Recovery.TRUNCATE)));
+            case STALL -> List.of(row.one("", RARE, byRole, SlotFaults::stall));
             case BYZANTINE -> behaviours(row);
             case RESET_CONNECTION ->
                 when(
@@ -162,9 +160,11 @@ final class FaultCatalog {
             case ONE_WAY -> oneWay(row);
             case DEGRADE -> degradations(row);
             case DROP_MESSAGES ->
-                when(hasDatagrams, row.many("", FREQUENT, concat(links(), all), slot -> ofOneType(slot, true)));
+                when(
+                        hasDatagrams,
+                        row.many("", FREQUENT, concat(links(), all), slot -> SlotFaults.ofOneType(slot, true)));
             case DELAY_MESSAGES ->
-                List.of(row.many("", FREQUENT, concat(links(), all), slot -> ofOneType(slot, false)));
+                List.of(row.many("", FREQUENT, concat(links(), all), slot -> SlotFaults.ofOneType(slot, false)));
             case TRIGGER -> List.of(row.many("", 3 * FREQUENT, wholeCluster(), this::trigger));
             case HEAL -> List.of();
         };
@@ -210,67 +210,9 @@ final class FaultCatalog {
         List<Target> targets = deployment.protocol().survivesClientCrashes() ? concat(machines, client) : machines;
         return concat(
                 DiskStalls.SURVIVABLE_FATES.stream()
-                        .map(disk -> row.one(disk.name(), COMMON, targets, slot -> crash(slot, disk)))
+                        .map(disk -> row.one(disk.name(), COMMON, targets, slot -> SlotFaults.crash(slot, disk)))
                         .toList(),
-                dataLoss(row, "WIPE", slot -> crash(slot, DiskFate.WIPE)));
-    }
-
-    private static Fault crash(Slot slot, DiskFate disk) {
-        return new NodeFault.Crash(slot.node(), slot.at(), slot.lasts(), disk);
-    }
-
-    private static Fault stop(Slot slot) {
-        Duration timeout = slot.draw().happens("killed", HALF)
-                ? slot.times().brief(slot.draw(), "timeout")
-                : Objects.requireNonNullElse(slot.lasts(), slot.times().scale().longest());
-        return new NodeFault.Stop(slot.node(), slot.at(), slot.lasts(), timeout);
-    }
-
-    private static List<Fault> earlyRestart(Slot slot) {
-        return List.of(
-                crash(slot, DiskFate.LOSE_UNSYNCED),
-                new NodeFault.Restart(slot.node(), slot.at().plus(slot.window().dividedBy(2))));
-    }
-
-    /** Crashes a node again and again while its slow disk still syncs what the previous incarnation wrote. */
-    private static List<Fault> crashLoop(Slot slot) {
-        KeyedDraw draw = slot.draw();
-        Duration write = slot.times().stalledWrite(draw, "write");
-        TimeoutScale writes = new TimeoutScale(write, write);
-        List<Fault> faults = new ArrayList<>();
-        faults.add(new NodeFault.Slow(
-                slot.node(), slot.at(), slot.lasts(), 1, new DiskStalls(slot.times()).factor(write)));
-        Duration at = slot.at();
-        for (int i = 0; i < MAX_LOOP_CRASHES; i++) {
-            // the process crashes at any time, and the machine soon after the restart
-            boolean isPowerFailure = i % 2 == 1;
-            String key = i + " of " + slot.node();
-            at = at.plus(
-                    isPowerFailure ? writes.sample(draw, "up " + key, HALF, 4) : slot.timeouts("up " + key, HALF, 1));
-            if (at.plus(write).compareTo(slot.at().plus(slot.window())) < 0) {
-                faults.add(new NodeFault.Crash(
-                        slot.node(),
-                        at,
-                        write,
-                        isPowerFailure ? draw.oneOf("disk " + key, DiskStalls.LOSSY_FATES) : DiskFate.KEEP));
-                faults.add(new NodeFault.Restart(slot.node(), at.plus(write.dividedBy(10))));
-            }
-        }
-        return faults;
-    }
-
-    private static Fault stall(Slot slot) {
-        return new NodeFault.Stall(
-                slot.node(), slot.at(), slot.lasts(), slot.draw().happens("block", HALF));
-    }
-
-    private static Fault memoryPressure(Slot slot) {
-        return new NodeFault.MemoryPressure(
-                slot.node(),
-                slot.at(),
-                slot.lasts(),
-                slot.timeouts("collection", 0.05, 1).plusMillis(1),
-                slot.timeouts("between", 0.05, 1));
+                dataLoss(row, "WIPE", slot -> SlotFaults.crash(slot, DiskFate.WIPE)));
     }
 
     private List<FaultVariant> slowdowns(Row row, List<Target> machines) {
@@ -331,16 +273,6 @@ final class FaultCatalog {
                 row.one(detail, RARE, byId, generator).using(Budget.FAULTY_REPLICA));
     }
 
-    private static Fault oldBackup(Slot slot) {
-        Duration age = Duration.ofMillis(slot.draw().below("age", slot.at().toMillis()));
-        return new DataFault.RestoreBackup(slot.node(), slot.at(), age, null, slot.window());
-    }
-
-    private static Fault corruption(Slot slot, DataFault.Recovery recovery) {
-        double position = slot.draw().oneOf("position", List.of(0.0, HALF, 1.0));
-        return new DataFault.CorruptDisk(slot.node(), slot.at(), slot.lasts(), recovery, position, null);
-    }
-
     private List<FaultVariant> behaviours(Row row) {
         if (deployment.survivedByzantine() == 0) {
             return List.of();
@@ -381,43 +313,17 @@ final class FaultCatalog {
                         COMMON,
                         links().stream().filter(link -> !link.peers().isEmpty()).toList(),
                         oneLink),
-                row.one("with clients", FREQUENT, byRole, slot -> split(slot, 0)),
-                row.many("with late messages", FREQUENT, byRole, this::splitWithLateMessages),
-                row.one("with replicas and clients", COMMON, byRole, slot -> split(slot, replicas.size() / 2)));
-    }
-
-    /** Delays the last messages to a replica until long after it has been separated from their senders. */
-    private List<Fault> splitWithLateMessages(Slot slot) {
-        Duration before = Comparators.min(slot.at(), slot.timeouts("late for", 0.1, 0.25));
-        return slot.lasts() == null
-                ? List.of(split(slot, 0))
-                : List.of(
-                        new LinkFault.Degrade(
-                                slot.at().minus(before),
-                                before,
-                                replicas,
-                                slot.self(),
-                                DurationDistribution.uniform(
-                                        before, slot.window().plus(before)),
-                                0,
-                                0,
-                                0,
-                                0),
-                        split(slot, 0));
-    }
-
-    /** Separates a replica, some clients and up to {@code companions} other replicas from the rest. */
-    private Fault split(Slot slot, int companions) {
-        Set<NodeTarget> side = new LinkedHashSet<>(slot.self());
-        for (int i = 0; i < Math.min(companions, replicas.size() - 2); i++) {
-            side.add(slot.draw().oneOf("companion " + i, replicas));
-        }
-        IsolationGenerator.nodes(cluster.replicas(), cluster.size()).stream()
-                .filter(node -> slot.draw().happens("client " + node, HALF))
-                .forEach(side::add);
-        List<NodeTarget> rest = new ArrayList<>(IsolationGenerator.nodes(0, cluster.size()));
-        rest.removeAll(side);
-        return new LinkFault.Partition(slot.at(), slot.lasts(), List.of(List.copyOf(side), rest));
+                row.one("with clients", FREQUENT, byRole, slot -> SlotFaults.split(slot, cluster, 0)),
+                row.many(
+                        "with late messages",
+                        FREQUENT,
+                        byRole,
+                        slot -> SlotFaults.splitWithLateMessages(slot, cluster)),
+                row.one(
+                        "with replicas and clients",
+                        COMMON,
+                        byRole,
+                        slot -> SlotFaults.split(slot, cluster, replicas.size() / 2)));
     }
 
     private List<FaultVariant> oneWay(Row row) {
@@ -438,55 +344,27 @@ final class FaultCatalog {
         List<Target> targets = concat(byRole, all);
         return concat(
                 List.of(
-                        row.one("delay", FREQUENT, targets, slot -> degrade(slot, delay(slot), 0, 0)),
+                        row.one(
+                                "delay",
+                                FREQUENT,
+                                targets,
+                                slot -> SlotFaults.degrade(slot, SlotFaults.delay(slot), 0, 0)),
                         row.one(
                                 "loss",
                                 COMMON,
                                 targets,
-                                slot -> degrade(
+                                slot -> SlotFaults.degrade(
                                         slot,
                                         DurationDistribution.constant(Duration.ZERO),
                                         slot.draw().oneOf("loss", List.of(0.2, HALF, 0.9)),
                                         0))),
-                when(hasDatagrams, row.one("duplication", COMMON, targets, slot -> degrade(slot, delay(slot), 0, 1))));
-    }
-
-    private static Fault degrade(Slot slot, DurationDistribution delay, double loss, double duplicate) {
-        return new LinkFault.Degrade(
-                slot.at(), slot.lasts(), end(slot, true), end(slot, false), delay, loss, duplicate, 0, 0);
-    }
-
-    /** Returns the senders or the receivers of a link fault that acts in a random direction. */
-    private static List<NodeTarget> end(Slot slot, boolean isSender) {
-        return slot.draw().happens("outgoing", HALF) == isSender ? slot.self() : slot.peers();
-    }
-
-    private static DurationDistribution delay(Slot slot) {
-        Duration delay = slot.timeouts("delay", 0.3, 3);
-        return slot.draw().happens("reorders", HALF)
-                ? DurationDistribution.uniform(Duration.ZERO, delay)
-                : DurationDistribution.constant(delay);
-    }
-
-    private static List<Fault> ofOneType(Slot slot, boolean drops) {
-        List<String> types = TriggerGenerator.messageTypes(slot.stepCounts().keySet());
-        if (types.isEmpty()) {
-            return List.of();
-        }
-        String type = slot.draw().oneOf("type", types);
-        double fraction = slot.draw().oneOf("share", List.of(HALF, 1.0, 1.0));
-        return List.of(
-                drops
-                        ? new LinkFault.DropMessages(
-                                type, slot.at(), slot.lasts(), end(slot, true), end(slot, false), fraction)
-                        : new LinkFault.DelayMessages(
-                                type,
-                                slot.at(),
-                                slot.lasts(),
-                                end(slot, true),
-                                end(slot, false),
-                                delay(slot),
-                                fraction));
+                when(
+                        hasDatagrams,
+                        row.one(
+                                "duplication",
+                                COMMON,
+                                targets,
+                                slot -> SlotFaults.degrade(slot, SlotFaults.delay(slot), 0, 1))));
     }
 
     private List<Fault> trigger(Slot slot) {
