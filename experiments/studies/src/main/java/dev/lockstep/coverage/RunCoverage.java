@@ -18,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Collects the coverage of one run. */
@@ -38,12 +39,19 @@ public final class RunCoverage {
     private final Map<String, String> numbers = new TreeMap<>();
     private @Nullable Branches branches;
 
-    /** Starts observing a run, which must not have begun. */
-    public RunCoverage(Run run) {
+    /**
+     * Starts observing a run, which must not have begun.
+     *
+     * @param onSatisfied receives the name of a "sometimes" assertion whenever it is true
+     */
+    public RunCoverage(Run run, Consumer<String> onSatisfied) {
         this.run = run;
-        run.observedSimulation()
-                .hooks()
-                .onSometimes((name, condition) -> (condition ? satisfied : assertions).add(name));
+        run.observedSimulation().hooks().onSometimes((name, condition) -> {
+            (condition ? satisfied : assertions).add(name);
+            if (condition) {
+                onSatisfied.accept(name);
+            }
+        });
         addOptions("", run.scenario().options());
     }
 

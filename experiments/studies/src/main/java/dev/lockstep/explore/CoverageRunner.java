@@ -193,8 +193,8 @@ final class CoverageRunner {
         Run run = Runner.prepare(runnable, planned.seed(), end == null ? List.of(states) : List.of(states, end));
         ProgressListener progress = ProgressListener.both(
                 run.stoppingWhen(isOver), end == null ? ProgressListener.NONE : end.stopping(run));
-        RunCoverage coverage = new RunCoverage(run);
         StepRecorder steps = new StepRecorder(run.scenario());
+        RunCoverage coverage = new RunCoverage(run, steps::satisfied);
         if (steps.hasPhase()) {
             run.listen(steps);
         }

@@ -39,7 +39,11 @@ public final class GuidedStrategy implements Strategy {
     /** The fraction of long runs that get triggers. */
     private static final double WITH_TRIGGERS = 0.6;
 
-    // conditional probabilities: 60 % of the mutants are branches, 12 % splices and 28 % variations with a new seed
+    /** The fraction of mutants that test a crash point, while there are any. */
+    private static final double CRASH_POINT = 0.25;
+
+    // conditional probabilities: 60 % of the other mutants are branches, 12 % splices and 28 % variations with a new
+    // seed
     private static final double BRANCH = 0.6;
     private static final double SPLICE = 0.3;
 
@@ -51,6 +55,7 @@ public final class GuidedStrategy implements Strategy {
     private final Iterator<PlannedRun> stored;
     private final @Nullable Enumeration enumeration;
     private final FamilyScheduler scheduler = new FamilyScheduler();
+    private final CrashPoints crashPoints = new CrashPoints();
     private long planned;
 
     /** The number of steps of each type in the latest short run that had any. Drafts share it, so it is replaced, not modified. */
@@ -92,7 +97,7 @@ public final class GuidedStrategy implements Strategy {
             return swarm.draft(seed).notifying(corpus::offer);
         }
         RunFamily family = scheduler.next(priorities());
-        return draft(family, seed).notifying(tried -> learn(family, tried));
+        return draft(family, seed).notifying(tried -> learn(family, seed, tried));
     }
 
     private Draft draft(RunFamily family, long seed) {
@@ -123,9 +128,13 @@ public final class GuidedStrategy implements Strategy {
         return priorities;
     }
 
-    private void learn(RunFamily family, Tried tried) {
+    private void learn(RunFamily family, long seed, Tried tried) {
 
         scheduler.record(family, tried.events(), corpus.offer(tried));
+        // a mutant with its parent's seed repeats the parent's steps
+        if (tried.seed() == seed) {
+            crashPoints.offer(tried);
+        }
         shortSteps = updated(shortSteps, tried, family == RunFamily.SHORT);
         longSteps = updated(longSteps, tried, family == RunFamily.LONG);
     }
@@ -163,6 +172,10 @@ public final class GuidedStrategy implements Strategy {
 
     /** Chooses from the corpus now, and returns the rest of the work. */
     private Supplier<Optional<PlannedRun>> mutant(KeyedDraw draw, long seed) {
+        if (crashPoints.hasNext() && draw.happens("crash point", CRASH_POINT)) {
+            CrashPoints.CrashPoint crash = crashPoints.next();
+            return () -> mutate(crash.run(), crash.run().seed(), draw, plan -> plan.crashAfter(crash.point()));
+        }
         Corpus.Entry entry = corpus.choose(draw, "parent");
         PlannedRun parent = entry.run();
         if (draw.happens("branch", BRANCH)) {

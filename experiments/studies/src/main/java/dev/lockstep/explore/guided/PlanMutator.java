@@ -16,6 +16,7 @@ import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.fault.Trigger;
 import dev.lockstep.groups.GroupIds;
+import dev.lockstep.host.DiskFate;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Liveness;
@@ -43,6 +44,7 @@ import java.util.SortedMap;
 final class PlanMutator {
 
     private static final double HALF = 0.5;
+    private static final int MAX_CRASH_OFFSET_NANOS = 1000;
     private static final List<Double> KEPT_FRACTIONS = List.of(0.0, 0.2, 1.0, 1.0);
 
     private final Scenario parent;
@@ -111,6 +113,18 @@ final class PlanMutator {
         return draw.happens("triggers", HALF) && begin.compareTo(phase.end()) < 0
                 ? addTriggers(stepCounts, begin)
                 : this;
+    }
+
+    /** Keeps the parent's run unchanged up to a step, and cuts the replica's power before that step's writes are durable. */
+    PlanMutator crashAfter(BranchPoint point) {
+        // the time of a crash decides which writes it keeps
+        Duration at = Duration.ofNanos(point.timeNanos() + 1 + draw.below("offset", MAX_CRASH_OFFSET_NANOS));
+        thin(at);
+        if (at.compareTo(phase.end()) < 0) {
+            faults.add(new NodeFault.Crash(
+                    NodeTarget.node(point.node()), at, phase.times().brief(draw, "down"), DiskFate.TORN_TAIL));
+        }
+        return this;
     }
 
     /**

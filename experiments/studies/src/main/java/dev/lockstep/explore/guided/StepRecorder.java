@@ -18,8 +18,10 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +44,12 @@ public final class StepRecorder implements TriggerListener {
     private final List<Counter> all = new ArrayList<>();
     private final List<Sample> samples = new ArrayList<>();
     private final Replica[] replicas;
+    private final Map<String, BranchPoint> assertions = new LinkedHashMap<>();
+
+    /** The replica that took the latest step, or -1 if that step was not recorded. */
+    private int activeNode = -1;
+
+    private long activeNanos;
 
     /** The samples of each kind of log line, which is all that shows the state of an external system; else null. */
     private final @Nullable Map<Long, Sample> logSamples;
@@ -121,8 +129,11 @@ public final class StepRecorder implements TriggerListener {
     @Override
     public void reached(TriggerPoint point, String type, Object subject, int node, int peer, long timeNanos) {
         if (timeNanos >= untilNanos || node < 0 || node >= replicas.length) {
+            activeNode = -1;
             return;
         }
+        activeNode = node;
+        activeNanos = timeNanos;
         Counter counter = counter(point, type);
         counter.count++;
         Replica replica = replicas[node];
@@ -135,6 +146,14 @@ public final class StepRecorder implements TriggerListener {
             sample.node = node;
             sample.peer = peer;
             sample.timeNanos = timeNanos;
+        }
+    }
+
+    /** Records that the current step has satisfied a "sometimes" assertion. */
+    public void satisfied(String assertion) {
+        if (activeNode >= 0 && !assertions.containsKey(assertion)) {
+            assertions.put(
+                    assertion, new BranchPoint(ContentHash.hash(assertion), activeNode, NO_PEER, activeNanos, true));
         }
     }
 
@@ -184,8 +203,11 @@ public final class StepRecorder implements TriggerListener {
         all.forEach(counter -> counts.put(counter.type, counter.count));
         return new Steps(
                 ImmutableSortedMap.copyOf(counts, StepType.ORDER),
-                samples.stream()
-                        .map(sample -> new BranchPoint(sample.context, sample.node, sample.peer, sample.timeNanos))
+                Stream.concat(
+                                samples.stream()
+                                        .map(sample -> new BranchPoint(
+                                                sample.context, sample.node, sample.peer, sample.timeNanos, false)),
+                                assertions.values().stream())
                         .toList());
     }
 }

@@ -14,7 +14,9 @@ import dev.lockstep.explore.generate.FaultPhase;
 import dev.lockstep.explore.store.CorpusStore;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.Trigger;
+import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.Observer;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.network.LinkOrdering;
@@ -68,6 +70,38 @@ class GuidedStrategyTest {
                     .isNotEmpty()
                     .isEqualTo(original);
         }
+    }
+
+    @Test
+    void theFirstRunsThatSatisfyAnAssertionAreRepeatedWithACrashAtThatStep() {
+        Tried parent = LEARNED.get(1);
+        StepRecorder steps = new StepRecorder(parent.scenario());
+        steps.reached(TriggerPoint.WRITE, "put", "put", 2, -1, 5_000_000);
+        steps.satisfied("a rare transition");
+        CrashPoints points = new CrashPoints();
+        for (int i = 0; i < 10; i++) {
+            points.offer(new Tried(parent.scenario(), parent.seed(), 1, 0, Set.of(), steps.steps(), Set.of(), null));
+        }
+
+        List<Fault> added = new ArrayList<>();
+        for (int i = 0; points.hasNext(); i++) {
+            added.addAll(new PlanMutator(
+                            parent.scenario(),
+                            FaultPhase.of(parent.scenario()).orElseThrow(),
+                            new KeyedDraw(i, "test", "crash", 0))
+                    .crashAfter(points.next().point())
+                    .build()
+                    .orElseThrow()
+                    .faults()
+                    .faults());
+        }
+        added.removeAll(parent.scenario().faults().faults());
+
+        assertThat(added).hasSize(18).map(NodeFault.Crash.class::cast).allSatisfy(crash -> {
+            assertThat(crash.node().id()).isEqualTo(2);
+            assertThat(crash.disk()).isEqualTo(DiskFate.TORN_TAIL);
+            assertThat(crash.at().toNanos()).isBetween(5_000_001L, 5_001_000L);
+        });
     }
 
     @Test
