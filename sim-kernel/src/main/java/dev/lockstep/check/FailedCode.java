@@ -168,6 +168,12 @@ public final class FailedCode {
         return thrown(NODE, subject, failure).nodes(node);
     }
 
+    /** Returns the violation for a node that completed an operation or an administrative action that was not outstanding. */
+    @Internal
+    public static InvariantViolation ofCompletion(int node, String detail) {
+        return new InvariantViolation(NODE, detail).ruleAt("completes-once", "").nodes(node);
+    }
+
     /**
      * Returns the violation for a callback that does not return.
      *

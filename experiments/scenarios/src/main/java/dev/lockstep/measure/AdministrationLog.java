@@ -2,6 +2,7 @@ package dev.lockstep.measure;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.Observer;
 import dev.lockstep.node.Internal;
@@ -53,7 +54,8 @@ public final class AdministrationLog implements Observer {
         }
         ActionOutcome open = outcomes.get(request);
         if (open == null || open.outcome() != ActionOutcome.Kind.PENDING) {
-            throw new IllegalStateException(
+            throw FailedCode.ofCompletion(
+                    node,
                     "request " + request + " was completed twice or was never made: " + event + " at node " + node);
         }
         outcomes.put(

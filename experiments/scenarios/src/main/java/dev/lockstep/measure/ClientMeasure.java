@@ -3,6 +3,7 @@ package dev.lockstep.measure;
 import static dev.lockstep.node.TimeUnits.ONE_SECOND_NANOS;
 
 import com.google.common.collect.ImmutableSortedMap;
+import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.NameOrder;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
@@ -124,8 +125,10 @@ public final class ClientMeasure implements Observer, PartitionedObserver {
         } else if (event instanceof NodeLifecycle.Crashed) {
             tracker.crashed(timeNanos, node);
         } else if (event instanceof ClientEvent completion && !tracker.completed(timeNanos, node, completion)) {
-            throw new IllegalStateException("operation " + completion.operationId()
-                    + " completed twice or was never invoked: " + completion + " at node " + node);
+            throw FailedCode.ofCompletion(
+                    node,
+                    "operation " + completion.operationId() + " completed twice or was never invoked: " + completion
+                            + " at node " + node);
         }
     }
 

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.entry;
 import static org.assertj.core.api.Assertions.within;
 
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.SummaryLog;
@@ -221,12 +222,12 @@ class ClientMeasureTest {
     }
 
     @Test
-    void aSecondCompletionIsADefect() {
+    void aSecondCompletionIsAViolation() {
         invoke(0, 3, 0);
         succeed(0, 3, MILLI_NANOS);
         assertThatThrownBy(() -> succeed(0, 3, 2 * MILLI_NANOS))
-                .isInstanceOf(IllegalStateException.class)
-                .hasMessageContaining("operation 0 completed twice");
+                .isInstanceOf(InvariantViolation.class)
+                .hasMessageContainingAll("node-failed", "operation 0 completed twice");
     }
 
     private static Comparator<Double> withinAThousandth() {
