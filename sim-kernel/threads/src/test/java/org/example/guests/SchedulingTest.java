@@ -369,4 +369,22 @@ class SchedulingTest {
         Stage.run(BusyWaits.class);
         assertThat(DelegatedCpu.nanos() > before).isEqualTo(carriers() > 0);
     }
+
+    static final class SleepsForASecond extends Script {
+        @Override
+        void run() throws InterruptedException {
+            Thread.sleep(1000);
+        }
+    }
+
+    @Test
+    void theCallerOfASimulationKeepsItsMonitors() {
+        Stage stage = new Stage(1, GuestProgram.of(SleepsForASecond.class), 1);
+        synchronized (stage) {
+            stage.simulation.runUntil(1_000_000);
+            boolean isHeld = Thread.holdsLock(stage);
+            stage.run();
+            assertThat(isHeld).isTrue();
+        }
+    }
 }

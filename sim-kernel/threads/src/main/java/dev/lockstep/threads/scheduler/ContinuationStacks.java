@@ -30,27 +30,60 @@ final class ContinuationStacks implements Stacks {
         }
     }
 
+    /**
+     * A continuation that yields takes all monitors of its platform thread with it, and the JVM assumes that none is held when it
+     * resumes. If the caller is in a {@code synchronized} block, that corrupts the lock stack and can crash the JVM. Another
+     * continuation therefore keeps the caller's monitors while the guest runs.
+     */
     @Override
     public boolean run(Scheduler scheduler) {
+        GuestThread thread = scheduler.next();
+        if (thread == null) {
+            return true;
+        }
+        Object callersMonitors = create(ContinuationStacks::yieldOnce);
+        resume(callersMonitors);
         try {
-            for (GuestThread thread = scheduler.next(); thread != null; thread = scheduler.next()) {
+            for (; thread != null; thread = scheduler.next()) {
                 if (thread.stack == null) {
-                    thread.stack = (Object) CREATE.invokeExact((Runnable) thread::execute);
+                    thread.stack = create(thread::execute);
                 }
-                RESUME.invokeExact(thread.stack);
+                resume(thread.stack);
             }
             return true;
-        } catch (Throwable e) {
-            throw unchecked(e);
+        } finally {
+            resume(callersMonitors);
         }
     }
 
     @Override
     public void suspend(Scheduler scheduler, GuestThread thread) {
         try {
-            YIELD.invokeExact();
+            yieldOnce();
         } catch (IllegalStateException pinned) {
             throw thread.incarnation.reject("waiting inside native code, which needs -D" + CONTINUATIONS + "=false");
+        }
+    }
+
+    private static Object create(Runnable body) {
+        try {
+            return (Object) CREATE.invokeExact(body);
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
+    }
+
+    private static void resume(Object continuation) {
+        try {
+            RESUME.invokeExact(continuation);
+        } catch (Throwable e) {
+            throw unchecked(e);
+        }
+    }
+
+    private static void yieldOnce() {
+        try {
+            YIELD.invokeExact();
         } catch (Throwable e) {
             throw unchecked(e);
         }
