@@ -13,6 +13,17 @@ public abstract class ForwardingStorage implements Storage {
     /** Returns the storage that receives the current call. */
     protected abstract Storage delegate();
 
+    /** Returns the host's own storage below any wrappers that inject faults. Unlike them, it remains valid after the callback. */
+    public static Storage ofHost(Storage storage) {
+        return storage instanceof ForwardingStorage wrapper && !wrapper.isOfHost()
+                ? ofHost(wrapper.delegate())
+                : storage;
+    }
+
+    protected boolean isOfHost() {
+        return false;
+    }
+
     @Override
     public void put(String cell, Object value, long sizeBytes) {
         delegate().put(cell, value, sizeBytes);

@@ -80,4 +80,9 @@ final class WriteThroughStorage extends ForwardingStorage {
     protected SimulatedStorage delegate() {
         return memory;
     }
+
+    @Override
+    protected boolean isOfHost() {
+        return true;
+    }
 }

@@ -2,6 +2,7 @@ package dev.lockstep.threads;
 
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.CpuWork;
+import dev.lockstep.node.ForwardingStorage;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.ProcessExit;
@@ -36,7 +37,9 @@ final class NodePort implements GuestServices, FileHost {
     /** Null without a page cache, when every sync makes all earlier writes durable. */
     private final @Nullable DurableEvents durableEvents;
 
+    private final Storage hostStorage;
     private @Nullable Storage storage;
+    private boolean isExiting;
     private long writes;
     private long durableWrites;
 
@@ -52,6 +55,7 @@ final class NodePort implements GuestServices, FileHost {
 
     NodePort(NodeContext context, GuestProgram program, Timer writeback) {
         id = context.id();
+        hostStorage = ForwardingStorage.ofHost(context.storage());
         toHost = Boundary.toHost(program.hostLoader());
         // an earlier incarnation may have left writes that are not durable
         writes = context.storage().endPosition() > 0
@@ -82,6 +86,13 @@ final class NodePort implements GuestServices, FileHost {
         } finally {
             effects.clear();
         }
+    }
+
+    /** Applies the writes of an action at once, because the process is ending and has no further callback. */
+    void writeAtExit(Runnable action) {
+        isExiting = true;
+        action.run();
+        isExiting = false;
     }
 
     void synced(Synced completion) {
@@ -153,7 +164,11 @@ final class NodePort implements GuestServices, FileHost {
     @Override
     public void write(Consumer<Storage> write) {
         writes++;
-        effects.add(context -> write.accept(context.storage()));
+        if (isExiting) {
+            write.accept(hostStorage);
+        } else {
+            effects.add(context -> write.accept(context.storage()));
+        }
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.lockstep.node.NodeWrapper;
 import dev.lockstep.node.Purpose;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.node.Timer;
+import dev.lockstep.threads.files.MappedFiles;
 import dev.lockstep.threads.files.NodeFiles;
 import dev.lockstep.threads.jdk.SystemProperties;
 import dev.lockstep.threads.net.Segment;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
  * A node that runs one incarnation of a guest. Each callback runs the guest's threads until all of them are blocked.
  */
 final class ThreadedNode implements NodeWrapper {
+    /** The interval of Linux's writeback threads. */
+    private static final long MAPPED_STORES_NANOS = 5_000_000_000L;
+
     private final GuestProgram program;
     private @Nullable Process process;
 
@@ -32,7 +36,9 @@ final class ThreadedNode implements NodeWrapper {
         /** Fires when a TCP connection may have to acknowledge or retransmit. */
         TCP,
         /** Fires when file changes for which an event waits have been written back. */
-        WRITEBACK
+        WRITEBACK,
+        /** Fires when the stores into mapped files are due to be recorded, so that writeback covers them. */
+        MAPPED_STORES
     }
 
     private enum Seeds implements Purpose {
@@ -74,7 +80,9 @@ final class ThreadedNode implements NodeWrapper {
 
     @Override
     public void timeout(NodeContext context, Timer timer) {
-        if (process != null) {
+        if (process != null && timer == Wakeup.MAPPED_STORES) {
+            process.collectMappedStores(context);
+        } else if (process != null) {
             if (timer == Wakeup.TCP) {
                 process.tcpTimerNanos = Incarnation.NEVER;
                 process.tcp.expire(context.monotonicNanos());
@@ -90,8 +98,10 @@ final class ThreadedNode implements NodeWrapper {
         private final Incarnation incarnation;
         private final Boundary toGuest;
         private final Tcp tcp;
+        private final MappedFiles mappings;
         private final List<Runnable> earlyDeliveries = new ArrayList<>();
         private @Nullable ThreadedGuest guest;
+        private boolean mayHaveMappedStores;
         private long timerNanos = Incarnation.NEVER;
         private long tcpTimerNanos = Incarnation.NEVER;
 
@@ -112,7 +122,9 @@ final class ThreadedNode implements NodeWrapper {
             tcp = Tcp.install(incarnation, program.tcp(), context.draw(Seeds.TCP));
             context.attach(tcp);
             port.beginCallback(context);
-            incarnation.provide(NodeFiles.class, new NodeFiles(context.storage(), port));
+            NodeFiles files = new NodeFiles(context.storage(), port);
+            mappings = files.mappings();
+            incarnation.provide(NodeFiles.class, files);
             spawn("main", () -> boot(program));
         }
 
@@ -148,6 +160,16 @@ final class ThreadedNode implements NodeWrapper {
                 context.setTimer(Wakeup.SLEEPER, nextNanos - nowNanos);
             }
             timerNanos = nextNanos;
+            if (!mayHaveMappedStores && !mappings.isEmpty()) {
+                mayHaveMappedStores = true;
+                context.setTimer(Wakeup.MAPPED_STORES, MAPPED_STORES_NANOS);
+            }
+        }
+
+        void collectMappedStores(NodeContext context) {
+            mayHaveMappedStores = false;
+            mappings.collect();
+            port.endCallback(context);
         }
 
         private boolean reportsHangs() {
@@ -203,6 +225,7 @@ final class ThreadedNode implements NodeWrapper {
 
             @Override
             public void run() {
+                port.writeAtExit(mappings::collect);
                 incarnation.kill();
                 lease.release();
             }

@@ -3,7 +3,6 @@ package org.example.guests;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.nio.file.StandardOpenOption.CREATE;
 import static java.nio.file.StandardOpenOption.DSYNC;
-import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -306,8 +305,6 @@ class FilesTest {
                         case "Formatter" -> new Formatter(name, UTF_8, Locale.ROOT);
                         case "Scanner" -> new Scanner(new File(name), UTF_8);
                         case "ZipFile" -> new ZipFile(name);
-                        case "FileChannel.map" ->
-                            FileChannel.open(path, READ, WRITE).map(FileChannel.MapMode.READ_WRITE, 0, 1);
                         case "AsynchronousFileChannel" -> AsynchronousFileChannel.open(path);
                         case "newWatchService" -> path.getFileSystem().newWatchService();
                         case "createSymbolicLink" -> Files.createSymbolicLink(Path.of("link"), path);
@@ -321,7 +318,6 @@ class FilesTest {
         "Formatter",
         "Scanner",
         "ZipFile",
-        "FileChannel.map",
         "AsynchronousFileChannel",
         "newWatchService",
         "createSymbolicLink",

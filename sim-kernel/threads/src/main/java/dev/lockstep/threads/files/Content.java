@@ -1,7 +1,6 @@
 package dev.lockstep.threads.files;
 
 import java.nio.ByteBuffer;
-import java.nio.MappedByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -50,12 +49,27 @@ final class Content {
         }
     }
 
-    /** Returns a read-only view of a range. The view keeps the buffer of its {@link Mapping} reachable. */
-    MappedByteBuffer map(long offset, int length) {
-        ByteBuffer buffer = ByteBuffer.allocateDirect(length);
-        copy(offset, length, buffer);
-        mappings.add(new Mapping(offset, buffer.clear()));
-        return (MappedByteBuffer) buffer.asReadOnlyBuffer();
+    /** Copies a range into a buffer of zeros, and returns the buffer. */
+    ByteBuffer fill(long offset, ByteBuffer zeros) {
+        long end = offset + zeros.capacity();
+        for (long start : pages.subMap(offset - offset % PAGE_BYTES, end).keySet()) {
+            long from = Math.max(start, offset);
+            zeros.position((int) (from - offset)).put(restOfPage(from, end));
+        }
+        return zeros.clear();
+    }
+
+    /** Like {@link #fill}, but also applies later changes of the file to the buffer, for as long as it is reachable. */
+    ByteBuffer map(long offset, ByteBuffer zeros) {
+        mappings.add(new Mapping(offset, zeros));
+        return fill(offset, zeros);
+    }
+
+    /** Returns the bytes from an offset to the end of its page, or to {@code end} if that comes first. They must not be modified. */
+    ByteBuffer restOfPage(long offset, long end) {
+        int inPage = (int) (offset % PAGE_BYTES);
+        return ByteBuffer.wrap(pages.getOrDefault(offset - inPage, HOLE))
+                .slice(inPage, (int) Math.min(PAGE_BYTES - inPage, end - offset));
     }
 
     void write(long offset, Block data) {

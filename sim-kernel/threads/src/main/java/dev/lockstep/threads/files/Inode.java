@@ -21,6 +21,8 @@ final class Inode {
     /** The file locks. They are released when the process exits, so they are not journaled. */
     final List<NodeFileLock> locks = new ArrayList<>();
 
+    final List<SharedMapping> sharedMappings = new ArrayList<>();
+
     /** The POSIX permission bits. They are stored but not enforced: a guest runs as root. */
     int mode;
 

@@ -1,8 +1,10 @@
 package dev.lockstep.threads.files;
 
+import dev.lockstep.node.ForwardingStorage;
 import dev.lockstep.node.Storage;
 import dev.lockstep.threads.files.FileChange.FileCheckpoint;
 import dev.lockstep.threads.files.FileChange.WriteFile;
+import java.util.function.UnaryOperator;
 
 /**
  * Appends the changes of a {@link FileTree}, in order, to the log in the node's storage.
@@ -40,10 +42,19 @@ final class Journal {
 
     /** Applies a change and queues its record. */
     void record(FileChange change) {
+        record(change, UnaryOperator.identity());
+    }
+
+    /** Records a change that disk faults cannot reject, because the process has already made it in memory. */
+    void recordStore(FileChange change) {
+        record(change, ForwardingStorage::ofHost);
+    }
+
+    private void record(FileChange change, UnaryOperator<Storage> target) {
         apply(change);
-        host.write(storage -> storage.append(change, change.sizeBytes()));
+        host.write(storage -> target.apply(storage).append(change, change.sizeBytes()));
         if (retainedBytes > 2 * tree.liveBytes() + SLACK_BYTES) {
-            compact();
+            compact(target);
         }
     }
 
@@ -57,10 +68,11 @@ final class Journal {
         }
     }
 
-    private void compact() {
+    private void compact(UnaryOperator<Storage> target) {
         FileCheckpoint checkpoint = tree.checkpoint();
         retainedBytes = tree.liveBytes();
-        host.write(storage -> {
+        host.write(wrapped -> {
+            Storage storage = target.apply(wrapped);
             long position = storage.endPosition();
             storage.append(checkpoint, checkpoint.sizeBytes());
             storage.discardBefore(position);

@@ -4,7 +4,7 @@ import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
 
 /**
- * A read-only memory mapping, implemented as a copy of a file range that is updated on every change to the file. The
+ * A memory mapping, implemented as a copy of a file range that is updated on every change to the file. The
  * buffer is weakly referenced because Java cannot unmap explicitly. This is still deterministic, since a buffer is
  * collected only once no guest can read it.
  */

@@ -1,6 +1,5 @@
 package dev.lockstep.threads.files;
 
-import dev.lockstep.threads.scheduler.Incarnation;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
@@ -14,6 +13,7 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.channels.ReadableByteChannel;
 import java.nio.channels.WritableByteChannel;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 
 /** A channel that takes no real lock, so that other guest threads can use and close it while one waits for a sync. */
@@ -141,23 +141,20 @@ final class NodeFileChannel extends FileChannel {
         return done;
     }
 
-    /**
-     * Supports only read-only mappings. Writes to a mapped buffer cannot be intercepted, so the simulator could neither
-     * order nor drop them.
-     */
     @Override
     public MappedByteBuffer map(MapMode mode, long position, long size) throws IOException {
-        if (!mode.equals(MapMode.READ_ONLY)) {
-            throw Incarnation.current().reject("it maps a file for writing (FileChannel.map with " + mode + ")");
+        if (!List.of(MapMode.READ_ONLY, MapMode.READ_WRITE, MapMode.PRIVATE).contains(mode)) {
+            throw new UnsupportedOperationException("mode=" + mode + " needs persistent memory");
         }
         requireNonNegative("position", position);
         if (size < 0 || size > Integer.MAX_VALUE) {
             throw new IllegalArgumentException("size=" + size + " must be between 0 and Integer.MAX_VALUE");
         }
+        OpenFile mapped = mode.equals(MapMode.READ_ONLY) ? readable() : writable();
         if (position > readable().size() - size) {
             file.resize(position + size);
         }
-        return file.inode().content.map(position, (int) size);
+        return mapped.map(mode, position, (int) size);
     }
 
     /** Never blocks, because no other process uses the node's files. */

@@ -11,6 +11,7 @@ public final class NodeFiles {
     public static final List<Class<?>> SUBSTITUTES = List.of(
             FileMethods.class,
             PathMethods.class,
+            MappedFiles.class,
             GuestFileDescriptor.class,
             GuestFileInputStream.class,
             GuestFileOutputStream.class,
@@ -49,5 +50,10 @@ public final class NodeFiles {
 
     NodeFileSystem fileSystem() {
         return fileSystem;
+    }
+
+    /** Returns the writable memory mappings. */
+    public MappedFiles mappings() {
+        return fileSystem.volume().mappings();
     }
 }

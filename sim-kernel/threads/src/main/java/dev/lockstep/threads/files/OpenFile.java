@@ -14,6 +14,8 @@ import dev.lockstep.threads.scheduler.Incarnation;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.MappedByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -150,6 +152,7 @@ final class OpenFile {
         if (inode.isDirectory) {
             throw new IOException("Is a directory");
         }
+        volume.mappings().collect(inode);
         int count = inode.content.read(offset, target);
         return count == 0 ? -1 : count;
     }
@@ -181,6 +184,10 @@ final class OpenFile {
             volume.resize(path, inode, size);
         }
         position = Math.min(position, size);
+    }
+
+    MappedByteBuffer map(FileChannel.MapMode mode, long offset, int length) {
+        return (MappedByteBuffer) volume.mappings().map(path, inode, mode, offset, length);
     }
 
     void sync() throws IOException {

@@ -38,6 +38,7 @@ final class Volume {
     private final FileHost host;
     private final Journal journal;
     private final FileTree tree;
+    private final MappedFiles mappings;
 
     /** An absolute, normalized path whose parent exists, and its inode, if any. */
     private record Entry(String path, @Nullable Inode inode) {}
@@ -46,6 +47,11 @@ final class Volume {
         this.host = host;
         this.journal = new Journal(storage, host);
         this.tree = journal.tree();
+        this.mappings = new MappedFiles(journal);
+    }
+
+    MappedFiles mappings() {
+        return mappings;
     }
 
     /** Returns the inode at the path, or null if there is none. */
@@ -117,6 +123,7 @@ final class Volume {
             createDirectory(to, source.mode);
             return existing(to);
         }
+        mappings.collect(source);
         Inode copy = createFile(to, source.mode);
         ByteBuffer buffer = ByteBuffer.allocate((int) Math.min(COPY_BYTES, source.content.size()));
         while (source.content.read(copy.content.size(), buffer.clear()) > 0) {
@@ -130,6 +137,7 @@ final class Volume {
         if (offset > CAPACITY_BYTES - source.remaining()) {
             throw new IOException("File too large");
         }
+        mappings.collect(inode);
         long pieceBytes = (source.remaining() / (MAX_PIECES * SECTOR_BYTES) + 1L) * SECTOR_BYTES;
         for (long next = offset; source.hasRemaining(); ) {
             int length = (int) Math.min(source.remaining(), pieceBytes - next % SECTOR_BYTES);
@@ -144,6 +152,7 @@ final class Volume {
         if (size > CAPACITY_BYTES) {
             throw new IOException("File too large");
         }
+        mappings.collect(inode);
         update(inode, new ResizeFile(path.toString(), inode.id, size, host.currentTimeMillis()));
     }
 
@@ -157,6 +166,7 @@ final class Volume {
      */
     void sync(Inode inode) throws IOException {
         requireDisk(false);
+        mappings.collect(inode);
         host.sync(inode.id);
     }
 

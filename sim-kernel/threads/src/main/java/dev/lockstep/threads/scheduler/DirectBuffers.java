@@ -1,15 +1,18 @@
 package dev.lockstep.threads.scheduler;
 
 import com.google.common.base.Suppliers;
+import com.google.common.base.Throwables;
 import com.google.common.collect.MapMaker;
 import dev.lockstep.threads.substitution.Replaces;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.util.Collections;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The direct buffers of an incarnation, which are freed when it ends. They put no pressure on the heap, so the pools of
@@ -17,6 +20,8 @@ import java.util.function.Supplier;
  */
 public final class DirectBuffers {
     private static final Supplier<MethodHandle> FREE = Suppliers.memoize(DirectBuffers::findCleaner);
+
+    private static final Supplier<VarHandle> OWNER = Suppliers.memoize(DirectBuffers::findOwner);
 
     private final Set<ByteBuffer> buffers = Collections.newSetFromMap(
             new MapMaker().concurrencyLevel(1).weakKeys().makeMap());
@@ -34,15 +39,33 @@ public final class DirectBuffers {
     }
 
     /** Requires that no thread of the incarnation can run again. Freeing a buffer twice is harmless. */
-    void free() {
-        for (ByteBuffer buffer : buffers) {
-            try {
-                FREE.get().invokeExact(buffer);
-            } catch (Throwable e) {
-                throw new IllegalStateException("cannot free a direct buffer", e);
-            }
-        }
+    void freeAll() {
+        buffers.forEach(DirectBuffers::free);
         buffers.clear();
+    }
+
+    /** Frees a direct buffer that is not a slice or duplicate. */
+    public static void free(ByteBuffer buffer) {
+        try {
+            FREE.get().invokeExact(buffer);
+        } catch (Throwable e) {
+            Throwables.throwIfUnchecked(e);
+            throw new IllegalStateException("cannot free a direct buffer", e);
+        }
+    }
+
+    /** Returns the direct buffer that owns the memory of a slice or duplicate, or null for any other buffer. */
+    public static @Nullable Object ownerOf(ByteBuffer view) {
+        return view.isDirect() ? OWNER.get().get(view) : null;
+    }
+
+    private static VarHandle findOwner() {
+        try {
+            return JdkInternals.privilegedLookup()
+                    .findVarHandle(Class.forName("java.nio.DirectByteBuffer"), "att", Object.class);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("this JDK's direct buffers do not name their owner", e);
+        }
     }
 
     private static MethodHandle findCleaner() {

@@ -111,7 +111,7 @@ public final class Incarnation {
         runtime.accountCpu();
         // an abandoned runtime has a thread that may still use its buffers
         if (!runtime.isAbandoned() && services.get(DirectBuffers.class) instanceof DirectBuffers buffers) {
-            buffers.free();
+            buffers.freeAll();
         }
     }
 
