@@ -1,5 +1,6 @@
 package dev.lockstep.pbft;
 
+import dev.lockstep.pbft.ViewMessage.PrePrepared;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Storage;
@@ -103,14 +104,14 @@ public final class CrashRecovery {
     }
 
     /**
-     * Advances to the latest stored checkpoint, unless proactive recovery is on and the disk is therefore untrusted.
+     * Advances to the latest stored checkpoint. Proactive recovery needs the unstable checkpoints too, because a new
+     * view may have no other to start from. It limits them to H_M, so the checkpoint at the recovery point verifies them.
      */
     void restoreTaken(Storage storage, Checkpoints checkpoints, Execution execution) {
-        TakenStates taken = replica.options.recovery().isOn() ? null : journal.get(storage, TAKEN, TakenStates.class);
+        TakenStates taken = journal.get(storage, TAKEN, TakenStates.class);
         if (taken != null) {
-            long stable = checkpoints.stable().sequence();
             for (ServiceState state : taken.states()) {
-                if (state.sequence() > stable) {
+                if (state.sequence() > replica.executed) {
                     execution.restore(state);
                     checkpoints.recoverTaken(state);
                 }
@@ -135,6 +136,9 @@ public final class CrashRecovery {
                 read(accepted);
             } else if (entry instanceof Prepared prepared) {
                 read(prepared);
+            } else if (entry instanceof PrePrepared chosen) {
+                journal.recovered(chosen.sequence());
+                replica.unaccepted.recover(chosen);
             }
         }
     }

@@ -12,6 +12,7 @@ final class Replica {
     final PbftOptions options;
     final Authentication authentication;
     final SlotLog log;
+    final UnacceptedChoices unaccepted;
     final ClientTable.Lanes lanes;
     final Incarnations incarnations;
 
@@ -30,6 +31,7 @@ final class Replica {
         this.incarnations = incarnations;
         authentication = new Authentication(context, quorums, options.authentication(), incarnations.own());
         log = new SlotLog(cluster.replicas(), options.log().watermarkDistance());
+        unaccepted = new UnacceptedChoices(log);
         lanes = ClientTable.Lanes.of(cluster, options);
     }
 

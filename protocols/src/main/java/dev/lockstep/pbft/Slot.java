@@ -91,17 +91,24 @@ final class Slot {
         prepareMessages.add(prepare);
     }
 
-    /** Adds an accepted batch to Q, which stores the latest view for each digest. */
+    /** Adds an accepted batch to Q. */
     void recordPrePrepared(long view, Batch complete) {
+        recordPrePrepared(new PrePrepared(sequence, view, complete.digest()));
+        retainContent(complete);
+    }
+
+    /** Adds an entry to Q, which stores the latest view for each digest. */
+    void recordPrePrepared(PrePrepared entry) {
         List<PrePrepared> others = new ArrayList<>(1);
         for (PrePrepared known : prePrepared) {
-            if (known.digest() != complete.digest()) {
+            if (known.digest() != entry.digest()) {
                 others.add(known);
+            } else if (known.view() > entry.view()) {
+                return;
             }
         }
-        others.add(new PrePrepared(sequence, view, complete.digest()));
+        others.add(entry);
         prePrepared = others;
-        retainContent(complete);
     }
 
     /** Retains a complete batch for lookup by digest. */

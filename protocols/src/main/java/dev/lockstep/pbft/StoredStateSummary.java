@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import dev.lockstep.pbft.CrashRecovery.TakenStates;
+import dev.lockstep.pbft.ViewMessage.PrePrepared;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Storage;
 import dev.lockstep.pbft.CrashRecovery.Accepted;
@@ -91,12 +93,25 @@ final class StoredStateSummary {
         if (transferred != null && transferred > bound) {
             storage.put(CrashRecovery.TRANSFERRED, bound, Long.BYTES);
         }
+        discardTakenAbove(storage, bound);
+    }
+
+    private static void discardTakenAbove(Storage storage, long bound) {
+        TakenStates taken = storage.get(CrashRecovery.TAKEN, TakenStates.class);
+        if (taken != null) {
+            List<ServiceState> kept = taken.states().stream().filter(state -> state.sequence() <= bound).toList();
+            if (kept.size() < taken.states().size()) {
+                // the states themselves are already on disk
+                storage.put(CrashRecovery.TAKEN, new TakenStates(kept), 0);
+            }
+        }
     }
 
     /** Resets the storage to that of a replica that has sent no messages and is moving to the given view. */
     static void reset(NodeContext context, ClientTable.Lanes lanes, long view) {
         Storage storage = context.storage();
         storage.truncate(storage.firstPosition());
+        discardTakenAbove(storage, 0);
         ServiceState empty = new ServiceState(0, new KeyValueStore().snapshot(), new ClientTable(lanes).snapshot());
         storage.put(CrashRecovery.CHECKPOINT, new StableState(empty, List.of()), empty.sizeBytes());
         storage.put(CrashRecovery.TRANSFERRED, 0L, Long.BYTES);
@@ -106,6 +121,8 @@ final class StoredStateSummary {
     private static long sequence(Object entry) {
         if (entry instanceof Accepted accepted) {
             return accepted.prePrepare().sequence();
+        } else if (entry instanceof PrePrepared chosen) {
+            return chosen.sequence();
         }
         return entry instanceof Prepared prepared ? prepared.sequence() : 0;
     }
@@ -113,6 +130,8 @@ final class StoredStateSummary {
     private static int sizeBytes(Object entry) {
         if (entry instanceof Accepted accepted) {
             return accepted.prePrepare().sizeBytes() + accepted.batch().sizeBytes();
+        } else if (entry instanceof PrePrepared) {
+            return UnacceptedChoices.RECORD_BYTES;
         }
         return entry instanceof Prepared prepared ? prepared.sizeBytes() : 0;
     }

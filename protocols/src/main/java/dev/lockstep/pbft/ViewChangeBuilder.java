@@ -48,6 +48,7 @@ final class ViewChangeBuilder {
 
     private ViewChange unsigned() {
         checkEqual(replica.log.low(), checkpoints.stable().sequence(), "the low watermark is the stable checkpoint");
+        replica.unaccepted.moveToSlots();
         List<Prepared> prepared = new ArrayList<>();
         List<PrePrepared> prePrepared = new ArrayList<>();
         boolean signs = replica.authentication.signs();

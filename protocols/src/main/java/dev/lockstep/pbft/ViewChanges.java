@@ -102,6 +102,7 @@ final class ViewChanges {
         context.sometimes(newView > replica.view() + 1, "a replica skips a view");
         checkBelow(replica.view(), newView, "a view change moves to a later view");
         execution.rollBack(context);
+        recordOwnChoices(context);
         replica.moveTo(newView, false);
         current = null;
         unsentNewView = null;
@@ -184,6 +185,7 @@ final class ViewChanges {
         NewView newView = candidate.newView();
         Decision decision = candidate.decision();
         if (decision != null) {
+            recordOwnChoices(context);
             save(context, new SavedView(newView.view(), newView, List.of()));
             enter(context, candidate, decision);
         } else if (newView.view() == replica.view()) {
@@ -300,6 +302,17 @@ final class ViewChanges {
                     context,
                     new SavedView(newView.view(), newView, embedsViewChanges ? List.of() : candidate.viewChanges()));
             journal.sendWhenDurable(context, newView);
+        }
+    }
+
+    /**
+     * Preserves a primary's choices before a later view replaces its stored new-view message. An unsent message counts
+     * too, because the journal will still release it.
+     */
+    private void recordOwnChoices(NodeContext context) {
+        NewView left = unsentNewView == null ? current : unsentNewView.newView();
+        if (left != null && left.replica() == replica.id && !replica.authentication.signs()) {
+            replica.unaccepted.record(context, journal, left);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.pbft;
 
+import dev.lockstep.pbft.CrashRecovery.TakenStates;
 import static dev.lockstep.pbft.ReplicaUnderTest.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -284,6 +285,40 @@ class ProactiveNodeTest {
     }
 
     @Test
+    void aRebootedReplicaReportsItsUnstableCheckpointsInAViewChange() {
+        takeUnstableCheckpoint();
+        replica.restart();
+        estimated(4, 4);
+
+        assertThat(replica.givingUp().sentTo(0, ViewChange.class).get(0).checkpoints())
+                .extracting(Held::sequence)
+                .containsExactly(0L, 4L);
+    }
+
+    @Test
+    void anUnstableCheckpointThatOthersContradictIsDiscarded() {
+        takeUnstableCheckpoint();
+        replica.restart();
+        estimated(4, 4);
+        replica.receive(0, replica.checkpoint(0, 4, 77)).receive(1, replica.checkpoint(1, 4, 77));
+        estimated(4, 4);
+
+        assertThat(replica.emitted(PbftEvent.MemoryRefuted.class)).hasSize(1);
+        assertThat(replica.replica().executed).isZero();
+    }
+
+    @Test
+    void anUnstableCheckpointAboveTheBoundIsDiscarded() {
+        takeUnstableCheckpoint();
+        ServiceState state = replica.storage().get(CrashRecovery.TAKEN, TakenStates.class).states().get(1);
+        replica.storage().put(CrashRecovery.TAKEN, new TakenStates(List.of(state, state.at(16))), 0);
+        replica.restart();
+        estimated(4, 4);
+
+        assertThat(replica.replica().executed).isEqualTo(4);
+    }
+
+    @Test
     void aReplicaMayAskForNothingElseAndAClientNotToBeRecovered() {
         ReplicaUnderTest primary = new ReplicaUnderTest(0, 4, OPTIONS);
         Request put = primary.put(1, "a");
@@ -339,6 +374,12 @@ class ProactiveNodeTest {
                         OutcomeDigest.of(outcome),
                         outcome,
                         replica.key(other).codes(1)));
+    }
+
+    private void takeUnstableCheckpoint() {
+        for (long sequence = 1; sequence <= 4; sequence++) {
+            replica.order(sequence, batch(replica.put(sequence, "v" + sequence)));
+        }
     }
 
     private void orderUpTo(long from, long to) {
