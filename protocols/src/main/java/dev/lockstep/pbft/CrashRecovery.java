@@ -1,12 +1,12 @@
 package dev.lockstep.pbft;
 
-import dev.lockstep.pbft.ViewMessage.PrePrepared;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Storage;
 import dev.lockstep.pbft.OrderingMessage.Checkpoint;
 import dev.lockstep.pbft.OrderingMessage.PrePrepare;
 import dev.lockstep.pbft.PbftOptions.Persistence;
+import dev.lockstep.pbft.ViewMessage.PrePrepared;
 import dev.lockstep.pbft.ViewMessage.Prepared;
 import dev.lockstep.pbft.ViewMessage.ViewChange;
 import java.util.List;

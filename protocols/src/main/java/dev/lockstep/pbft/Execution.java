@@ -1,5 +1,6 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
 import static dev.lockstep.node.NodeAssertions.checkEqual;
 import static dev.lockstep.node.NodeAssertions.checkNot;
 
@@ -84,6 +85,9 @@ final class Execution {
             return false;
         }
         checkEqual(slot.sequence, replica.executed + 1, "batches are executed in order, each once");
+        if (slot.stage == Slot.Stage.COMMITTED) {
+            checkDurablyPrepared(slot);
+        }
         long[] outcomes = confirmed(batch.digest());
         if (outcomes == null) {
             rollBack(context);
@@ -113,11 +117,17 @@ final class Execution {
                 || slot.sequence != replica.executed + 1) {
             return;
         }
+        checkDurablyPrepared(slot);
         Tentative started = new Tentative(slot.sequence, slot.digest, machine.snapshot());
         markReplied(slot.sequence);
         started.outcomes = apply(context, batch, true, started.before);
         tentative = started;
         context.emit(new PbftEvent.ExecutedTentatively(slot.sequence, slot.digest));
+    }
+
+    /** The journal releases a replica's own commit only once the prepared record is on disk. */
+    private void checkDurablyPrepared(Slot slot) {
+        check(slot.commits.has(replica.id), "a batch is durably prepared before clients see its results");
     }
 
     /** Rolls back the tentative batch, if any, because a view change may replace it. */
@@ -132,6 +142,7 @@ final class Execution {
                 table.rollBack(undone.before.get(i));
             }
             replica.incarnations.restore(table, replica.lanes);
+            checkEqual(machine.stateHash(), undone.machineBefore.hash(), "a rollback restores the committed state");
             context.emit(new PbftEvent.TakenBack(undone.sequence));
             context.sometimes(!undone.before.isEmpty(), "tentatively executed requests are rolled back");
         }

@@ -1,6 +1,7 @@
 package dev.lockstep.pbft;
 
 import static dev.lockstep.node.NodeAssertions.check;
+import static dev.lockstep.node.NodeAssertions.checkNot;
 
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Storage;
@@ -29,6 +30,9 @@ final class Journal {
 
     private boolean unsynced;
     private boolean syncing;
+
+    /** Whether the replica has read data from before a restart that may not be durable yet. */
+    private boolean recoveredUnsynced;
     /** The number of queued messages to release when the current sync completes. */
     private int covered;
 
@@ -57,6 +61,7 @@ final class Journal {
 
     /** Registers a log record that was written before a restart. */
     void recovered(long sequence) {
+        recoveredUnsynced = true;
         sequences.add(sequence);
     }
 
@@ -68,6 +73,12 @@ final class Journal {
         if (persistence != Persistence.MEMORY) {
             context.storage().force();
         }
+        recoveredUnsynced = false;
+    }
+
+    /** Returns whether {@link #syncRecoveredData} is due. */
+    boolean hasUnsyncedRecoveredData() {
+        return recoveredUnsynced;
     }
 
     /** Writes a storage cell, unless persistence is off. */
@@ -85,16 +96,18 @@ final class Journal {
      */
     void recordTransferred(NodeContext context, long sequence) {
         Storage storage = context.storage();
-        Long before = get(storage, CrashRecovery.TRANSFERRED, Long.class);
+        Long before = storage.get(CrashRecovery.TRANSFERRED, Long.class);
         if (persistence != Persistence.MEMORY && (before == null || before < sequence)) {
             storage.put(CrashRecovery.TRANSFERRED, sequence, Long.BYTES);
             storage.force();
         }
     }
 
-    /** Returns the value of a storage cell, or null if it was never written. */
+    /** Reads a storage cell after a restart. Returns null if it was never written. */
     <T> @Nullable T get(Storage storage, String cell, Class<T> type) {
-        return persistence == Persistence.MEMORY ? null : storage.get(cell, type);
+        T value = persistence == Persistence.MEMORY ? null : storage.get(cell, type);
+        recoveredUnsynced |= value != null;
+        return value;
     }
 
     /** Discards the longest prefix of the log whose sequence numbers are all at most {@code sequence}. */
@@ -117,6 +130,7 @@ final class Journal {
 
     /** Releases a message for sending once all previous writes are durable. */
     void sendWhenDurable(NodeContext context, ReplicaMessage message) {
+        checkNot(recoveredUnsynced, "no message depends on recovered data that is not synced");
         if (persistence == Persistence.BLOCKING && unsynced) {
             context.storage().force();
             unsynced = false;

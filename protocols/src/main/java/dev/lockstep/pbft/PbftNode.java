@@ -46,7 +46,6 @@ final class PbftNode implements Node {
     private final MessageRetransmission retransmission;
     private final RequestHandler requestHandler;
     private final boolean amnesiac;
-    private final boolean recovered;
 
     /** Creates a replica from the contents of its storage. */
     PbftNode(PbftOptions options, Cluster cluster, NodeContext context) {
@@ -84,7 +83,7 @@ final class PbftNode implements Node {
         forwarding = new DecisionForwarding(replica, journal);
         retransmission = new MessageRetransmission(replica, ordering, checkpoints, viewChanges, forwarding);
         requestHandler = new RequestHandler(replica, machine, table, pool, execution, replies);
-        recovered = recover(context);
+        recover(context);
     }
 
     Replica replica() {
@@ -108,7 +107,7 @@ final class PbftNode implements Node {
         long interval = replica.options.statusInterval().toNanos();
         // stagger the timers, so that replicas do not all send their status at once
         context.setTimer(PbftTimer.STATUS, interval + interval * replica.id / replica.quorums.replicas());
-        if (recovered) {
+        if (journal.hasUnsyncedRecoveredData()) {
             journal.syncRecoveredData(context);
             context.charge(CpuWork.SNAPSHOT_KIB, checkpoints.stable().kibibytes());
             if (replica.isActive()) {
@@ -308,7 +307,7 @@ final class PbftNode implements Node {
         }
     }
 
-    private boolean recover(NodeContext context) {
+    private void recover(NodeContext context) {
         CrashRecovery recovery = new CrashRecovery(replica, journal, ordering);
         StableState stable = recovery.stableState(context.storage());
         if (stable != null) {
@@ -330,7 +329,6 @@ final class PbftNode implements Node {
         recovery.readLog(context.storage());
         execution.markReplied(recovery.lastReplied(context.storage()));
         proposer.continueAfter(Math.max(replica.executed, Math.max(viewChanges.lastChosen(), recovery.lastSequence())));
-        return stable != null || replica.executed > 0 || saved != null || recovery.lastSequence() > 0;
     }
 
     /** Triggers execution when a batch prepares or commits. */

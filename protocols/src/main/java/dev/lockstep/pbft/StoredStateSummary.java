@@ -1,13 +1,13 @@
 package dev.lockstep.pbft;
 
-import dev.lockstep.pbft.CrashRecovery.TakenStates;
-import dev.lockstep.pbft.ViewMessage.PrePrepared;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.Storage;
 import dev.lockstep.pbft.CrashRecovery.Accepted;
 import dev.lockstep.pbft.CrashRecovery.SavedView;
 import dev.lockstep.pbft.CrashRecovery.StableState;
+import dev.lockstep.pbft.CrashRecovery.TakenStates;
 import dev.lockstep.pbft.ViewMessage.Held;
+import dev.lockstep.pbft.ViewMessage.PrePrepared;
 import dev.lockstep.pbft.ViewMessage.Prepared;
 import dev.lockstep.statemachine.KeyValueStore;
 import java.util.ArrayList;
@@ -99,7 +99,9 @@ final class StoredStateSummary {
     private static void discardTakenAbove(Storage storage, long bound) {
         TakenStates taken = storage.get(CrashRecovery.TAKEN, TakenStates.class);
         if (taken != null) {
-            List<ServiceState> kept = taken.states().stream().filter(state -> state.sequence() <= bound).toList();
+            List<ServiceState> kept = taken.states().stream()
+                    .filter(state -> state.sequence() <= bound)
+                    .toList();
             if (kept.size() < taken.states().size()) {
                 // the states themselves are already on disk
                 storage.put(CrashRecovery.TAKEN, new TakenStates(kept), 0);

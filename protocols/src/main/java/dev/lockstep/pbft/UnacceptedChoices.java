@@ -30,7 +30,8 @@ final class UnacceptedChoices {
         for (Chosen chosen : own.chosen()) {
             PrePrepared entry = new PrePrepared(chosen.sequence(), own.view(), chosen.digest());
             Slot slot = log.known(chosen.sequence());
-            if (chosen.sequence() > log.low() && (slot == null || !slot.prePrepared().contains(entry))) {
+            if (chosen.sequence() > log.low()
+                    && (slot == null || !slot.prePrepared().contains(entry))) {
                 entries.add(entry);
                 journal.record(context, entry.sequence(), entry, RECORD_BYTES);
             }

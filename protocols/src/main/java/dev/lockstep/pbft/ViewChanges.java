@@ -167,11 +167,23 @@ final class ViewChanges {
         latest[message.replica()] = message;
         Named named = message.named();
         context.emit(new PbftEvent.ViewChangeTaken(message.view(), named.replica(), named.digest()));
+        if (replica.authentication.signs()) {
+            context.emit(new ViewChangeVerified(message));
+        }
         if (message.view() == replica.view()) {
             newViews.accepted(context, message);
         }
         join(context);
         checkQuorum(context);
+        checkBelow(replicasAhead(), replica.quorums.weak(), "a replica joins f + 1 others that request later views");
+    }
+
+    private int replicasAhead() {
+        int ahead = 0;
+        for (ViewChange viewChange : latest) {
+            ahead += viewChange != null && viewChange.view() > replica.view() ? 1 : 0;
+        }
+        return ahead;
     }
 
     /**

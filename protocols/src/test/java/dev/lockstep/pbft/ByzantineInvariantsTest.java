@@ -226,6 +226,24 @@ class ByzantineInvariantsTest {
     }
 
     @Test
+    void aCorrectReplicaAcceptsNoViewChangeWithAnUnprovedClaim() {
+        ViewChangeVerified unproved = new ViewChangeVerified(viewChange(2, List.of(new Prepared(1, 0, 5, null))));
+        compromise(0);
+        observe(0, unproved);
+        observe(3, new ViewChangeVerified(viewChange(2, List.of())));
+        assertThatThrownBy(() -> observe(3, unproved))
+                .hasMessageContaining("replica 3 accepted a view change of replica 2 that does not prove that batch 1");
+    }
+
+    @Test
+    void aNewViewChoosesNoBatchThatOnlyOneReplicaReportsAsPrePrepared() {
+        observe(0, new PbftEvent.Accepted(0, 1, batch));
+        ViewChange claim = viewChange(0, List.of(new Prepared(1, 0, batch.digest(), null)));
+        PbftEvent newView = accepted(1, batch.digest(), claim, viewChange(1, List.of()), viewChange(2, List.of()));
+        assertThatThrownBy(() -> observe(3, newView)).hasMessageContaining("at most f replicas report as pre-prepared");
+    }
+
+    @Test
     void stepsOfTheProofAreNotCheckedWhenThePlanExceedsF() {
         compromise(0);
         observe(1, new NodeLifecycle.Crashed(DiskFate.WIPE));

@@ -3,6 +3,7 @@ package dev.lockstep.pbft;
 import static dev.lockstep.pbft.ReplicaUnderTest.OPTIONS;
 import static dev.lockstep.pbft.ReplicaUnderTest.batch;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.pbft.OrderingMessage.Checkpoint;
 import dev.lockstep.pbft.OrderingMessage.Commit;
@@ -163,6 +164,14 @@ class CrashRecoveryTest {
         primary.synced();
         primary.receive(3, status(3));
         assertThat(primary.sentTo(3, PrePrepare.class)).hasSize(2);
+    }
+
+    @Test
+    void sendingBeforeRecoveredDataIsSyncedFailsAnAssertion() {
+        Journal journal = new Journal(Persistence.BACKGROUND, (context, message) -> {});
+        journal.recovered(1);
+        assertThatThrownBy(() -> journal.sendWhenDurable(backup.context(), status(2)))
+                .hasMessageContaining("recovered data that is not synced");
     }
 
     @Test

@@ -1,6 +1,5 @@
 package dev.lockstep.pbft;
 
-import dev.lockstep.pbft.CrashRecovery.TakenStates;
 import static dev.lockstep.pbft.ReplicaUnderTest.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -8,6 +7,7 @@ import dev.lockstep.pbft.ClientMessage.Reply;
 import dev.lockstep.pbft.ClientMessage.Request;
 import dev.lockstep.pbft.CrashRecovery.Accepted;
 import dev.lockstep.pbft.CrashRecovery.SavedView;
+import dev.lockstep.pbft.CrashRecovery.TakenStates;
 import dev.lockstep.pbft.OrderingMessage.PrePrepare;
 import dev.lockstep.pbft.OrderingMessage.Prepare;
 import dev.lockstep.pbft.PbftOptions.Persistence;
@@ -310,7 +310,10 @@ class ProactiveNodeTest {
     @Test
     void anUnstableCheckpointAboveTheBoundIsDiscarded() {
         takeUnstableCheckpoint();
-        ServiceState state = replica.storage().get(CrashRecovery.TAKEN, TakenStates.class).states().get(1);
+        ServiceState state = replica.storage()
+                .get(CrashRecovery.TAKEN, TakenStates.class)
+                .states()
+                .get(1);
         replica.storage().put(CrashRecovery.TAKEN, new TakenStates(List.of(state, state.at(16))), 0);
         replica.restart();
         estimated(4, 4);

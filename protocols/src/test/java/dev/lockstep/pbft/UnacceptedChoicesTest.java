@@ -16,7 +16,8 @@ class UnacceptedChoicesTest {
     private static final long DIGEST = 77;
     private static final PrePrepared CHOICE = new PrePrepared(1, 1, DIGEST);
 
-    private final ReplicaUnderTest primary = new ReplicaUnderTest(1, 4, OPTIONS.withPersistence(Persistence.BACKGROUND));
+    private final ReplicaUnderTest primary =
+            new ReplicaUnderTest(1, 4, OPTIONS.withPersistence(Persistence.BACKGROUND));
 
     @Test
     void aPrimaryVouchesForItsChoiceInEveryLaterViewChangeDespiteCrashes() {

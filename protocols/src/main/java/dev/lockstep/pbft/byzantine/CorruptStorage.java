@@ -5,6 +5,7 @@ import dev.lockstep.pbft.Batch;
 import dev.lockstep.pbft.CrashRecovery.Accepted;
 import dev.lockstep.pbft.CrashRecovery.SavedView;
 import dev.lockstep.pbft.CrashRecovery.StableState;
+import dev.lockstep.pbft.CrashRecovery.TakenStates;
 import dev.lockstep.pbft.OrderingMessage.PrePrepare;
 import dev.lockstep.pbft.RecoveryMessage.ReplyStable;
 import dev.lockstep.pbft.ServiceState;
@@ -14,7 +15,7 @@ import dev.lockstep.statemachine.KeyValueStore;
 import java.util.List;
 
 /**
- * Corrupts the disk of a replica that the attacker expects to be rebooted (TOCS §5.3). The stored checkpoint loses all
+ * Corrupts the disk of a replica that the attacker expects to be rebooted (TOCS §5.3). The stored checkpoints lose all
  * keys and may get a future sequence number, log records get wrong batches or sequence numbers, and the stored view is
  * one that no replica requested. The replica also reports values that are far too low or too high to recovering peers.
  */
@@ -31,10 +32,10 @@ final class CorruptStorage implements Attack {
     public Object onStore(Outbox outbox, Forger forger, Object value) {
         boolean far = (outbox.draw() & 1) == 0;
         if (value instanceof StableState stable) {
-            ServiceState state = stable.state();
-            long sequence = far ? 2 * state.sequence() : state.sequence();
-            return new StableState(
-                    new ServiceState(sequence, new KeyValueStore().snapshot(), state.answered()), stable.proof());
+            return new StableState(corrupted(stable.state(), far), stable.proof());
+        } else if (value instanceof TakenStates taken) {
+            return new TakenStates(
+                    taken.states().stream().map(state -> corrupted(state, far)).toList());
         } else if (value instanceof Accepted accepted) {
             PrePrepare original = accepted.prePrepare();
             Batch batch = far ? accepted.batch() : Batch.NULL;
@@ -48,6 +49,11 @@ final class CorruptStorage implements Attack {
                     prepared.certificate());
         }
         return value instanceof SavedView saved ? new SavedView(saved.view() + FAR, null, List.of()) : value;
+    }
+
+    private static ServiceState corrupted(ServiceState state, boolean far) {
+        long sequence = far ? 2 * state.sequence() : state.sequence();
+        return new ServiceState(sequence, new KeyValueStore().snapshot(), state.answered());
     }
 
     private static ReplyStable misleading(Outbox outbox, ReplyStable original) {

@@ -6,6 +6,7 @@ import dev.lockstep.pbft.Authenticator;
 import dev.lockstep.pbft.Batch;
 import dev.lockstep.pbft.Certificate;
 import dev.lockstep.pbft.ClientMessage.Reply;
+import dev.lockstep.pbft.ClientMessage.Request;
 import dev.lockstep.pbft.CoProcessor;
 import dev.lockstep.pbft.Key;
 import dev.lockstep.pbft.NewView;
@@ -22,11 +23,12 @@ import dev.lockstep.pbft.ViewMessage.PrePrepared;
 import dev.lockstep.pbft.ViewMessage.Prepared;
 import dev.lockstep.pbft.ViewMessage.ViewChange;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.Outcome;
 import java.util.List;
 
 /**
- * The schema of the messages that a Byzantine replica can construct by structural mutation. Client requests and state
+ * The schema of the messages that a Byzantine replica can construct by structural mutation. State
  * partitions are opaque, and can only be copied.
  */
 final class PbftSchema {
@@ -37,12 +39,31 @@ final class PbftSchema {
 
     private record BatchParts(List<Batch.Entry> entries) {}
 
+    /** The authenticator covers the original digest, so a changed request is a detectable forgery. */
+    private record RequestParts(
+            int client, int lane, long timestamp, Operation operation, boolean readOnly, Authenticator authenticator) {
+
+        static RequestParts of(Request request) {
+            return new RequestParts(
+                    request.client(),
+                    request.lane(),
+                    request.timestamp(),
+                    request.operation(),
+                    request.readOnly(),
+                    request.authenticator());
+        }
+
+        Request toRequest() {
+            return new Request(client, lane, timestamp, operation, readOnly, Request.ALL, authenticator);
+        }
+    }
+
     static MessageSchema of(NodeContext context, Cluster cluster) {
         Key key = Key.of(context, CoProcessor.incarnation(context.storage()));
         Forger forger = new Forger(key, Quorums.of(cluster.replicas()));
         return MessageSchema.EMPTY
                 .fixed(Authenticator.class)
-                .signed(OrderingMessage.class, OrderingMessage::replica, own -> forger.with(own, own.digest()))
+                .signed(OrderingMessage.class, OrderingMessage::replica, own -> forger.with(own, digest(own)))
                 .signed(
                         ViewChange.class,
                         ViewChange::replica,
@@ -51,6 +72,7 @@ final class PbftSchema {
                 .signed(ReplicaMessage.class, ReplicaMessage::replica)
                 .unsigned(Held.class, Prepared.class, PrePrepared.class, Named.class, Chosen.class)
                 .unsigned(Reply.class, Outcome.class, PartId.class, Batch.Entry.class)
+                .converted(Request.class, RequestParts.class, RequestParts::of, RequestParts::toRequest)
                 .converted(
                         Certificate.class,
                         CertificateParts.class,
@@ -61,5 +83,11 @@ final class PbftSchema {
                         BatchParts.class,
                         batch -> new BatchParts(batch.entries()),
                         parts -> new Batch(parts.entries()));
+    }
+
+    /** Repairs the digest for half of all batches. Otherwise no receiver would validate the contents of a mutated batch. */
+    private static long digest(OrderingMessage message) {
+        Batch batch = message instanceof PrePrepare prePrepare ? prePrepare.batch() : null;
+        return batch != null && (batch.digest() & 1) == 0 ? batch.digest() : message.digest();
     }
 }

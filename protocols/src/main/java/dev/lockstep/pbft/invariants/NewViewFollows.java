@@ -2,8 +2,10 @@ package dev.lockstep.pbft.invariants;
 
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.pbft.Batch;
+import dev.lockstep.pbft.CodedNewView;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.PbftEvent.Chosen;
+import dev.lockstep.pbft.ViewMessage.PrePrepared;
 import dev.lockstep.pbft.ViewMessage.Prepared;
 import dev.lockstep.pbft.ViewMessage.ViewChange;
 import java.util.List;
@@ -56,7 +58,7 @@ final class NewViewFollows extends PbftInvariant {
         if (isNull && isQuorum(unprepared(viewChanges, chosen.sequence()))) {
             return;
         }
-        if (!isSupported(viewChanges, chosen)) {
+        if (!isSupported(viewChanges, chosen, 0)) {
             throw wrongChoice(node, newView, chosen, "no quorum supports").rule("no-quorum");
         }
         Set<Long> acceptedThere = accepted.get(chosen.sequence());
@@ -68,17 +70,39 @@ final class NewViewFollows extends PbftInvariant {
             throw wrongChoice(node, newView, chosen, "no correct replica accepted in that slot")
                     .rule("never-accepted");
         }
+        if (newView.newView() instanceof CodedNewView && !isSupported(viewChanges, chosen, f + 1)) {
+            throw wrongChoice(node, newView, chosen, "at most f replicas report as pre-prepared")
+                    .rule("too-few-pre-prepared");
+        }
     }
 
-    /** Returns whether some entry of P for the chosen batch is consistent with a quorum of the messages. */
-    private boolean isSupported(List<ViewChange> viewChanges, Chosen chosen) {
+    /** Returns whether some entry of P for the chosen batch is consistent with a quorum of the messages, and is in Q of at least {@code witnesses} of them. */
+    private boolean isSupported(List<ViewChange> viewChanges, Chosen chosen, int witnesses) {
         for (ViewChange viewChange : viewChanges) {
             Prepared claim = claim(viewChange, chosen.sequence());
-            if (claim != null && claim.digest() == chosen.digest() && isQuorum(agreeing(viewChanges, claim))) {
+            if (claim != null
+                    && claim.digest() == chosen.digest()
+                    && isQuorum(agreeing(viewChanges, claim))
+                    && isPrePrepared(viewChanges, claim, witnesses)) {
                 return true;
             }
         }
         return false;
+    }
+
+    private static boolean isPrePrepared(List<ViewChange> viewChanges, Prepared claim, int witnesses) {
+        int found = 0;
+        for (int i = 0; i < viewChanges.size() && found < witnesses; i++) {
+            for (PrePrepared entry : viewChanges.get(i).prePrepared()) {
+                if (entry.sequence() == claim.sequence()
+                        && entry.digest() == claim.digest()
+                        && entry.view() >= claim.view()) {
+                    found++;
+                    break;
+                }
+            }
+        }
+        return found == witnesses;
     }
 
     private InvariantViolation wrongChoice(int node, PbftEvent.NewViewAccepted newView, Chosen chosen, String reason) {

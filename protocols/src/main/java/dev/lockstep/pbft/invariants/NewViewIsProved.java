@@ -12,6 +12,8 @@ import dev.lockstep.pbft.ViewMessage.Held;
 import dev.lockstep.pbft.ViewMessage.Prepared;
 import dev.lockstep.pbft.ViewMessage.ViewChange;
 import java.util.BitSet;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Checks that a replica enters a view only with view-change messages for that view from a quorum of distinct replicas.
@@ -22,6 +24,9 @@ final class NewViewIsProved extends PbftInvariant {
 
     private final int replicas;
     private final int f;
+
+    /** The hashes of recently checked messages, which every replica receives. */
+    private final Set<Long> proved = new TreeSet<>();
 
     NewViewIsProved(int replicas, int f) {
         super("new-view-is-proved", PbftEvent.NewViewAccepted.class);
@@ -47,17 +52,32 @@ final class NewViewIsProved extends PbftInvariant {
             }
             // a replica does not validate its own message
             if (accepted.newView() instanceof SignedNewView && viewChange.replica() != node) {
-                checkProofs(node, view, viewChange);
+                checkProofs(node, viewChange, "entered view " + view + " with");
             }
         }
         if (!isQuorum(senders)) {
-            throw unproved(node, view, "with view changes for it only from " + Evidence.names(senders))
+            throw unproved(
+                            node,
+                            view,
+                            "entered view " + view + " with view changes for it only from " + Evidence.names(senders))
                     .rule("too-few-view-changes");
         }
     }
 
-    private void checkProofs(int node, long view, ViewChange viewChange) {
-        String source = "with a view change of replica " + viewChange.replica();
+    /** Checks a signed message when a replica accepts it, because few of them become part of a new view. */
+    void checkAccepted(int node, ViewChange viewChange) {
+        if (!proved.contains(viewChange.contentHash())) {
+            checkProofs(node, viewChange, "accepted");
+            if (proved.size() >= replicas) {
+                proved.clear();
+            }
+            proved.add(viewChange.contentHash());
+        }
+    }
+
+    private void checkProofs(int node, ViewChange viewChange, String action) {
+        long view = viewChange.view();
+        String source = action + " a view change of replica " + viewChange.replica();
         if (!viewChange.authenticator().shows(node, viewChange.replica(), viewChange.signedContent())) {
             throw unproved(node, view, source + " that has an invalid signature")
                     .rule("unsigned-view-change");
@@ -125,8 +145,6 @@ final class NewViewIsProved extends PbftInvariant {
     }
 
     private InvariantViolation unproved(int node, long view, String reason) {
-        return violation("replica " + node + " entered view " + view + " " + reason)
-                .nodes(node)
-                .term(view);
+        return violation("replica " + node + " " + reason).nodes(node).term(view);
     }
 }

@@ -12,6 +12,7 @@ import dev.lockstep.pbft.NewViewRule;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.PbftOptions;
 import dev.lockstep.pbft.Quorums;
+import dev.lockstep.pbft.ViewChangeVerified;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ public final class PbftInvariants implements Invariant {
     private final CommittedBatches committed;
     private final IssuedRequests issued;
     private final RecentBatches batches;
+    private final NewViewIsProved proofCheck;
     private final ClassTable<PbftInvariant[]> byEvent;
     private final List<Class<? extends ProtocolEvent>> interests = new ArrayList<>(List.of(
             NodeLifecycle.class,
@@ -43,6 +45,7 @@ public final class PbftInvariants implements Invariant {
             PbftEvent.Asked.class,
             PbftEvent.Vouched.class,
             PbftEvent.NewViewAccepted.class,
+            ViewChangeVerified.class,
             PbftEvent.ViewChangeTaken.class));
 
     private boolean voided;
@@ -56,6 +59,7 @@ public final class PbftInvariants implements Invariant {
         committed = new CommittedBatches(cluster.replicas());
         issued = new IssuedRequests(cluster);
         batches = new RecentBatches(cluster);
+        proofCheck = new NewViewIsProved(replicas, quorums.faulty());
         CheckpointAgreement checkpointAgreement = new CheckpointAgreement();
         List<PbftInvariant> invariants = List.of(
                 new PreparedAgreement(committed, batches),
@@ -74,7 +78,7 @@ public final class PbftInvariants implements Invariant {
                 new OrderedByPrimary(replicas, faulty, batches),
                 new NewViewFollows(replicas, quorums.faulty(), faulty, batches),
                 new RemembersCommits(evidence, faulty, batches),
-                new NewViewIsProved(replicas, quorums.faulty()),
+                proofCheck,
                 new ReplyQuorums(options, replicas, quorums.faulty()));
         byEvent = new ClassTable<>(kind -> invariants.stream()
                 .filter(invariant -> invariant.events().contains(kind))
@@ -116,6 +120,9 @@ public final class PbftInvariants implements Invariant {
             batches.add(node, accepted.sequence(), accepted.batch());
         } else if (event instanceof PbftEvent.Executed executed) {
             batches.add(node, executed.sequence(), executed.batch());
+        } else if (event instanceof ViewChangeVerified verified) {
+            checkProofs(node, verified);
+            return;
         }
         if (!(event instanceof PbftEvent pbftEvent)) {
             trackFaults(node, event);
@@ -153,7 +160,18 @@ public final class PbftInvariants implements Invariant {
                 }
             }
         } catch (InvariantViolation broken) {
-            throw broken.withDetail(broken.detail() + "; " + describeFaulty());
+            throw withFaulty(broken);
+        }
+    }
+
+    private void checkProofs(int node, ViewChangeVerified verified) {
+        if (!exceeded && !faulty.isByzantine(node)) {
+            checkedEvents++;
+            try {
+                proofCheck.checkAccepted(node, verified.message());
+            } catch (InvariantViolation broken) {
+                throw withFaulty(broken);
+            }
         }
     }
 
@@ -170,10 +188,10 @@ public final class PbftInvariants implements Invariant {
         }
     }
 
-    /** Describes which replicas are provably faulty, and which the fault plan made faulty. */
-    private String describeFaulty() {
+    /** Adds to a violation which replicas are provably faulty, and which the fault plan made faulty. */
+    private InvariantViolation withFaulty(InvariantViolation broken) {
         List<String> proofs = evidence.proofs();
         String proved = proofs.isEmpty() ? "no replica is proved faulty by its messages" : String.join("; ", proofs);
-        return proved + "; " + faulty;
+        return broken.withDetail(broken.detail() + "; " + proved + "; " + faulty);
     }
 }
