@@ -221,7 +221,12 @@ final class Ordering {
         if (next != null && next.stage == Stage.PRE_PREPARED) {
             checkBelow(next.prepares.count(next.digest), preparesNeeded, "a batch with enough prepares is prepared");
             ViewMessage.Prepared proof = next.prepared();
-            check(proof == null || proof.view() != replica.view(), "a batch stays prepared in its view");
+            // proactive recovery may start from a corrupted log, or enter its view again
+            check(
+                    proof == null
+                            || proof.view() != replica.view()
+                            || replica.options.recovery().isOn(),
+                    "a batch stays prepared in its view");
         }
         if (next != null && journal.isIdle()) {
             check(
