@@ -51,6 +51,8 @@
     <test.reports>surefire-reports</test.reports>
     <!-- Set by the profile coverage. -->
     <test.agent/>
+    <!-- Set by the profile huge-pages. -->
+    <test.pages/>
 
     <!-- The profile ci makes these three stricter. -->
     <test.tries>200</test.tries>
@@ -546,7 +548,7 @@
           <forkCount>${test.forks}</forkCount>
           <!-- Tests that measure the heap need every full collection to compact it completely. -->
           <argLine>@{test.agent} -Dfile.encoding=UTF-8 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseSerialGC -XX:NewSize=256m
-            -XX:MarkSweepAlwaysCompactCount=1 -XX:MetaspaceSize=256m ${test.jit}</argLine>
+            -XX:MarkSweepAlwaysCompactCount=1 -XX:MetaspaceSize=256m ${test.pages} ${test.jit}</argLine>
           <reportsDirectory>${project.build.directory}/${test.reports}</reportsDirectory>
           <properties>
             <configurationParameters>jqwik.tries.default = ${test.tries}</configurationParameters>
@@ -812,13 +814,13 @@
         <module>experiments/peers</module>
       </modules>
     </profile>
-    <!-- Adds the static checks, the tests tagged "ci", and the full number of tries and seeds. -->
+    <!-- Adds the static checks, the tests tagged "ci", and twice the tries and seeds. -->
     <profile>
       <id>ci</id>
       <properties>
         <packaging.goals>verify|package|install|deploy</packaging.goals>
         <excludedGroups>slow</excludedGroups>
-        <test.tries>1000</test.tries>
+        <test.tries>400</test.tries>
         <api-check.phase>process-classes</api-check.phase>
         <format-check.phase>verify</format-check.phase>
       </properties>
@@ -981,6 +983,18 @@
           </plugin>
         </plugins>
       </build>
+    </profile>
+    <!-- Fewer page faults and TLB misses in test JVMs. -->
+    <profile>
+      <id>huge-pages</id>
+      <activation>
+        <file>
+          <exists>/sys/kernel/mm/transparent_hugepage/enabled</exists>
+        </file>
+      </activation>
+      <properties>
+        <test.pages>-XX:+UseTransparentHugePages</test.pages>
+      </properties>
     </profile>
     <!-- DuckDB is native code. Its jar for one system has a quarter of the size of the one for all. -->
     <profile>

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -42,6 +43,7 @@ class ObserverInterestsTest {
             .areNotInterfaces()
             .should(nameAllEventsThatTheyLookFor());
 
+    @Tag("ci")
     @Test
     void observersNameAllEventsThatTheyLookFor() {
         JavaClasses ours = new ClassFileImporter()

@@ -94,6 +94,7 @@ class AvailabilityOfRunsTest {
         assertThat(result.faultImpacts().get(0).throughputLost()).isTrue();
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(
             strings = {

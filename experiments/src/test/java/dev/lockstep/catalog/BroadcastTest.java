@@ -8,10 +8,12 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BroadcastTest {
 
+    @Tag("ci")
     @Test
     void aTreeReachesAllAsAFloodDoesWithAFractionOfItsCopies() {
         RunResult flood = run(Dissemination.FLOOD);

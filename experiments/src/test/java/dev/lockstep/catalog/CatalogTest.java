@@ -167,7 +167,7 @@ class CatalogTest {
         }
     }
 
-    /** Nine seconds in CI. Client operations dominate the cost, so the regular build ends soon after they start. */
+    /** Nine seconds at the full sample size. Client operations dominate the cost, so the regular build ends soon after they start. */
     private static Duration shortDuration(Scenario scenario) {
         Duration full = Duration.ofSeconds(9);
         Duration start = scenario.clients() == 0 ? full : scenario.workload().start();

@@ -134,6 +134,7 @@ class ElectionTrialTest {
         }
     }
 
+    @Tag("ci")
     @Test
     void aLeaderThatIsThereStaysThoughItsHeartbeatsAreHalfATimeoutApart() {
         Scenario scenario = withTimeouts(PUBLISHED, 300, 600).toBuilder()

@@ -15,6 +15,7 @@ import dev.lockstep.scenario.ScenarioTree;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -56,6 +57,7 @@ class ShortOutagesTest {
      * Until the first timeout has passed, the next message after the outage repairs the stream; from then on nothing leaves before
      * the first repetition after it, at the first timeout times 2^k - 1.
      */
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource({"20, 20", "150, 150", "250, 601.5", "600, 601.5", "700, 1403.5", "1400, 1403.5"})
     void aClusterThatKeepsItsLeaderStandsStillForAsLongAsTheClosedFormSays(int outageMillis, double expectedMillis) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.within;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ class SwimFewMembersTest {
                 .orElseThrow();
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(ints = {2, 3, 4})
     void dynamicSuspicionDelaysNothingThatNobodyCanConfirm(int nodes) {
@@ -38,6 +40,7 @@ class SwimFewMembersTest {
      * periods, so that 1, 2, 2 or 3 periods lie between two probes of the crashed one. The next of both begins 67/96 periods
      * after the crash in the mean; it takes a period to fail, and the suspicion takes four. The standard error is below 0.03.
      */
+    @Tag("ci")
     @Test
     void amongThreeACrashIsDetectedWithinTheTimeOfTheFormula() {
         assertThat(meanDetectionSeconds(3, "{}", 400)).isCloseTo(67 / 96.0 + 1 + 4, within(0.12));

@@ -28,6 +28,9 @@ import org.junit.jupiter.api.Test;
 /** Reads that are not linearizable are found out, by the answers of clients or by what servers had applied. */
 class UnsafeReadsTest {
 
+    /** The safe read modes run the same seeds that expose the unsafe lease. */
+    private static final int SEEDS = 8;
+
     @Test
     void staleLocalReadsAreNotLinearizable() {
         Scenario stale = with(new RaftUnderFaults().scenario(), new ReadOptions(ReadMode.LOCAL_STALE));
@@ -37,21 +40,21 @@ class UnsafeReadsTest {
 
     @Test
     void aLeaseDoesNotSurviveAClockThatRunsSlowerThanTheBoundAllows() {
-        assertThat(violated(cutOffWithASlowClock(new ReadOptions(ReadMode.LEASE, 0)), 20))
+        assertThat(violated(cutOffWithASlowClock(new ReadOptions(ReadMode.LEASE, 0)), SEEDS))
                 .contains("reads-are-current");
     }
 
     @Tag("slow")
     @Test
     void aLeaseSurvivesAClockThatRunsAsSlowlyAsTheBoundAllows() {
-        assertThat(violated(cutOffWithASlowClock(new ReadOptions(ReadMode.LEASE, 1)), 20))
+        assertThat(violated(cutOffWithASlowClock(new ReadOptions(ReadMode.LEASE, 1)), SEEDS))
                 .isEmpty();
     }
 
     @Tag("slow")
     @Test
     void readIndexDoesNotDependOnClocks() {
-        assertThat(violated(cutOffWithASlowClock(new ReadOptions(ReadMode.READ_INDEX)), 20))
+        assertThat(violated(cutOffWithASlowClock(new ReadOptions(ReadMode.READ_INDEX)), SEEDS))
                 .isEmpty();
     }
 

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -159,6 +160,7 @@ class UndecidedChecksTest {
         assertThat(execute("history", "export", "--format", "csv").out).contains("undecidedChecks");
     }
 
+    @Tag("ci")
     @Test
     void realThreadsNameThem() {
         Output output = execute("real", scenario);

@@ -36,6 +36,7 @@ class DataFlowTest {
                 .doesNotContain("not recorded");
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(ints = {1, 70})
     void theSliceShowsTheLostWriteHoweverLongAgoAndNoHeartbeats(int seconds) {

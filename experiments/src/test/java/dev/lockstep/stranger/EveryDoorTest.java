@@ -157,6 +157,7 @@ class EveryDoorTest {
         assertThat(replay.out).contains("reproduced: node 0 of view 0 and node 1 of view 1 serve at the same time");
     }
 
+    @Tag("ci")
     @Test
     void itRunsOnRealThreadsWhereABackupMayCrashAndJoinAgain() {
         String[] crash = {"--set", "faults=[{crash: {node: 2, at: 200ms, restartAfter: 100ms}}]"};

@@ -6,6 +6,7 @@ import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,6 +16,7 @@ class ClusterSizesTest {
 
     private static final int OPERATIONS = 100;
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 3, 4, 6, 8, 100, 101, 1000, 1001})
     void aClusterOfAnySizeElectsALeaderAndReplicates(int servers) {

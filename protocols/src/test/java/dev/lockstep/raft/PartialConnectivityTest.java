@@ -70,6 +70,7 @@ class PartialConnectivityTest {
     }
 
     /** Without precautions the two take the lead from each other, until a third wins by luck: soon, or after a while. */
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void oneLinkOfTheLeaderWithoutPrecautions(boolean checkQuorum) {

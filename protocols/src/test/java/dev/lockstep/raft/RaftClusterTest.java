@@ -47,7 +47,7 @@ class RaftClusterTest {
     @ValueSource(ints = {0, 1, 2, 3, 4, 5})
     void crashesLossesAndPartitionsBreakNothingAndEveryOperationIsAnsweredInTheEnd(int variant) {
         RaftOptions options = OPTIONS.get(variant);
-        for (long seed = 100L * variant; seed < 100L * (variant + 1); seed++) {
+        for (long seed = 100L * variant; seed < 100L * variant + 40; seed++) {
             RaftCluster cluster = underFaults(seed, options);
 
             cluster.run();

@@ -11,6 +11,7 @@ import dev.lockstep.scenario.ScenarioTree;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -21,6 +22,7 @@ class TrendQueriesTest {
     @TempDir
     private Path folder;
 
+    @Tag("ci")
     @Test
     void scenariosThatShareANameHaveSeparateTrendsUnlessOnlyTheDescriptionDiffers() {
         record("nodes: 3", "nodes: 3, description: edited", "nodes: 5");

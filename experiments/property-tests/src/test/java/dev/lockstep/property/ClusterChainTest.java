@@ -12,6 +12,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.Provide;
 import net.jqwik.api.ShrinkingMode;
 import net.jqwik.api.state.ActionChain;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -37,6 +38,7 @@ class ClusterChainTest {
         assertThat(diagrams.resolve("Hasty.isSafe/seed-1.html")).isNotEmptyFile();
     }
 
+    @Tag("ci")
     @Test
     void aStaleReadIsFoundAtTheEndOfTheChainAndShrinks() {
         PropertyRun run = PropertyRun.of(StaleReads.class, diagrams);

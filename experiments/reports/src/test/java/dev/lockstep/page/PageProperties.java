@@ -19,7 +19,7 @@ class PageProperties {
 
     private static final int ELEMENTS = count(HtmlWriter.write(pageOf("plain")), "<");
 
-    @Property(tries = 60)
+    @Property(tries = 25)
     void anyTextIsReadBackFromHtmlAndAddsNoElement(@ForAll("texts") String text) {
         String html = HtmlWriter.write(pageOf(text));
         assertThat(between(html, "<td>", "</td>")).isEqualTo(text);

@@ -10,6 +10,7 @@ import dev.lockstep.scenario.ScenarioTree;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LeaderBalancerTest {
@@ -94,6 +95,7 @@ class LeaderBalancerTest {
         assertThat(toIsolated).isBetween(1L, 6L);
     }
 
+    @Tag("ci")
     @Test
     void balancingByLoadSpreadsHotGroupsAndComesToRest() {
         RunResult result = run(

@@ -17,6 +17,7 @@ import dev.lockstep.protocol.KeyValueOperation.Get;
 import dev.lockstep.protocol.KeyValueOperation.Put;
 import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class LinearizableClientsTest {
@@ -54,6 +55,7 @@ class LinearizableClientsTest {
         assertThat(check.isProven()).isTrue();
     }
 
+    @Tag("ci")
     @Test
     void whatIsTooCostlyToDecideIsNamedWithWhatWasSpent() {
         for (int i = 0; i < 40; i++) {

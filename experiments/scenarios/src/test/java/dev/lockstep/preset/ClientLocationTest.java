@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -12,6 +13,7 @@ class ClientLocationTest {
     private static final String SITES = "from,to,rtt_ms\\na,a,0.5\\nb,b,0.5\\nc,c,0.5\\nd,d,0.5"
             + "\\na,b,80\\na,c,80\\na,d,80\\nb,c,80\\nb,d,80\\nc,d,80\\n";
 
+    @Tag("ci")
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

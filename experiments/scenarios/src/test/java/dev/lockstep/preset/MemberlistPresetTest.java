@@ -10,6 +10,7 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -116,6 +117,7 @@ class MemberlistPresetTest {
                         run(lossy + "true}").measures().get("falseSuspicions").longValue());
     }
 
+    @Tag("ci")
     @Test
     void stoppedMembersLeaveAndRejoinWithoutBeingDeclaredDead() {
         String faults = "faults: [{stop: {node: 2, at: 5s, restartAfter: 20s}}, {stop: {node: 4, at: 40s}}]";

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.within;
 
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class SteadyStateTest {
@@ -35,6 +36,7 @@ class SteadyStateTest {
     }
 
     /** Of 500 intervals, 480 cover at least but for about one in 10^4 cases if 98 % do; independence would give 60 %. */
+    @Tag("ci")
     @Test
     void intervalsCoverTheMeanAlthoughObservationsDependOnEachOther() {
         int covered = 0;

@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -76,6 +77,7 @@ class RecordingTest {
         assertThat(story(scenario, violation)).extracting(Sentence::node).isSubsetOf(-1, 3, 4, 5, 7);
     }
 
+    @Tag("ci")
     @Test
     void aStoredViolationWithoutFactsGivesTheSameStory() {
         Scenario scenario = Scenario.fromYaml("""

@@ -16,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -51,6 +52,7 @@ class ExploreCommandTest {
         assertThat(first.path("story")).isNotEmpty();
     }
 
+    @Tag("ci")
     @Test
     void theSameCommandGoesOnWhereItEnded() {
         assertThat(stale("1..1")).isEqualTo(ExitCode.FAILED);

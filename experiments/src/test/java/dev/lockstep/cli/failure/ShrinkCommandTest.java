@@ -67,6 +67,7 @@ class ShrinkCommandTest {
                 .contains("answer-limit");
     }
 
+    @Tag("ci")
     @Test
     void anUnfinishedSearchPrintsTheCommandThatContinuesIt() {
         String shrunk = folder.resolve("capsule-echo-test-seed-1-shrunk.json").toString();

@@ -49,6 +49,7 @@ class GrowthCommandTest {
         assertThat(report).content().contains("Growth benchmark", "answer-limit");
     }
 
+    @Tag("ci")
     @Test
     void aRunThatExceedsItsBudgetIsUndecided() {
         assertThat(execute(ONE_ROW + "echo --budget 1ns").out).contains("exceeded its CPU budget", "1 undecided");

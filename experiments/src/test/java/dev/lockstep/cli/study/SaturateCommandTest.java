@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,7 @@ class SaturateCommandTest {
                 .containsPattern("runs         \\d+ of 6 s virtual each, seeds 1..3;");
     }
 
+    @Tag("ci")
     @Test
     void aBoundOfFailureTakesThePlaceOfTheUsualOne() {
         assertThat(saturate("--seeds", "1", "--threshold", "failed<1%", "--threshold", "steady.p99<10ms").out)

@@ -65,6 +65,7 @@ class ScorecardCommandTest {
         assertThat(run("replay", capsule.toString()).out).contains("reproduced: ");
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"WRONG_READS", "LOST_WRITES"})
     void aDefectThatNoCheckCoversShowsInTheMeasurements(String defect) {

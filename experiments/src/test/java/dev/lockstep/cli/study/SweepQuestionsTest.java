@@ -96,6 +96,7 @@ class SweepQuestionsTest {
         assertThat(cells.get(3)).startsWith("3,5,3s,").doesNotEndWith(",");
     }
 
+    @Tag("ci")
     @Test
     void eachCellGetsAsManySeedsAsItsPrecisionTakes() {
         Output output = sweep("--set", "duration=2s,4s", "--seeds", "1..90", "--until", "throughput ±1 %");

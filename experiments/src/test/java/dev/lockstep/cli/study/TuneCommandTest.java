@@ -95,6 +95,7 @@ class TuneCommandTest {
         assertThat(output.err).contains("settings.max-wals must be a setting that preset=etcd models: heartbeat");
     }
 
+    @Tag("ci")
     @Test
     void theJournalTheSettingAndItsVerificationAreTold() throws IOException {
         Path report = folder.resolve("tune.md");

@@ -42,6 +42,7 @@ class UserScenariosTest {
                 "swim-regions");
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @MethodSource("files")
     void generatedRunsStayInsideTheFaultModel(String name) throws IOException {

@@ -3,6 +3,7 @@ package dev.lockstep.data;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -84,6 +85,7 @@ final class YamlTreeTest {
                 .hasMessageContaining("nested more than 100 deep, which is the limit");
     }
 
+    @Tag("ci")
     @Test
     void aTextIsAsLongAsTheLimitAndNoLonger() {
         String comment = " ".repeat(TextLimits.MAX_CHARACTERS - 4);

@@ -208,6 +208,7 @@ class ParallelRunTest {
                 + " workload: {openLoop: {start: 0s, rate: 30}}, options: {at: 15, bug: " + bug + "}}");
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @EnumSource(names = {"SWALLOWED", "WRAPPED", "REPLICA", "CLIENT", "CHECK", "CHECK_AT_END", "MEASURE"})
     void aFailureIsReportedAtTheSameEventAndReplays(Bug bug) {

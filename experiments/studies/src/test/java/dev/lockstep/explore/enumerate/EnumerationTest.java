@@ -21,6 +21,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class EnumerationTest {
@@ -95,6 +96,7 @@ class EnumerationTest {
         assertThat(resumed.coverage()).isEqualTo(merged);
     }
 
+    @Tag("ci")
     @Test
     void aSmallBudgetReportsHowFarItGotWithAnyNumberOfJobs() {
         List<Hunt> hunts = Stream.of(1, 3)

@@ -13,6 +13,7 @@ import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.OperationKinds;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,6 +96,7 @@ class ExploredChecksTest {
         assertThat(StartingPoint.of("rumor").notes()).isEmpty();
     }
 
+    @Tag("ci")
     @ParameterizedTest
     @ValueSource(strings = {"disk: {fsync: 20ms}", "network: {loss: 0.02}", "costs: {receiveMessage: 1ms}"})
     void aLivenessBugIsFoundInASlowEnvironment(String environment) {

@@ -14,6 +14,7 @@ import dev.lockstep.scorecard.Contender;
 import dev.lockstep.scorecard.ScorecardBuilder;
 import dev.lockstep.scorecard.ScorecardPlan;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -39,6 +40,7 @@ class PresumedChecksTest {
                                 "checks.linearizability=false"));
     }
 
+    @Tag("ci")
     @Test
     void explorationNamesTheSettingThatDisablesLinearizability() {
         assertThat(violations(GARBAGE)).isNotEmpty().allMatch(text -> text.contains("checks.linearizability=false"));
