@@ -6,6 +6,9 @@ import dev.lockstep.host.DiskFate;
 import dev.lockstep.hosting.DelegatedCpu;
 import dev.lockstep.node.Message;
 import dev.lockstep.threads.GuestProgram;
+import java.io.IOException;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -386,5 +389,26 @@ class SchedulingTest {
             stage.run();
             assertThat(isHeld).isTrue();
         }
+    }
+
+    static final class PollsItsOwnPort extends Script {
+        @Override
+        void run() throws IOException {
+            try (ServerSocket listener = new ServerSocket(80);
+                    Socket client = new Socket("localhost", 80);
+                    Socket server = listener.accept()) {
+                long start = System.nanoTime();
+                for (int i = 0; i < 50; i++) {
+                    client.getOutputStream().write(i);
+                    server.getInputStream().read();
+                }
+                say((System.nanoTime() - start) / 1_000_000);
+            }
+        }
+    }
+
+    @Test
+    void timePassesWhileAProcessTalksToItself() {
+        assertThat(Stage.run(PollsItsOwnPort.class).said).containsExactly("5");
     }
 }

@@ -54,11 +54,11 @@ final class ClassNames {
     }
 
     static boolean isRenamed(String name) {
-        return RENAMED.matcher(name).matches();
+        return !name.startsWith("java/lang/") && RENAMED.matcher(name).matches();
     }
 
     static boolean isSubclassed(String name) {
-        return SUBCLASSED.matcher(name).matches();
+        return name.startsWith("java/util/") && SUBCLASSED.matcher(name).matches();
     }
 
     static boolean isPartOfHashTable(String name) {

@@ -21,6 +21,7 @@ public final class Tcp implements SocketStack {
     final TcpSettings settings;
     final Scheduler scheduler;
     final Ports ports;
+    final Loopback loopback = new Loopback();
 
     private final SplittableRandom random;
     private final Map<Long, Connection> connections = new LinkedHashMap<>();
@@ -109,10 +110,10 @@ public final class Tcp implements SocketStack {
         }
         active.clear();
         for (int i = 0; i < outbox.size(); i++) {
-            context.send(route(outbox.get(i).flow.toAddress()), outbox.get(i));
+            loopback.send(context, route(outbox.get(i).flow.toAddress()), outbox.get(i));
         }
         outbox.clear();
-        return deadlineNanos;
+        return Math.min(deadlineNanos, loopback.deliver(context));
     }
 
     /** Resets connections at both ends. The caller must then run the guest's threads and call {@link #flush}. */

@@ -14,6 +14,12 @@ public final class GuestRuntime {
     /** The runtime whose guest code the current thread is executing. Not used on carriers. */
     private static final ThreadLocal<@Nullable GuestRuntime> ENTERED = new ThreadLocal<>();
 
+    /**
+     * A cache of {@link #ENTERED}, which every clock reading and thread-local access of a guest consults. Races are harmless, because a
+     * thread accepts only an entry with its own id, which no other thread writes.
+     */
+    private static final @Nullable GuestRuntime[] BY_THREAD = new GuestRuntime[1024];
+
     /** The initialized classes of the running incarnation, by class id. Rewritten code reads this at each access to a static field. */
     public @Nullable ClassStatics[] statics = new ClassStatics[0];
 
@@ -29,6 +35,7 @@ public final class GuestRuntime {
     private final ReentrantLock lock = new ReentrantLock();
     private final Deque<Interrupted> interrupted = new ArrayDeque<>();
     private @Nullable Incarnation incarnation;
+    private long hostThreadId;
     private long accountedCpuNanos;
     private volatile boolean isAbandoned;
 
@@ -53,7 +60,16 @@ public final class GuestRuntime {
     }
 
     private static @Nullable GuestRuntime ofCallingThread() {
-        return Thread.currentThread() instanceof CarrierStacks.Carrier carrier ? carrier.runtime() : ENTERED.get();
+        Thread thread = Thread.currentThread();
+        if (thread instanceof CarrierStacks.Carrier carrier) {
+            return carrier.runtime();
+        }
+        GuestRuntime cached = BY_THREAD[slotOf(thread)];
+        return cached != null && cached.hostThreadId == thread.getId() ? cached : ENTERED.get();
+    }
+
+    private static int slotOf(Thread thread) {
+        return (int) thread.getId() & (BY_THREAD.length - 1);
     }
 
     /** Returns the running incarnation. */
@@ -102,11 +118,15 @@ public final class GuestRuntime {
                 return false;
             }
             ENTERED.set(this);
+            hostThreadId = Thread.currentThread().getId();
+            BY_THREAD[slotOf(Thread.currentThread())] = this;
             switchTo(next);
             isAbandoned = !stacks.run(next.scheduler);
             return !isAbandoned;
         } finally {
             ENTERED.set(null);
+            hostThreadId = 0;
+            BY_THREAD[slotOf(Thread.currentThread())] = null;
             if (!isAbandoned) {
                 switchTo(null);
             }
