@@ -15,7 +15,7 @@ public final class Hooks {
 
     private Hooks() {}
 
-    /** Returns the statics of a class, or null if the running incarnation has not finished initializing it. */
+    /** Returns the statics of a class, or null if the running thread must first initialize it or wait for that. */
     public static @Nullable ClassStatics statics(int id) {
         @Nullable ClassStatics[] all = RUNTIME.statics;
         return id < all.length ? all[id] : null;

@@ -3,6 +3,7 @@ package dev.lockstep.threads.loader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.JarURLConnection;
 import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
@@ -12,7 +13,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Enumeration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +34,7 @@ final class JarsFirstLoader extends ClassLoader {
     private static final ClassLoader LOCKSTEP = JarsFirstLoader.class.getClassLoader();
 
     private final URLClassLoader jars;
+    private final Map<String, JarFile> openJars = new ConcurrentHashMap<>();
     private final ClassLoader user;
     private final Set<String> userRoots;
 
@@ -72,10 +77,22 @@ final class JarsFirstLoader extends ClassLoader {
         try {
             URLConnection connection = url.openConnection();
             connection.setUseCaches(false);
-            return connection.getInputStream();
+            return connection instanceof JarURLConnection entry && entry.getEntryName() != null
+                    ? open(entry)
+                    : connection.getInputStream();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + url, e);
         }
+    }
+
+    private InputStream open(JarURLConnection connection) throws IOException {
+        String url = connection.getJarFileURL().toString();
+        JarFile jar = openJars.get(url);
+        if (jar == null) {
+            jar = connection.getJarFile();
+            openJars.put(url, jar);
+        }
+        return jar.getInputStream(jar.getEntry(connection.getEntryName()));
     }
 
     private List<URL> userResources(String name) {

@@ -2,6 +2,9 @@ package dev.lockstep.threads.loader;
 
 import dev.lockstep.threads.files.NodeFiles;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +52,9 @@ final class RejectedCalls {
                     "java/net/(Server)?Socket\\.setSocket(Impl)?Factory",
                     "java/lang/System\\.(setSecurityManager|setIn)"));
 
+    /** The verdict on each JDK member so far. Reflective calls ask again every time. */
+    private static final Map<List<String>, Optional<String>> VERDICTS = new ConcurrentHashMap<>();
+
     private RejectedCalls() {}
 
     /**
@@ -56,6 +62,12 @@ final class RejectedCalls {
      * substitute.
      */
     static @Nullable String describe(String owner, String name, String descriptor) {
+        return VERDICTS.computeIfAbsent(
+                        List.of(owner, name, descriptor), key -> Optional.ofNullable(match(owner, name, descriptor)))
+                .orElse(null);
+    }
+
+    private static @Nullable String match(String owner, String name, String descriptor) {
         String member = owner + "." + name;
         for (Rule rule : RULES) {
             if (rule.members.matcher(member).matches()) {

@@ -215,6 +215,7 @@ public final class Scheduler {
             throw livelock("and others keep waking each other while no time passes");
         }
         monitors.suspended(thread);
+        incarnation.staticsTable.setRunning(thread, false);
         incarnation.runtime.stacks.suspend(this, thread);
         while (thread.isInspected) {
             thread.isInspected = false;
@@ -226,6 +227,7 @@ public final class Scheduler {
         }
         requireAlive();
         monitors.resumed(thread);
+        incarnation.staticsTable.setRunning(thread, true);
         incarnation.runtime.fuel = fuelAfterwards;
     }
 

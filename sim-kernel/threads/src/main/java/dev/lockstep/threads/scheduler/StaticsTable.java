@@ -1,7 +1,9 @@
 package dev.lockstep.threads.scheduler;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +13,7 @@ public final class StaticsTable {
 
     private final Incarnation incarnation;
     private final Map<Integer, ClassStatics> unfinished = new HashMap<>();
+    private final List<Initializer> running = new ArrayList<>();
     private @Nullable ClassStatics[] initialized = NONE;
 
     StaticsTable(Incarnation incarnation) {
@@ -47,17 +50,34 @@ public final class StaticsTable {
     }
 
     private void runInitializer(int id, ClassStatics statics) {
-        try {
-            statics.initialize();
-        } catch (Throwable thrown) {
-            statics.failure = thrown;
-            throw thrown instanceof Error error ? error : new ExceptionInInitializerError(thrown);
-        }
         if (id >= initialized.length) {
             initialized = Arrays.copyOf(initialized, Math.max(64, 2 * id));
             incarnation.runtime.statics = initialized;
         }
+        Initializer initializer = new Initializer(incarnation.scheduler.running().id, id);
+        running.add(initializer);
         initialized[id] = statics;
+        try {
+            statics.initialize();
+        } catch (Throwable thrown) {
+            statics.failure = thrown;
+            initialized[id] = null;
+            throw thrown instanceof Error error ? error : new ExceptionInInitializerError(thrown);
+        } finally {
+            running.remove(initializer);
+        }
         unfinished.remove(id);
     }
+
+    /** Lets a thread treat the classes that it is initializing as initialized, which is much faster, but only while it runs. */
+    void setRunning(GuestThread thread, boolean isRunning) {
+        for (int i = 0; i < running.size(); i++) {
+            Initializer initializer = running.get(i);
+            if (initializer.threadId == thread.id) {
+                initialized[initializer.classId] = isRunning ? unfinished.get(initializer.classId) : null;
+            }
+        }
+    }
+
+    private record Initializer(long threadId, int classId) {}
 }
