@@ -65,6 +65,11 @@ public final class Scorecard {
         return with(plan -> plan.environment(environment));
     }
 
+    /** Adds a column for a whole server, with the name and the options of its scenario. It counts as one of the protocols. */
+    public Scorecard withServer(Scenario server) {
+        return with(plan -> plan.addServer(server));
+    }
+
     /** Sets the options of one protocol. */
     public Scorecard options(String protocol, Record options) {
         return with(plan -> plan.options(protocol, options));

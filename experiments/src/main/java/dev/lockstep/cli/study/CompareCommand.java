@@ -68,7 +68,7 @@ public final class CompareCommand extends Subcommand {
             paramLabel = "SCENARIO",
             arity = "0..*",
             description =
-                    "Protocols; or YAML files or names from 'lockstep list experiments', of which the first is the reference.")
+                    "Protocols and scenarios of whole servers; or YAML files or names from 'lockstep list experiments', of which the first is the reference.")
     private List<String> scenarios = new ArrayList<>();
 
     @Option(

@@ -12,6 +12,7 @@ import dev.lockstep.recording.Recorder;
 import dev.lockstep.report.ScorecardReport;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scorecard.ScorecardBuilder;
 import dev.lockstep.scorecard.ScorecardExecution;
@@ -61,6 +62,7 @@ final class ScorecardOptions {
 
     /**
      * Returns whether the arguments name protocols rather than scenarios. A scenario of the same name takes precedence.
+     * The scenario of a whole server stands for a protocol if it is next to one, or if an option of the scorecard is given.
      *
      * @throws InvalidInputException if they mix both, or an option does not apply to their kind
      */
@@ -70,9 +72,17 @@ final class ScorecardOptions {
                 .filter(argument -> isScenario(argument)
                         || known.stream().noneMatch(name -> Suggestions.isSameName(name, argument)))
                 .toList();
-        boolean areProtocols = others.size() < arguments.size();
-        if (areProtocols && !others.isEmpty()) {
-            String other = others.get(0);
+        boolean areProtocols = others.size() < arguments.size()
+                || (!others.isEmpty()
+                        && OWN.stream().anyMatch(option -> isGiven(option, session))
+                        && others.stream().allMatch(ScorecardOptions::isServer));
+        String other = areProtocols
+                ? others.stream()
+                        .filter(argument -> !isServer(argument))
+                        .findFirst()
+                        .orElse(null)
+                : null;
+        if (other != null) {
             throw isScenario(other)
                     ? new InvalidInputException("arguments must be all protocols or all scenarios, but " + other
                             + " is a scenario; to compare protocols in its environment, use --scenario " + other)
@@ -91,6 +101,14 @@ final class ScorecardOptions {
         return Catalog.named(argument).isPresent() || new File(argument).isFile();
     }
 
+    private static boolean isServer(String argument) {
+        return isScenario(argument) && load(argument).deployment().isExternalSystem();
+    }
+
+    private static Scenario load(String argument) {
+        return ScenarioSource.changed(ScenarioSource.find(argument), List.of());
+    }
+
     static boolean isGiven(String option, CommandSession session) {
         return session.command().commandLine().getParseResult().hasMatchedOption(option);
     }
@@ -100,7 +118,14 @@ final class ScorecardOptions {
      * form {@code raft.options.PATH=V}.
      */
     ScorecardBuilder plan(List<String> protocols, List<String> assignments) {
-        ScorecardBuilder plan = new ScorecardBuilder(protocols).real(isReal);
+        ScorecardBuilder plan = new ScorecardBuilder(List.of()).real(isReal);
+        for (String column : protocols) {
+            if (isScenario(column)) {
+                plan.addServer(load(column));
+            } else {
+                plan.addProtocol(column);
+            }
+        }
         List<String> ofEnvironment = new ArrayList<>();
         List<Matcher> ofProtocols = new ArrayList<>();
         for (String assignment : assignments) {

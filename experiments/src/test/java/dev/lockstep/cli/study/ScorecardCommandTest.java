@@ -3,12 +3,15 @@ package dev.lockstep.cli.study;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.cli.Lockstep;
+import dev.lockstep.scorecard.Contender;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,6 +54,30 @@ class ScorecardCommandTest {
         assertThat(compare(arguments + " --parallel 1").out)
                 .contains("\"fingerprint\"")
                 .isEqualTo(compare(arguments + " --parallel 3").out);
+    }
+
+    @Test
+    void aWholeServerIsAColumnWithTheNameAndOptionsOfItsScenario() throws IOException {
+        List<String> columns = new ArrayList<>(List.of("raft"));
+        for (String name : List.of("old", "new")) {
+            columns.add(Files.writeString(
+                            directory.resolve(name + ".yaml"),
+                            "{name: " + name + ", protocol: server, options: {mainClass: " + name + ".Main}}")
+                    .toString());
+        }
+
+        List<Contender> contenders = new ScorecardOptions()
+                .plan(columns, List.of("new.options.quorum=4"))
+                .build()
+                .contenders();
+
+        assertThat(contenders).map(Contender::name).containsExactly("raft", "old", "new");
+        assertThat(contenders)
+                .map(column -> column.toleratedCrashes().getAsInt())
+                .containsExactly(2, 2, 1);
+        assertThat(contenders.get(1).scenario().options().toString()).contains("old.Main");
+        assertThat(compare(columns.get(1) + " " + columns.get(1) + " --tolerate 1").err)
+                .contains("old is named twice");
     }
 
     @Test

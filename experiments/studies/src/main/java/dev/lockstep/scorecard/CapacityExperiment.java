@@ -124,7 +124,8 @@ final class CapacityExperiment {
                 criterion,
                 steps.stream().map(Step::perSecond).max(Double::compare).orElse(null),
                 whyStopped);
-        if (isLowerBound) {
+        // a server's clients have a fixed number of connections, which may be the bottleneck
+        if (isLowerBound || trial.contender.isWholeServer()) {
             trial.lowerBounds.add(criterion);
         }
     }

@@ -17,7 +17,7 @@ public record Contender(Scenario scenario) {
     private static final int MAX_NODES_PER_FAULT = 10;
 
     public String name() {
-        return scenario.protocol();
+        return scenario.name();
     }
 
     /**
@@ -36,6 +36,10 @@ public record Contender(Scenario scenario) {
     /** Returns the role that faults target, or null if they hit an arbitrary replica. */
     public @Nullable String leaderRole() {
         return scenario.deployment().roles().leaderRole();
+    }
+
+    boolean isWholeServer() {
+        return scenario.deployment().isExternalSystem();
     }
 
     public boolean isLinearizable() {
@@ -61,7 +65,7 @@ public record Contender(Scenario scenario) {
      * if the protocol tolerates any, and crashes otherwise.
      */
     static Contender tolerating(int faults, ScenarioBuilder protocol) {
-        String name = protocol.unvalidated().protocol();
+        String name = protocol.unvalidated().name();
         String obstacle = "its quorum is too large";
         for (int nodes = faults + 1; nodes <= MAX_NODES_PER_FAULT * (faults + 1); nodes++) {
             try {

@@ -69,6 +69,10 @@ final class FaultExperiment {
             trial.omit(criteria(disruption), "n/a: needs " + disruption.fewestNodes() + " nodes");
             return;
         }
+        if (trial.contender.isWholeServer() && !Disruption.BENIGN.contains(disruption)) {
+            trial.omit(criteria(disruption), "n/a: opaque messages");
+            return;
+        }
         trial.isChecked = Disruption.BENIGN.contains(disruption) || trial.contender.toleratedByzantine() > 0;
         ClientAudit audit = new ClientAudit(schedule, canAudit);
         RunResult result = trial.run(scenario(), audit);

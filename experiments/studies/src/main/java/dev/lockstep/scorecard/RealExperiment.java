@@ -38,6 +38,10 @@ final class RealExperiment {
      * @return the checks of the first run
      */
     static List<CheckResult> run(ScorecardPlan plan, Trial trial) {
+        if (trial.contender.isWholeServer()) {
+            trial.omit(CRITERIA, "n/a: use lockstep real");
+            return List.of();
+        }
         Duration start = plan.schedule().unit();
         ScenarioBuilder loaded = trial.scenario("real").workload(plan.load().startingAt(start));
         RealResult checked = prepare(loaded.duration(start.plus(CHECKED)).build(), trial, start)

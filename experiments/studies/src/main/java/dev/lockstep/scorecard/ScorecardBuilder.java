@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +50,9 @@ public final class ScorecardBuilder {
     private static final int MAX_TOLERATED = 100;
     private static final int MAX_NODES = 1_000;
 
+    /** The protocol of each column, by its name. */
     private final Map<String, Protocol<?>> protocols = new LinkedHashMap<>();
+
     private final Map<String, Record> options = new HashMap<>();
     private Scenario environment = defaultEnvironment();
     private int tolerated;
@@ -57,13 +60,25 @@ public final class ScorecardBuilder {
     private List<Integer> sizes = List.of(4, 7, DEFAULT_CLIENTS);
     private boolean isReal;
 
-    /** Creates a builder for at least two distinct protocols. */
+    /** Creates a builder with a column for each of these distinct protocols. */
     public ScorecardBuilder(List<String> names) {
-        for (String name : names) {
-            Protocol<?> protocol = Protocols.named(name);
-            require(protocols.put(protocol.name(), protocol) == null, "protocol " + name + " is named twice");
-        }
-        require(names.size() >= 2, "a scorecard needs at least two protocols, such as raft pbft gossip");
+        names.forEach(this::addProtocol);
+    }
+
+    public ScorecardBuilder addProtocol(String name) {
+        Protocol<?> protocol = Protocols.named(name);
+        return add(protocol.name(), protocol);
+    }
+
+    /** Adds a column with the name and the options of a whole server's scenario. */
+    public ScorecardBuilder addServer(Scenario server) {
+        require(server.deployment().isExternalSystem(), "scenario " + server.name() + " must have protocol=server");
+        return add(server.name(), Protocols.named(server.protocol())).options(server.name(), server.options());
+    }
+
+    private ScorecardBuilder add(String column, Protocol<?> protocol) {
+        require(protocols.put(column, protocol) == null, "protocol " + column + " is named twice");
+        return this;
     }
 
     /** Takes the network, disks, costs, cluster size and workload from a scenario, and its protocol's options. */
@@ -74,14 +89,14 @@ public final class ScorecardBuilder {
 
     /** Returns the current options of a protocol. */
     public Record options(String protocol) {
-        Protocol<?> column = column(protocol);
+        Protocol<?> column = protocolOf(protocol);
         Record fallback =
                 column.name().equals(environment.protocol()) ? environment.options() : column.defaultOptions();
-        return options.getOrDefault(column.name(), fallback);
+        return options.getOrDefault(column(protocol), fallback);
     }
 
     public ScorecardBuilder options(String protocol, Record ofProtocol) {
-        options.put(column(protocol).name(), ofProtocol);
+        options.put(column(protocol), ofProtocol);
         return this;
     }
 
@@ -115,7 +130,8 @@ public final class ScorecardBuilder {
 
     /** Builds the plan, rejecting an environment in which one of the protocols cannot run. */
     public ScorecardPlan build() {
-        protocols.values().forEach(this::requireOperations);
+        require(protocols.size() >= 2, "a scorecard needs at least two protocols, such as raft pbft gossip");
+        protocols.forEach(this::requireOperations);
         // one trial without faults, one of capacity, and one for each size and disruption
         seeds.requireRoom(protocols.size() * (2 + sizes.size() + Disruption.values().length));
         List<String> notes = new ArrayList<>();
@@ -126,6 +142,10 @@ public final class ScorecardBuilder {
         notes.addAll(0, unusedParts(contenders));
         List<Scenario> scenarios = contenders.stream().map(Contender::scenario).toList();
         scenarios.forEach(scenario -> notes.addAll(scenario.notes()));
+        if (contenders.stream().anyMatch(Contender::isWholeServer)) {
+            notes.add(
+                    "a whole server's messages are TCP segments, its CPU time is modeled, and options.client.connections limits its peak throughput");
+        }
         return new ScorecardPlan(
                 contenders,
                 load,
@@ -136,8 +156,8 @@ public final class ScorecardBuilder {
                 notes.stream().distinct().toList());
     }
 
-    private void requireOperations(Protocol<?> protocol) {
-        Set<OperationKind> operations = OperationKinds.declared(protocol, options(protocol.name()));
+    private void requireOperations(String column, Protocol<?> protocol) {
+        Set<OperationKind> operations = OperationKinds.declared(protocol, options(column));
         require(
                 operations == null || !operations.isEmpty(),
                 "protocol " + protocol.name() + " has no client operations with these options, so it has no throughput,"
@@ -146,7 +166,7 @@ public final class ScorecardBuilder {
 
     private Contender contender(String protocol, OpenLoop load) {
         int groups = environment.groups();
-        ScenarioBuilder scenario = Scenario.builder(protocol)
+        ScenarioBuilder scenario = Scenario.builder(protocolOf(protocol).name())
                 .name(protocol)
                 .options(options(protocol))
                 .nodes(environment.nodes() / groups)
@@ -196,11 +216,10 @@ public final class ScorecardBuilder {
 
     private OpenLoop supportedByAll(OpenLoop load, List<String> notes) {
         Set<OperationKind> common = EnumSet.allOf(OperationKind.class);
-        for (Protocol<?> protocol : protocols.values()) {
-            Set<OperationKind> supported = OperationKinds.supported(protocol, options(protocol.name()), load);
+        for (String column : protocols.keySet()) {
+            Set<OperationKind> supported = OperationKinds.supported(protocolOf(column), options(column), load);
             if (!supported.containsAll(OperationKinds.usedBy(load))) {
-                notes.add(protocol.name()
-                        + " does not support all operations of the workload, so no protocol gets those");
+                notes.add(column + " does not support all operations of the workload, so no protocol gets those");
             }
             common.retainAll(supported);
         }
@@ -242,6 +261,7 @@ public final class ScorecardBuilder {
             unused.add("checks");
         }
         if (!protocols.containsKey(environment.protocol())
+                && !options.containsValue(environment.options())
                 && !environment
                         .options()
                         .equals(Protocols.named(environment.protocol()).defaultOptions())) {
@@ -266,13 +286,18 @@ public final class ScorecardBuilder {
         return notes;
     }
 
-    private Protocol<?> column(String name) {
-        Protocol<?> protocol = protocols.get(Protocols.named(name).name());
-        if (protocol == null) {
+    private Protocol<?> protocolOf(String column) {
+        return Objects.requireNonNull(protocols.get(column(column)));
+    }
+
+    private String column(String name) {
+        String column =
+                protocols.containsKey(name) ? name : Protocols.named(name).name();
+        if (!protocols.containsKey(column)) {
             throw new InvalidInputException(
                     "protocol=" + name + " must be one of those compared: " + String.join(", ", protocols.keySet()));
         }
-        return protocol;
+        return column;
     }
 
     private static void require(boolean condition, String message) {

@@ -124,7 +124,7 @@ public final class ScorecardExecution {
                 failures.putIfAbsent(
                         result.scenario(),
                         new Failure(
-                                trial.contender.name(),
+                                trial.contender.scenario().protocol(),
                                 result.scenario(),
                                 trial.seed,
                                 run.capsule().violation(),
@@ -133,7 +133,9 @@ public final class ScorecardExecution {
         }
         if (trial.realViolation != null) {
             String name = trial.contender.name() + " on real threads";
-            failures.put(name, new Failure(trial.contender.name(), name, trial.seed, trial.realViolation, null));
+            failures.put(
+                    name,
+                    new Failure(trial.contender.scenario().protocol(), name, trial.seed, trial.realViolation, null));
         }
     }
 }

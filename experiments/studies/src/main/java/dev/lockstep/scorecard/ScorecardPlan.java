@@ -77,7 +77,7 @@ public record ScorecardPlan(
     boolean allSupport(OperationKind kind) {
         return contenders.stream()
                 .allMatch(contender -> OperationKinds.supported(
-                                Protocols.named(contender.name()),
+                                Protocols.named(contender.scenario().protocol()),
                                 contender.scenario().options(),
                                 OpenLoop.defaults())
                         .contains(kind));

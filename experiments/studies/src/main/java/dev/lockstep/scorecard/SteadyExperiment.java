@@ -51,7 +51,9 @@ final class SteadyExperiment {
             return;
         }
         Map<String, Number> metrics = new HashMap<>(MetricValues.of(result));
-        memoryBytesPerNode(run).ifPresent(bytes -> metrics.put(Criterion.MEMORY_STATE.name(), bytes));
+        if (!trial.contender.isWholeServer()) {
+            memoryBytesPerNode(run).ifPresent(bytes -> metrics.put(Criterion.MEMORY_STATE.name(), bytes));
+        }
         COSTS.forEach(criterion -> trial.put(criterion, metrics.get(criterion.name()), "not measured"));
         String whyNot = metrics.containsKey(StaleReads.SHARE) ? "no stale reads" : "n/a: no reads examined";
         STALENESS.forEach(criterion -> trial.put(criterion, metrics.get(criterion.name()), whyNot));
