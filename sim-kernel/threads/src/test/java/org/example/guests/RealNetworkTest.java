@@ -32,8 +32,6 @@ import java.rmi.server.RMISocketFactory;
 import java.util.function.Supplier;
 import java.util.logging.SocketHandler;
 import javax.net.SocketFactory;
-import javax.net.ssl.SSLServerSocketFactory;
-import javax.net.ssl.SSLSocketFactory;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -102,11 +100,6 @@ class RealNetworkTest {
                 case "udpProvider" -> SelectorProvider.provider().openDatagramChannel();
                 case "unix" -> SocketChannel.open(StandardProtocolFamily.UNIX);
                 case "proxy" -> new Socket(new Proxy(Proxy.Type.SOCKS, address));
-                case "tls" -> SSLSocketFactory.getDefault().createSocket();
-                case "tlsLayer" ->
-                    ((SSLSocketFactory) SSLSocketFactory.getDefault())
-                            .createSocket(new Socket(), host, address.getPort(), true);
-                case "tlsServer" -> SSLServerSocketFactory.getDefault().createServerSocket();
                 case "url" -> url.openConnection();
                 case "urlStream" -> url.openStream();
                 case "urlContent" -> url.getContent();
@@ -143,9 +136,6 @@ class RealNetworkTest {
         "udpProvider, a UDP socket",
         "unix, the family UNIX",
         "proxy, through a proxy",
-        "tls, a TLS socket",
-        "tlsLayer, SSLSocketFactory.createSocket",
-        "tlsServer, a TLS socket",
         "url, URL.openConnection",
         "urlStream, URL.openConnection",
         "urlContent, URL.getContent",

@@ -3,7 +3,7 @@ package dev.lockstep.threads.jdk;
 import dev.lockstep.threads.scheduler.GuestThread;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
-import java.security.NoSuchAlgorithmException;
+import java.security.Provider;
 import java.security.SecureRandom;
 import java.security.SecureRandomSpi;
 import java.util.Collections;
@@ -12,7 +12,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
-import javax.crypto.KeyGenerator;
+import org.jspecify.annotations.Nullable;
 
 /** Random number generators derived from the run's seed. */
 public final class Randomness {
@@ -46,27 +46,23 @@ public final class Randomness {
     }
 
     @Replaces(SecureRandom.class)
+    public static SecureRandom getInstance(String algorithm, String provider) {
+        return new GuestSecureRandom();
+    }
+
+    @Replaces(SecureRandom.class)
+    public static SecureRandom getInstance(String algorithm, Provider provider) {
+        return new GuestSecureRandom();
+    }
+
+    @Replaces(SecureRandom.class)
     public static SecureRandom getInstanceStrong() {
         return new GuestSecureRandom();
     }
 
-    /**
-     * A separate class, because its {@code getInstance} has the same signature as the substitute for
-     * {@link SecureRandom}.
-     */
-    public static final class Keys {
-        private Keys() {}
-
-        /**
-         * Returns a seeded generator. The rewriter adds a source of randomness to {@code init} calls, but a guest need
-         * not call {@code init}.
-         */
-        @Replaces(KeyGenerator.class)
-        public static KeyGenerator getInstance(String algorithm) throws NoSuchAlgorithmException {
-            KeyGenerator generator = KeyGenerator.getInstance(algorithm);
-            generator.init(new GuestSecureRandom());
-            return generator;
-        }
+    @Replaces(SecureRandom.class)
+    public static byte[] getSeed(int length) {
+        return new GuestSecureRandom().generateSeed(length);
     }
 
     /** A {@code Random} whose default seed is derived from the run's seed. */
@@ -142,6 +138,11 @@ public final class Randomness {
         }
 
         public GuestSecureRandom(byte[] seed) {
+            this();
+        }
+
+        /** Ignores the implementation, which may read the machine's entropy and would be called under a real lock. */
+        protected GuestSecureRandom(@Nullable SecureRandomSpi implementation, @Nullable Provider provider) {
             this();
         }
     }

@@ -2,6 +2,7 @@ package dev.lockstep.threads.loader;
 
 import static org.objectweb.asm.Opcodes.AASTORE;
 import static org.objectweb.asm.Opcodes.ANEWARRAY;
+import static org.objectweb.asm.Opcodes.CHECKCAST;
 import static org.objectweb.asm.Opcodes.DUP;
 import static org.objectweb.asm.Opcodes.INVOKESPECIAL;
 import static org.objectweb.asm.Opcodes.INVOKESTATIC;
@@ -14,6 +15,8 @@ import dev.lockstep.threads.jdk.Randomness;
 import dev.lockstep.threads.jdk.SystemProperties;
 import dev.lockstep.threads.jdk.Urls;
 import dev.lockstep.threads.jdk.rewritten.GuestCollections;
+import dev.lockstep.threads.security.Algorithms;
+import dev.lockstep.threads.security.DefaultRandomness;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -42,7 +45,7 @@ final class CallAdapters {
                     Bytecode.call(Clocks.class, "systemUTC"),
             Pattern.compile("java/util/SplittableRandom\\.<init>\\(\\)V"), Bytecode.call(Randomness.class, "seed"),
             Pattern.compile(
-                            "(javax/crypto/(KeyGenerator|KeyAgreement|Cipher)\\.init|java/security/(KeyPairGenerator\\.initialize|Signature\\.initSign))(?!.*SecureRandom).*"),
+                            "(javax/crypto/KEM\\.newEncapsulator|javax/crypto/(KeyGenerator|KeyAgreement|Cipher)\\.init|java/security/(KeyPairGenerator\\.initialize|AlgorithmParameterGenerator\\.init|Signature\\.initSign))(?!.*SecureRandom).*"),
                     Bytecode.call(Randomness.class, "getInstanceStrong"),
             Pattern.compile("java/lang/String\\.to(Lower|Upper)Case\\(\\).*"),
                     new MethodInsnNode(
@@ -98,6 +101,12 @@ final class CallAdapters {
                 && call.name.matches("find(Static|Virtual|Constructor)|unreflect(Constructor)?")) {
             return Bytecode.list(Bytecode.copy(call), Bytecode.call(ReflectiveCalls.class, "handleFor"));
         }
+        if (call.name.equals("getInstance") && Algorithms.isEngine(owner)) {
+            return algorithm(owner, call);
+        }
+        if (call.desc.contains("Ljava/security/SecureRandom;)")) {
+            return Bytecode.list(Bytecode.call(DefaultRandomness.class, "orSeeded"), Bytecode.copy(call));
+        }
         String member = owner + "." + call.name + call.desc;
         for (Map.Entry<Pattern, MethodInsnNode> entry : DEFAULT_ARGUMENTS.entrySet()) {
             if (entry.getKey().matcher(member).matches()) {
@@ -108,6 +117,21 @@ final class CallAdapters {
             }
         }
         return null;
+    }
+
+    private static @Nullable InsnList algorithm(String engine, MethodInsnNode call) {
+        String factory = switch (call.desc.substring(1, call.desc.indexOf(')'))) {
+            case "Ljava/lang/String;" -> "ofAnyProvider";
+            case "Ljava/lang/String;Ljava/lang/String;" -> "ofNamedProvider";
+            case "Ljava/lang/String;Ljava/security/Provider;" -> "ofProvider";
+            default -> null;
+        };
+        return factory == null
+                ? null
+                : Bytecode.list(
+                        new LdcInsnNode(Type.getObjectType(engine)),
+                        Bytecode.call(Algorithms.class, factory),
+                        new TypeInsnNode(CHECKCAST, engine));
     }
 
     /** Passes the arguments as one array. */

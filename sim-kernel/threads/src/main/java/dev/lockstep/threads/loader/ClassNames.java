@@ -1,6 +1,7 @@
 package dev.lockstep.threads.loader;
 
 import dev.lockstep.threads.scheduler.CallSites;
+import dev.lockstep.threads.security.SecurityCopies;
 import java.util.regex.Pattern;
 
 /**
@@ -54,7 +55,7 @@ final class ClassNames {
     }
 
     static boolean isRenamed(String name) {
-        return !name.startsWith("java/lang/") && RENAMED.matcher(name).matches();
+        return !name.startsWith("java/lang/") && RENAMED.matcher(name).matches() || SecurityCopies.contain(name);
     }
 
     static boolean isSubclassed(String name) {
@@ -66,7 +67,7 @@ final class ClassNames {
     }
 
     static boolean isStatefulCopy(String name) {
-        return STATEFUL.matcher(name).matches();
+        return STATEFUL.matcher(name).matches() || SecurityCopies.contain(originalOf(name));
     }
 
     static String staticsOf(String name) {

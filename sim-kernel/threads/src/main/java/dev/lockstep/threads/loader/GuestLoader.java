@@ -3,6 +3,7 @@ package dev.lockstep.threads.loader;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.GuestRuntime;
 import dev.lockstep.threads.scheduler.JdkInternals;
+import dev.lockstep.threads.security.SecurityCopies;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -27,6 +28,8 @@ public final class GuestLoader extends ClassLoader {
         clearAssertionStatus();
         setDefaultAssertionStatus(true);
         setPackageAssertionStatus(CallSites.COPY_PREFIX + "java", false);
+        setPackageAssertionStatus(CallSites.COPY_PREFIX + "sun", false);
+        JdkInternals.exportTo(getUnnamedModule(), SecurityCopies.INTERNAL_PACKAGES.toArray(String[]::new));
         JdkInternals.exportTo(
                 getUnnamedModule(),
                 "jdk.internal.misc",

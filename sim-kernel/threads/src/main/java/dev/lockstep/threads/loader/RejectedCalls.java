@@ -19,8 +19,7 @@ final class RejectedCalls {
                     "java/net/(Inet[46]?Address\\.isReachable|URL\\.getContent)",
                     "java/nio/channels/(Asynchronous\\w*SocketChannel|DatagramChannel|Pipe)\\.open",
                     "java/nio/channels/(AsynchronousChannelGroup\\..*|spi/AsynchronousChannelProvider\\.(provider|open.*))",
-                    "javax/net/ssl/SSL(Server)?Socket\\.<init>",
-                    "(javax/net/ssl|javax/rmi/ssl|java/rmi/server)/\\w*SocketFactory\\.create.*",
+                    "(javax/rmi/ssl|java/rmi/server)/\\w*SocketFactory\\.create.*",
                     "java/net/http/HttpClient\\..*",
                     "com/sun/net/httpserver/(Https?Server|spi/HttpServerProvider)\\..*",
                     "com/sun/net/httpserver/SimpleFileServer\\.createFileServer",
@@ -45,7 +44,7 @@ final class RejectedCalls {
             new Rule(
                     "needs real randomness",
                     "java/util/random/RandomGenerator(Factory)?\\.(of|getDefault)",
-                    "java/security/SecureRandom\\.(getInstance|getSeed)"),
+                    "java/security/SecureRandom\\.getInstance"),
             new Rule(
                     "changes the JVM for all nodes",
                     "java/util/(Locale|TimeZone)\\.setDefault",

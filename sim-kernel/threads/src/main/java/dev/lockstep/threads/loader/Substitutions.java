@@ -3,6 +3,7 @@ package dev.lockstep.threads.loader;
 import dev.lockstep.threads.files.NodeFiles;
 import dev.lockstep.threads.jdk.JdkSubstitutes;
 import dev.lockstep.threads.net.Sockets;
+import dev.lockstep.threads.security.SecurityCopies;
 import dev.lockstep.threads.substitution.Replaces;
 import dev.lockstep.threads.substitution.ReplacesInternal;
 import java.lang.reflect.AnnotatedElement;
@@ -62,6 +63,7 @@ final class Substitutions {
         JdkSubstitutes.CLASSES.forEach(this::read);
         NodeFiles.SUBSTITUTES.forEach(this::read);
         Sockets.SUBSTITUTES.forEach(this::read);
+        SecurityCopies.SUBSTITUTES.forEach(this::read);
         read(ReflectiveStatics.class);
         read(ReflectiveCalls.class);
         read(EnumConstants.class);
@@ -69,7 +71,7 @@ final class Substitutions {
 
     /** Returns the type that replaces the given type in guest code, or the same name if there is none. */
     String typeFor(String name) {
-        if (!name.startsWith("java/") && !name.startsWith("jdk/")) {
+        if (!name.startsWith("java/") && !name.startsWith("jdk/") && !SecurityCopies.contain(name)) {
             return name;
         }
         String substitute = types.get(name);

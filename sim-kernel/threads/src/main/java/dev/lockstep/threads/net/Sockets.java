@@ -1,6 +1,6 @@
 package dev.lockstep.threads.net;
 
-import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.security.Tls;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;
 import java.net.ConnectException;
@@ -64,17 +64,21 @@ public final class Sockets {
 
     @Replaces(value = SocketFactory.class, delegates = true)
     public static Socket createSocket(SocketFactory factory) throws IOException {
-        return isDefault(factory) ? new GuestSocket() : factory.createSocket();
+        return isDefault(factory) ? new GuestSocket() : Tls.own(factory).createSocket();
     }
 
     @Replaces(value = SocketFactory.class, delegates = true)
     public static Socket createSocket(SocketFactory factory, String host, int port) throws IOException {
-        return isDefault(factory) ? new GuestSocket(host, port) : factory.createSocket(host, port);
+        return isDefault(factory)
+                ? new GuestSocket(host, port)
+                : Tls.own(factory).createSocket(host, port);
     }
 
     @Replaces(value = SocketFactory.class, delegates = true)
     public static Socket createSocket(SocketFactory factory, InetAddress host, int port) throws IOException {
-        return isDefault(factory) ? new GuestSocket(host, port) : factory.createSocket(host, port);
+        return isDefault(factory)
+                ? new GuestSocket(host, port)
+                : Tls.own(factory).createSocket(host, port);
     }
 
     @Replaces(value = SocketFactory.class, delegates = true)
@@ -83,7 +87,7 @@ public final class Sockets {
             throws IOException {
         return isDefault(factory)
                 ? new GuestSocket(host, port, localHost, localPort)
-                : factory.createSocket(host, port, localHost, localPort);
+                : Tls.own(factory).createSocket(host, port, localHost, localPort);
     }
 
     @Replaces(value = SocketFactory.class, delegates = true)
@@ -92,23 +96,27 @@ public final class Sockets {
             throws IOException {
         return isDefault(factory)
                 ? new GuestSocket(host, port, localHost, localPort)
-                : factory.createSocket(host, port, localHost, localPort);
+                : Tls.own(factory).createSocket(host, port, localHost, localPort);
     }
 
     @Replaces(value = ServerSocketFactory.class, delegates = true)
     public static ServerSocket createServerSocket(ServerSocketFactory factory) throws IOException {
-        return isDefault(factory) ? new GuestServerSocket() : factory.createServerSocket();
+        return isDefault(factory) ? new GuestServerSocket() : Tls.own(factory).createServerSocket();
     }
 
     @Replaces(value = ServerSocketFactory.class, delegates = true)
     public static ServerSocket createServerSocket(ServerSocketFactory factory, int port) throws IOException {
-        return isDefault(factory) ? new GuestServerSocket(port) : factory.createServerSocket(port);
+        return isDefault(factory)
+                ? new GuestServerSocket(port)
+                : Tls.own(factory).createServerSocket(port);
     }
 
     @Replaces(value = ServerSocketFactory.class, delegates = true)
     public static ServerSocket createServerSocket(ServerSocketFactory factory, int port, int backlog)
             throws IOException {
-        return isDefault(factory) ? new GuestServerSocket(port, backlog) : factory.createServerSocket(port, backlog);
+        return isDefault(factory)
+                ? new GuestServerSocket(port, backlog)
+                : Tls.own(factory).createServerSocket(port, backlog);
     }
 
     @Replaces(value = ServerSocketFactory.class, delegates = true)
@@ -116,20 +124,11 @@ public final class Sockets {
             ServerSocketFactory factory, int port, int backlog, @Nullable InetAddress address) throws IOException {
         return isDefault(factory)
                 ? new GuestServerSocket(port, backlog, address)
-                : factory.createServerSocket(port, backlog, address);
+                : Tls.own(factory).createServerSocket(port, backlog, address);
     }
 
-    /** Returns true for the JDK's plain factories and false for the guest's own. Any other would open a real socket. */
     private static boolean isDefault(Object factory) {
-        if (factory.equals(SocketFactory.getDefault()) || factory.equals(ServerSocketFactory.getDefault())) {
-            return true;
-        }
-        Incarnation incarnation = Incarnation.current();
-        if (!incarnation.loader().equals(factory.getClass().getClassLoader())) {
-            throw incarnation.reject(
-                    "it opens a TLS socket (" + factory.getClass().getName() + ")");
-        }
-        return false;
+        return factory.equals(SocketFactory.getDefault()) || factory.equals(ServerSocketFactory.getDefault());
     }
 
     /** The factory methods of {@link SocketChannel}. */

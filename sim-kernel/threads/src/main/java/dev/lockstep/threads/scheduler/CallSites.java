@@ -78,7 +78,8 @@ public final class CallSites {
     /** Returns the innermost method outside the JDK. */
     static String innermostMethod(StackTraceElement[] stack) {
         return Arrays.stream(ofGuest(stack))
-                .filter(frame -> !frame.getClassName().startsWith("java."))
+                .filter(frame -> !frame.getClassName().startsWith("java.")
+                        && !frame.getClassName().startsWith("sun.security."))
                 .findFirst()
                 .map(frame -> frame.getClassName() + "." + frame.getMethodName())
                 .orElse(UNKNOWN);
