@@ -1,5 +1,6 @@
 package dev.lockstep.server;
 
+import java.util.Map;
 import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.List;
@@ -10,7 +11,8 @@ import java.util.List;
  * @param connections the maximum number of connections for the workload
  * @param servers the hosts of all servers, by id
  * @param finalReads the length of the final phase
+ * @param resources the name of each class path resource to copy, by path
  */
 @Internal
 public record ClientPlan(
-        String className, ClientConfig config, int connections, List<String> servers, Duration finalReads) {}
+        String className, ClientConfig config, int connections, List<String> servers, Duration finalReads, Map<String, String> resources) {}

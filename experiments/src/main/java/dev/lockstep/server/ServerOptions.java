@@ -18,6 +18,7 @@ import java.util.regex.PatternSyntaxException;
  * @param jars the class path of servers and clients: jars, directories, globs and Maven coordinates
  * @param variables the values of the user's own placeholders
  * @param files the text of each file that is written before a server starts, by path
+ * @param resources the name of each class path resource that is copied to every server and client, by path
  * @param quorum the number of servers needed for progress; 0 means a majority
  * @param finalReads the length of the phase in which every server is read; zero disables it
  * @param preemption the inverse of the probability of a thread switch at each opportunity; 0 for never
@@ -32,6 +33,7 @@ public record ServerOptions(
         @Unquoted List<String> arguments,
         @Unquoted Map<String, String> properties,
         @Unquoted Map<String, String> files,
+        @Unquoted Map<String, String> resources,
         Client client,
         Log log,
         int quorum,
@@ -46,6 +48,7 @@ public record ServerOptions(
             new TreeMap<>(),
             "",
             List.of(),
+            new TreeMap<>(),
             new TreeMap<>(),
             new TreeMap<>(),
             new Client("", new TreeMap<>(), false, Duration.ofSeconds(2), 4),
@@ -110,6 +113,7 @@ public record ServerOptions(
         arguments = List.copyOf(arguments);
         properties = sorted(properties);
         files = sorted(files);
+        resources = sorted(resources);
         OptionChecks.requireAtLeast("quorum", quorum, 0);
         OptionChecks.requireNotNegative("finalReads", finalReads);
         OptionChecks.requireAtLeast("preemption", preemption, 0);
@@ -129,6 +133,7 @@ public record ServerOptions(
                 arguments,
                 properties,
                 files,
+                resources,
                 client,
                 log,
                 quorum,

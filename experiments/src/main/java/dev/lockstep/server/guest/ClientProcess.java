@@ -1,5 +1,6 @@
 package dev.lockstep.server.guest;
 
+import java.io.IOException;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.ClientEvent;
@@ -54,8 +55,9 @@ public final class ClientProcess implements ThreadedGuest {
     }
 
     @Override
-    public void start(GuestServices services) {
+    public void start(GuestServices services) throws IOException {
         this.services = services;
+        ServerProcess.installResources(plan.resources());
         Log4jAppender.install(services);
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.server.guest;
 
+import java.io.InputStream;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.Message;
@@ -36,8 +37,9 @@ public final class ServerProcess implements ThreadedGuest {
     public void start(GuestServices services) throws IOException {
         Method main = mainMethod();
         for (Map.Entry<String, String> file : command.files().entrySet()) {
-            install(Path.of(file.getKey()).toAbsolutePath(), file.getValue());
+            install(Path.of(file.getKey()).toAbsolutePath(), file.getValue().getBytes(StandardCharsets.UTF_8));
         }
+        installResources(command.resources());
         Log4jAppender.install(services);
         Thread thread = new Thread(() -> run(main, services), "main");
         thread.setDaemon(false);
@@ -66,17 +68,29 @@ public final class ServerProcess implements ThreadedGuest {
         }
     }
 
+    static void installResources(Map<String, String> resources) throws IOException {
+        for (Map.Entry<String, String> resource : resources.entrySet()) {
+            try (InputStream in = ClassLoader.getSystemClassLoader().getResourceAsStream(resource.getValue())) {
+                if (in == null) {
+                    throw new UnsupportedGuestException("options.resources." + resource.getKey() + "=" + resource.getValue()
+                            + " must name a file relative to a directory or jar of options.jars");
+                }
+                install(Path.of(resource.getKey()).toAbsolutePath(), in.readAllBytes());
+            }
+        }
+    }
+
     /**
      * Writes a file unless it exists, because a server may have rewritten it. The file is durable and complete, as if
      * it had been installed long before.
      */
-    private static void install(Path file, String text) throws IOException {
+    private static void install(Path file, byte[] content) throws IOException {
         if (Files.exists(file)) {
             return;
         }
         Path directory = Files.createDirectories(Objects.requireNonNull(file.getParent()));
         Path partial = directory.resolve(".installing");
-        Files.write(partial, text.getBytes(StandardCharsets.UTF_8));
+        Files.write(partial, content);
         sync(partial);
         Files.move(partial, file);
         for (Path parent = directory; parent != null; parent = parent.getParent()) {

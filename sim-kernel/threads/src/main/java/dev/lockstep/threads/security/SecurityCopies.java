@@ -28,7 +28,7 @@ public final class SecurityCopies {
             "sun.security.validator",
             "sun.security.x509");
 
-    private static final Pattern COPIED = Pattern.compile("(javax/net/ssl/(SSL(Server)?Socket|HandshakeCompleted\\w+)"
+    private static final Pattern COPIED = Pattern.compile("(java/security/SignedObject|javax/net/ssl/(SSL(Server)?Socket|HandshakeCompleted\\w+)"
             + "|sun/security/(ssl|pkcs12|action)/\\w+"
             + "|sun/security/provider/(JavaKeyStore|KeyProtector)"
             + "|sun/security/util/(\\w*Cache|(Abstract|Disabled|Legacy)AlgorithmConstraints|AlgorithmDecomposer|KeyStoreDelegator)"
@@ -38,7 +38,7 @@ public final class SecurityCopies {
 
     /** Returns whether guests have their own copy of the class with this internal name. */
     public static boolean contain(String name) {
-        return (name.startsWith("sun/security/") || name.startsWith("javax/net/"))
+        return (name.startsWith("sun/security/") || name.startsWith("javax/net/") || name.startsWith("java/security/"))
                 && COPIED.matcher(name).matches();
     }
 
