@@ -1,9 +1,9 @@
 package dev.lockstep.server;
 
-import java.util.Map;
 import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 
 /**
  * What one client machine does, with all placeholders replaced.
@@ -15,4 +15,9 @@ import java.util.List;
  */
 @Internal
 public record ClientPlan(
-        String className, ClientConfig config, int connections, List<String> servers, Duration finalReads, Map<String, String> resources) {}
+        String className,
+        ClientConfig config,
+        int connections,
+        List<String> servers,
+        Duration finalReads,
+        Map<String, String> resources) {}

@@ -11,4 +11,5 @@ import java.util.Map;
  * @param resources the name of each class path resource to copy, by path
  */
 @Internal
-public record ServerCommand(String mainClass, List<String> arguments, Map<String, String> files, Map<String, String> resources) {}
+public record ServerCommand(
+        String mainClass, List<String> arguments, Map<String, String> files, Map<String, String> resources) {}

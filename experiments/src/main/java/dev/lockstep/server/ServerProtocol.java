@@ -87,8 +87,13 @@ public final class ServerProtocol implements Protocol<ServerOptions>, ExternalSy
                 client.bound() ? List.of(servers.get(context.id() % servers.size())) : servers,
                 client.timeout(),
                 placeholders.expand("client.settings", client.settings()));
-        ClientPlan plan =
-                new ClientPlan(client.className(), config, client.connections(), servers, options.finalReads(), placeholders.expand("resources", options.resources()));
+        ClientPlan plan = new ClientPlan(
+                client.className(),
+                config,
+                client.connections(),
+                servers,
+                options.finalReads(),
+                placeholders.expand("resources", options.resources()));
         return node(GuestProgram.of(ClientProcess.class, plan), options, cluster, placeholders);
     }
 
@@ -103,7 +108,8 @@ public final class ServerProtocol implements Protocol<ServerOptions>, ExternalSy
         return new ServerCommand(
                 placeholders.expand("mainClass", options.mainClass()),
                 placeholders.expand("arguments", options.arguments()),
-                placeholders.expand("files", options.files()), placeholders.expand("resources", options.resources()));
+                placeholders.expand("files", options.files()),
+                placeholders.expand("resources", options.resources()));
     }
 
     private static Node node(GuestProgram main, ServerOptions options, Cluster cluster, Placeholders placeholders) {

@@ -1,12 +1,5 @@
 package dev.lockstep.server;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.List;
-import java.util.ArrayList;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,9 +7,16 @@ import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.ScenarioTree;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import javax.tools.ToolProvider;
 import org.example.toyserver.SignedRegisters;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the example's scenario and client against a stand-in, because BFT-SMaRt publishes no artifact. */
 @Tag("ci")
@@ -33,14 +33,20 @@ final class BftSmartExampleTest {
         command.add("-J-Dkeystore.pkcs12.keyPbeIterationCount=1");
         command.add("-J-Dkeystore.pkcs12.certPbeIterationCount=1");
         command.add("-J-Dkeystore.pkcs12.macIterationCount=1");
-        assertThat(new ProcessBuilder(command).directory(directory.toFile()).start().waitFor()).isZero();
+        assertThat(new ProcessBuilder(command)
+                        .directory(directory.toFile())
+                        .start()
+                        .waitFor())
+                .isZero();
         String source = "servers/src/main/java/org/example/servers/BftSmartMap.java";
         String[] arguments = {"-proc:none", "-cp", location(ServerClient.class), "-d", directory.toString(), source};
-        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
+        assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments))
+                .isZero();
     }
 
     private static String location(Class<?> type) throws Exception {
-        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI()).toString();
+        return Path.of(type.getProtectionDomain().getCodeSource().getLocation().toURI())
+                .toString();
     }
 
     private static RunResult run(String... assignments) throws Exception {
@@ -65,7 +71,10 @@ final class BftSmartExampleTest {
 
     @Test
     void quorumsThatDoNotIntersectViolateLinearizability() throws Exception {
-        assertThat(run("options.variables.f=3", "workload.closedLoop.thinkTime=1s").violations().toString()).contains("linearizability");
+        assertThat(run("options.variables.f=3", "workload.closedLoop.thinkTime=1s")
+                        .violations()
+                        .toString())
+                .contains("linearizability");
     }
 
     @Test

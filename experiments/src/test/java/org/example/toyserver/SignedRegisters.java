@@ -1,40 +1,40 @@
 package org.example.toyserver;
 
+import java.io.ByteArrayOutputStream;
 import java.io.File;
+import java.io.FileInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
-import java.io.FileInputStream;
 import java.io.Serializable;
-import java.net.Socket;
 import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.Provider;
-import java.security.Security;
-import java.security.SecureRandom;
-import java.security.KeyStore;
-import java.security.KeyPair;
 import java.security.GeneralSecurityException;
-import java.security.Signature;
+import java.security.KeyPair;
+import java.security.KeyStore;
 import java.security.PrivateKey;
-import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
-import java.util.Set;
-import java.util.Properties;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLServerSocket;
-import javax.net.ssl.KeyManagerFactory;
-import javax.net.ssl.TrustManagerFactory;
-import org.jspecify.annotations.Nullable;
+import java.security.Provider;
+import java.security.SecureRandom;
+import java.security.Security;
+import java.security.Signature;
 import java.security.SignedObject;
 import java.util.AbstractMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLServerSocket;
+import javax.net.ssl.TrustManagerFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A stand-in for BFT-SMaRt's map demo: ABD registers, not consensus. It reads the same files, and also uses mutual TLS,
@@ -52,7 +52,8 @@ public final class SignedRegisters extends AbstractMap<String, String> {
     private final KeyPair keys;
     private final String provider;
 
-    private record Version(long number, int writer, @Nullable String value) implements Serializable {
+    private record Version(
+            long number, int writer, @Nullable String value) implements Serializable {
         Version max(Version other) {
             return number > other.number || (number == other.number && writer > other.writer) ? this : other;
         }
@@ -82,7 +83,10 @@ public final class SignedRegisters extends AbstractMap<String, String> {
         String name = System.getProperty("provider");
         Provider chosen = name == null
                 ? Security.getProvider("SunEC")
-                : Class.forName(name).asSubclass(Provider.class).getConstructor().newInstance();
+                : Class.forName(name)
+                        .asSubclass(Provider.class)
+                        .getConstructor()
+                        .newInstance();
         Security.removeProvider(chosen.getName());
         Security.addProvider(chosen);
         return chosen.getName();
@@ -94,7 +98,8 @@ public final class SignedRegisters extends AbstractMap<String, String> {
 
     private void listen() throws IOException {
         Map<String, Version> registers = new ConcurrentHashMap<>();
-        SSLServerSocket server = (SSLServerSocket) context.getServerSocketFactory().createServerSocket();
+        SSLServerSocket server =
+                (SSLServerSocket) context.getServerSocketFactory().createServerSocket();
         server.bind(address(id));
         server.setEnabledCipherSuites(new String[] {config.getProperty("system.ssltls.enabled_ciphers")});
         server.setNeedClientAuth(true);
@@ -153,7 +158,8 @@ public final class SignedRegisters extends AbstractMap<String, String> {
         return latest;
     }
 
-    private Version call(int server, Request request) throws IOException, GeneralSecurityException, ClassNotFoundException {
+    private Version call(int server, Request request)
+            throws IOException, GeneralSecurityException, ClassNotFoundException {
         Socket socket = sockets.get(server);
         if (socket == null) {
             socket = context.getSocketFactory().createSocket();

@@ -1,6 +1,5 @@
 package dev.lockstep.server.guest;
 
-import java.io.IOException;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.ClientEvent;
@@ -12,6 +11,7 @@ import dev.lockstep.server.FinalReadEvent;
 import dev.lockstep.server.ServerClient;
 import dev.lockstep.threads.GuestServices;
 import dev.lockstep.threads.ThreadedGuest;
+import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -1,6 +1,5 @@
 package dev.lockstep.server.guest;
 
-import java.io.InputStream;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.Message;
@@ -8,6 +7,7 @@ import dev.lockstep.server.ServerCommand;
 import dev.lockstep.threads.GuestServices;
 import dev.lockstep.threads.ThreadedGuest;
 import java.io.IOException;
+import java.io.InputStream;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -72,8 +72,8 @@ public final class ServerProcess implements ThreadedGuest {
         for (Map.Entry<String, String> resource : resources.entrySet()) {
             try (InputStream in = ClassLoader.getSystemClassLoader().getResourceAsStream(resource.getValue())) {
                 if (in == null) {
-                    throw new UnsupportedGuestException("options.resources." + resource.getKey() + "=" + resource.getValue()
-                            + " must name a file relative to a directory or jar of options.jars");
+                    throw new UnsupportedGuestException("options.resources." + resource.getKey() + "="
+                            + resource.getValue() + " must name a file relative to a directory or jar of options.jars");
                 }
                 install(Path.of(resource.getKey()).toAbsolutePath(), in.readAllBytes());
             }

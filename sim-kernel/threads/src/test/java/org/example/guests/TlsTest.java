@@ -180,7 +180,7 @@ final class TlsTest {
                 }
             };
             try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(plain, "node-0", PORT, true)) {
-                SSLParameters parameters = socket.getSSLParameters();
+                SSLParameters parameters = context.getDefaultSSLParameters();
                 parameters.setProtocols(new String[] {protocol});
                 parameters.setEndpointIdentificationAlgorithm("HTTPS");
                 socket.setSSLParameters(parameters);
@@ -213,6 +213,7 @@ final class TlsTest {
             client.setEnabledProtocols(new String[] {protocol});
             SSLEngine server = context.createSSLEngine();
             server.setUseClientMode(false);
+            server.setSSLParameters(context.getSupportedSSLParameters());
             server.setNeedClientAuth(true);
             MessageDigest sent = MessageDigest.getInstance("SHA-256");
             try {

@@ -28,11 +28,12 @@ public final class SecurityCopies {
             "sun.security.validator",
             "sun.security.x509");
 
-    private static final Pattern COPIED = Pattern.compile("(java/security/SignedObject|javax/net/ssl/(SSL(Server)?Socket|HandshakeCompleted\\w+)"
-            + "|sun/security/(ssl|pkcs12|action)/\\w+"
-            + "|sun/security/provider/(JavaKeyStore|KeyProtector)"
-            + "|sun/security/util/(\\w*Cache|(Abstract|Disabled|Legacy)AlgorithmConstraints|AlgorithmDecomposer|KeyStoreDelegator)"
-            + ")(\\$.*)?");
+    private static final Pattern COPIED =
+            Pattern.compile("(java/security/SignedObject|javax/net/ssl/(SSL(Server)?Socket|HandshakeCompleted\\w+)"
+                    + "|sun/security/(ssl|pkcs12|action)/\\w+"
+                    + "|sun/security/provider/(JavaKeyStore|KeyProtector)"
+                    + "|sun/security/util/(\\w*Cache|(Abstract|Disabled|Legacy)AlgorithmConstraints|AlgorithmDecomposer|KeyStoreDelegator)"
+                    + ")(\\$.*)?");
 
     private SecurityCopies() {}
 
@@ -50,7 +51,7 @@ public final class SecurityCopies {
                 : service.getProvider();
     }
 
-    private static final class CopiedProvider extends Provider {
+    static final class CopiedProvider extends Provider {
         private static final long serialVersionUID = 1L;
 
         private final Provider original;

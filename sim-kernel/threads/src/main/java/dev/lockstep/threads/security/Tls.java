@@ -17,6 +17,7 @@ import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.SSLServerSocketFactory;
 import javax.net.ssl.SSLSessionContext;
 import javax.net.ssl.SSLSocketFactory;
@@ -77,6 +78,26 @@ public final class Tls {
     @Replaces(SSLContext.class)
     public static SSLSessionContext getServerSessionContext(SSLContext context) throws IOException {
         return own(context).getServerSessionContext();
+    }
+
+    /** The JDK asks a client socket, which it casts to the original {@code SSLSocket}. An engine has the same parameters. */
+    @Replaces(SSLContext.class)
+    public static SSLParameters getDefaultSSLParameters(SSLContext context) {
+        if (!(context.getProvider() instanceof SecurityCopies.CopiedProvider)) {
+            return context.getDefaultSSLParameters();
+        }
+        SSLEngine engine = context.createSSLEngine();
+        engine.setUseClientMode(true);
+        return engine.getSSLParameters();
+    }
+
+    @Replaces(SSLContext.class)
+    public static SSLParameters getSupportedSSLParameters(SSLContext context) {
+        if (!(context.getProvider() instanceof SecurityCopies.CopiedProvider)) {
+            return context.getSupportedSSLParameters();
+        }
+        SSLEngine engine = context.createSSLEngine();
+        return new SSLParameters(engine.getSupportedCipherSuites(), engine.getSupportedProtocols());
     }
 
     @Replaces(value = SSLSocketFactory.class, delegates = true)
