@@ -15,7 +15,7 @@ import java.util.List;
 /**
  * Checks that the nodes agree once the system has been synchronous and undisturbed for a given time. A violation is
  * detected at the first event after the deadline, or at the end of the run. The result is undecided if the run ends
- * before the deadline without agreement.
+ * before the deadline without agreement, unless the agreement reports items in flight with {@link Examined#awaiting}.
  */
 public final class ConvergesWithin implements Invariant {
 
@@ -50,7 +50,9 @@ public final class ConvergesWithin implements Invariant {
     public Examined examined() {
         Examined subjects = agreement.examined();
         long periods = quietPeriods + (!isCounted && hasConverged() ? 1 : 0);
-        return periods == 0 || subjects == null ? Examined.of(periods, "quiet periods") : subjects;
+        return subjects == null || (periods == 0 && !subjects.isAwaiting())
+                ? Examined.of(periods, "quiet periods")
+                : subjects;
     }
 
     @Override
@@ -74,7 +76,8 @@ public final class ConvergesWithin implements Invariant {
 
     @Override
     public List<Undecided> undecided() {
-        if (hasConverged()) {
+        Examined subjects = agreement.examined();
+        if (hasConverged() || (subjects != null && subjects.isAwaiting())) {
             return List.of();
         }
         String reason = agreement.isPossible()

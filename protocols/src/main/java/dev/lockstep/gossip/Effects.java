@@ -80,7 +80,7 @@ public final class Effects extends ForwardingContext {
         return timer.ordinal() < deadlinesNanos.length ? deadlinesNanos[timer.ordinal()] : NOT_SET;
     }
 
-    /** Returns the monotonic time at the start of the callback. On real threads, the clock advances during it. */
+    /** Returns the monotonic time at the start of the callback. */
     public long startNanos() {
         return startNanos;
     }

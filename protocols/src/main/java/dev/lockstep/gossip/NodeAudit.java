@@ -31,9 +31,9 @@ public abstract class NodeAudit<N extends Node> implements NodeWrapper {
         this.node = node;
     }
 
-    /** Returns whether a cluster is small enough to be audited. */
-    public static boolean appliesTo(Cluster cluster) {
-        return cluster.replicas() <= MAX_REPLICAS;
+    /** Returns whether a replica is audited. On real threads, an audit would distort the measured cost of a callback. */
+    public static boolean appliesTo(Cluster cluster, NodeContext context) {
+        return !context.isRealTime() && cluster.replicas() <= MAX_REPLICAS;
     }
 
     @Override

@@ -1,7 +1,10 @@
 package dev.lockstep.gossip;
 
+import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
+
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
+import dev.lockstep.check.Undecided;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
@@ -11,24 +14,31 @@ import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
-/** Holds when every client operation has ended. Clients may keep choosing a replica that is down, so nothing is required while one is. */
+/** Checks that every client operation ends within a bound of its invocation, the healing, or the last crash or start, whichever is latest. Clients may keep choosing a replica that is down, so nothing is required while one is. */
 @Internal
-public final class RequestsEnd implements Agreement {
+public final class RequestsEnd implements Invariant {
     /** The retry round in progress, a limited one and a full one, doubled to allow for clock drift. */
     private static final int ROUNDS = 6;
 
     private final Cluster cluster;
     private final BitSet down = new BitSet();
 
-    /** The client of each operation in flight. */
-    private final Map<Long, Integer> pending = new LinkedHashMap<>();
+    /** The operations in flight, in the order of their deadlines. */
+    private final Map<Long, Invocation> pending = new LinkedHashMap<>();
 
+    private final long boundNanos;
+    private long lastDisturbanceNanos;
     private long operations;
 
-    private RequestsEnd(Cluster cluster) {
+    private record Invocation(long operationId, int client, long timeNanos) {}
+
+    private RequestsEnd(Cluster cluster, Synchrony synchrony, Duration bound) {
         this.cluster = cluster;
+        boundNanos = bound.toNanos();
+        lastDisturbanceNanos = synchrony.since().toNanos();
     }
 
     /**
@@ -38,47 +48,66 @@ public final class RequestsEnd implements Agreement {
      */
     public static Invariant of(Cluster cluster, Synchrony synchrony, Duration timeout, Duration convergence) {
         Duration retries = timeout.plus(synchrony.hop().multipliedBy(2)).multipliedBy(ROUNDS);
-        return new ConvergesWithin(
-                "requests-end",
-                new RequestsEnd(cluster),
-                synchrony,
-                retries.compareTo(convergence) > 0 ? retries : convergence);
+        return new RequestsEnd(cluster, synchrony, retries.compareTo(convergence) > 0 ? retries : convergence);
+    }
+
+    @Override
+    public String name() {
+        return "requests-end";
+    }
+
+    @Override
+    public List<Class<? extends ProtocolEvent>> interests() {
+        return List.of(ClientEvent.class, NodeLifecycle.class);
     }
 
     @Override
     public Examined examined() {
         return isReplicaDown() && !pending.isEmpty()
                 ? Examined.nothing("a replica is down")
-                : Examined.of(operations, "operations");
+                : Examined.of(operations, "operations").awaiting(!pending.isEmpty(), "operations in flight");
     }
 
     @Override
-    public boolean observe(int node, ProtocolEvent event) {
+    public void observe(long timeNanos, int node, ProtocolEvent event) {
+        checkDeadline(timeNanos);
         if (event instanceof ClientEvent.Invoked invoked && !down.get(node)) {
-            operations++;
-            pending.put(invoked.operationId(), node);
-            return true;
+            pending.put(invoked.operationId(), new Invocation(invoked.operationId(), node, timeNanos));
         } else if (event instanceof ClientEvent ended) {
-            pending.remove(ended.operationId());
+            operations += pending.remove(ended.operationId()) == null ? 0 : 1;
         } else if (event instanceof NodeLifecycle.Crashed) {
             down.set(node);
-            pending.values().removeIf(client -> client == node);
-            return true;
+            pending.values().removeIf(invocation -> invocation.client == node);
+            lastDisturbanceNanos = Math.max(lastDisturbanceNanos, timeNanos);
         } else if (event instanceof NodeLifecycle.Started) {
             down.clear(node);
-            return true;
+            lastDisturbanceNanos = Math.max(lastDisturbanceNanos, timeNanos);
         }
-        return false;
+    }
+
+    /** Overridden to declare that a run may end early: {@link #examined} reports the operations in flight. */
+    @Override
+    public List<Undecided> undecided() {
+        return List.of();
     }
 
     @Override
-    public boolean holds() {
-        return pending.isEmpty() || isReplicaDown();
+    public void finish(long endNanos) {
+        checkDeadline(endNanos);
     }
 
-    @Override
-    public String problem() {
-        return "operation " + pending.keySet().iterator().next() + " has not ended, although all replicas are up";
+    private void checkDeadline(long nowNanos) {
+        if (pending.isEmpty() || isReplicaDown()) {
+            return;
+        }
+        Invocation oldest = pending.values().iterator().next();
+        long sinceNanos = Math.max(oldest.timeNanos, lastDisturbanceNanos);
+        if (nowNanos - sinceNanos > boundNanos) {
+            throw violation("operation " + oldest.operationId + " has not ended within " + boundNanos / NANOS_PER_SECOND
+                            + " s after " + sinceNanos / NANOS_PER_SECOND + " s, although all replicas are up")
+                    .rule("not-converged")
+                    .nodes(oldest.client);
+        }
     }
 
     private boolean isReplicaDown() {

@@ -15,6 +15,17 @@ import org.junit.jupiter.api.Test;
 
 class RequestsEndTest {
     @Test
+    void laterInvocationsDoNotPostponeADeadline() {
+        Duration tick = Duration.ofNanos(1);
+        Invariant check =
+                RequestsEnd.of(new Cluster(2, 1), new Synchrony(Duration.ZERO, tick), tick, Duration.ofNanos(100));
+        check.observe(50, 2, new ClientEvent.Invoked(7, new KeyValueOperation.Get("k")));
+        check.observe(150, 2, new ClientEvent.Invoked(8, new KeyValueOperation.Get("k")));
+
+        assertThatThrownBy(() -> check.finish(151)).hasMessageContaining("operation 7 has not ended");
+    }
+
+    @Test
     void anOperationMustEndOnceAllReplicasAreUp() {
         Duration tick = Duration.ofNanos(1);
         Invariant check = RequestsEnd.of(new Cluster(2, 1), new Synchrony(Duration.ZERO, tick), tick, tick);
@@ -25,7 +36,8 @@ class RequestsEndTest {
 
         check.observe(100, 0, new NodeLifecycle.Started(true));
         check.finish(101);
-        assertThat(check.undecided()).hasSize(1);
+        assertThat(check.undecided()).isEmpty();
+        assertThat(check.examined().isAwaiting()).isTrue();
         assertThatThrownBy(() -> check.finish(200)).hasMessageContaining("operation 7 has not ended");
     }
 }

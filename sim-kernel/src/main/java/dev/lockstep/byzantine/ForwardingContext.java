@@ -54,6 +54,11 @@ public abstract class ForwardingContext implements NodeContext {
     }
 
     @Override
+    public boolean isRealTime() {
+        return host().isRealTime();
+    }
+
+    @Override
     public boolean isResumedRun() {
         return host().isResumedRun();
     }

@@ -37,6 +37,12 @@ public interface NodeContext {
         return false;
     }
 
+    /** Returns whether this node runs on real threads, where the CPU time of its callbacks is measured. */
+    @Internal
+    default boolean isRealTime() {
+        return false;
+    }
+
     /** Returns whether this node has run before in this run, whatever has happened to its disk since. */
     @Internal
     default boolean isRestart() {

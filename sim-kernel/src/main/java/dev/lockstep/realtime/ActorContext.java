@@ -250,6 +250,11 @@ final class ActorContext implements NodeContext, StorageHost {
     }
 
     @Override
+    public boolean isRealTime() {
+        return true;
+    }
+
+    @Override
     public boolean isResumedRun() {
         return run.earlierRuns() > 0;
     }

@@ -101,6 +101,11 @@ final class GroupNode implements NodeWrapper {
         }
 
         @Override
+        public boolean isRealTime() {
+            return context.isRealTime();
+        }
+
+        @Override
         public boolean isResumedRun() {
             return context.isResumedRun();
         }

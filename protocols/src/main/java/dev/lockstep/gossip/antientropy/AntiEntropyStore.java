@@ -54,7 +54,7 @@ abstract class AntiEntropyStore implements Protocol<AntiEntropyOptions> {
     @Override
     public Node replica(AntiEntropyOptions options, Cluster cluster, NodeContext context) {
         AntiEntropyNode node = new AntiEntropyNode(options, cluster, context.id());
-        return NodeAudit.appliesTo(cluster) ? new AntiEntropyAudit(node, options, cluster) : node;
+        return NodeAudit.appliesTo(cluster, context) ? new AntiEntropyAudit(node, options, cluster) : node;
     }
 
     @Override

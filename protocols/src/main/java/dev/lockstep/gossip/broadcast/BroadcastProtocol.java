@@ -78,7 +78,7 @@ public final class BroadcastProtocol implements Protocol<BroadcastOptions> {
     @Override
     public Node replica(BroadcastOptions options, Cluster cluster, NodeContext context) {
         BroadcastNode node = new BroadcastNode(options, cluster, context.id());
-        return NodeAudit.appliesTo(cluster) ? new BroadcastAudit(node, options, cluster) : node;
+        return NodeAudit.appliesTo(cluster, context) ? new BroadcastAudit(node, options, cluster) : node;
     }
 
     @Override

@@ -33,6 +33,7 @@ final class LinksAreMutual implements Invariant {
 
     private final ArrayDeque<Link> inOrder = new ArrayDeque<>();
     private long changes;
+    private boolean isDue;
 
     /**
      * Creates the check for one run.
@@ -55,7 +56,7 @@ final class LinksAreMutual implements Invariant {
 
     @Override
     public Examined examined() {
-        return Examined.of(changes, "link changes");
+        return Examined.of(changes, "link changes").awaiting(!oneSided.isEmpty(), "one-sided links");
     }
 
     @Override
@@ -80,13 +81,13 @@ final class LinksAreMutual implements Invariant {
 
     @Override
     public void finish(long endNanos) {
-
+        isDue = endNanos - sinceNanos > boundNanos;
         checkDeadlines(endNanos);
     }
 
     @Override
     public List<Undecided> undecided() {
-        return oneSided.isEmpty()
+        return isDue || oneSided.isEmpty()
                 ? List.of()
                 : List.of(new Undecided(
                         name(), "the end of the run", 0, "the run ended before one-sided links had to be repaired"));

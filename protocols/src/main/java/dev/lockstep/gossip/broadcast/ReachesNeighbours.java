@@ -56,7 +56,7 @@ final class ReachesNeighbours implements Invariant {
 
     @Override
     public Examined examined() {
-        return Examined.of(broadcasts, "broadcasts");
+        return Examined.of(broadcasts, "broadcasts").awaiting(!waiting.isEmpty(), "broadcasts in flight");
     }
 
     @Override
@@ -91,9 +91,8 @@ final class ReachesNeighbours implements Invariant {
 
     @Override
     public List<Undecided> undecided() {
-        return !waiting.isEmpty()
-                ? List.of(
-                        new Undecided(name(), "the end of the run", 0, "the run ended while broadcasts were in flight"))
+        return broadcasts == 0 && !waiting.isEmpty()
+                ? List.of(new Undecided(name(), "the end of the run", 0, "the run ended before any broadcast was due"))
                 : List.of();
     }
 

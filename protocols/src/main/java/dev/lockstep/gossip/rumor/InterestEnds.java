@@ -28,6 +28,7 @@ final class InterestEnds implements Invariant {
     private long lastDisturbanceNanos;
     private long quietPeriods;
     private boolean hasRumor;
+    private boolean hasEndedQuietly;
 
     /** The number of rumors that each replica spreads. */
     private final int[] hot;
@@ -55,8 +56,14 @@ final class InterestEnds implements Invariant {
         if (!hasRumor) {
             return Examined.of(0, "rumors");
         }
-        long periods = quietPeriods + (up.cardinality() > 1 ? 1 : 0);
-        return periods > 0 ? Examined.of(periods, "quiet periods") : Examined.nothing("fewer than two nodes were up");
+        if (up.cardinality() < 2) {
+            return quietPeriods > 0
+                    ? Examined.of(quietPeriods, "quiet periods")
+                    : Examined.nothing("fewer than two nodes were up");
+        }
+        boolean isSpreading = !infective.isEmpty() && !hasEndedQuietly;
+        return Examined.of(quietPeriods + (isSpreading ? 0 : 1), "quiet periods")
+                .awaiting(isSpreading, "hot rumors");
     }
 
     @Override
@@ -79,13 +86,13 @@ final class InterestEnds implements Invariant {
         if (!infective.isEmpty() && !mayStarve && isDue(endNanos)) {
             throw stillSpreading(infective.nextSetBit(0));
         }
+        hasEndedQuietly = isDue(endNanos);
     }
 
+    /** Overridden to declare that a run may end early: {@link #examined} reports the hot rumors. */
     @Override
     public List<Undecided> undecided() {
-        return !infective.isEmpty() && up.cardinality() > 1
-                ? List.of(new Undecided(name(), "the end of the run", 0, "the run ended while rumors were spreading"))
-                : List.of();
+        return List.of();
     }
 
     private void countHotRumors(int node, ProtocolEvent event) {

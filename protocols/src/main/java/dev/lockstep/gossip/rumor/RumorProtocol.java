@@ -82,7 +82,7 @@ public final class RumorProtocol implements Protocol<RumorOptions> {
     @Override
     public Node replica(RumorOptions options, Cluster cluster, NodeContext context) {
         RumorNode node = new RumorNode(options, cluster);
-        return NodeAudit.appliesTo(cluster) ? new RumorAudit(node, options, cluster) : node;
+        return NodeAudit.appliesTo(cluster, context) ? new RumorAudit(node, options, cluster) : node;
     }
 
     @Override

@@ -13,7 +13,8 @@ final class CompletedLeaves implements Agreement {
 
     @Override
     public Examined examined() {
-        return Examined.of(attempts, "leave attempts");
+        return Examined.of(attempts - leaving.cardinality(), "leave attempts")
+                .awaiting(!leaving.isEmpty(), "a leave attempt");
     }
 
     @Override

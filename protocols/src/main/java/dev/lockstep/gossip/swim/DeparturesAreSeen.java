@@ -2,11 +2,9 @@ package dev.lockstep.gossip.swim;
 
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
-import dev.lockstep.check.Undecided;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Synchrony;
-import java.util.List;
 
 /**
  * Checks that a graceful leave is recorded as such, provided that views are accurate, no message is lost and the
@@ -49,7 +47,7 @@ final class DeparturesAreSeen implements Invariant {
 
     @Override
     public Examined examined() {
-        return Examined.of(departures, "undisturbed departures");
+        return Examined.of(departures, "undisturbed departures").awaiting(leaver != NO_MEMBER, "a departure");
     }
 
     @Override
@@ -87,17 +85,6 @@ final class DeparturesAreSeen implements Invariant {
                     .rule("departure-not-seen")
                     .nodes(leaver);
         }
-    }
-
-    @Override
-    public List<Undecided> undecided() {
-        return leaver != NO_MEMBER
-                ? List.of(new Undecided(
-                        name(),
-                        "the end of the run",
-                        0,
-                        "no member had recorded yet that member " + leaver + " leaves"))
-                : List.of();
     }
 
     private void await(int member) {

@@ -88,7 +88,7 @@ public final class SwimProtocol implements Protocol<SwimOptions> {
     @Override
     public Node replica(SwimOptions options, Cluster cluster, NodeContext context) {
         SwimNode node = new SwimNode(options, cluster, context.id());
-        return NodeAudit.appliesTo(cluster) ? new SwimAudit(node, options, cluster) : node;
+        return NodeAudit.appliesTo(cluster, context) ? new SwimAudit(node, options, cluster) : node;
     }
 
     @Override

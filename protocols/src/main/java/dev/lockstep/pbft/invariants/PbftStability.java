@@ -53,7 +53,10 @@ public final class PbftStability implements Invariant {
 
     private boolean isCongested;
     private long congestedNanos;
-    private boolean hasEnded;
+
+    /** When and why the check ended, or null while it runs. */
+    private @Nullable String ending;
+
     private long requests;
 
     private record Lane(int client, int number) {}
@@ -86,12 +89,13 @@ public final class PbftStability implements Invariant {
 
     @Override
     public Examined examined() {
-        return Examined.of(requests, "requests without faults or congestion");
+        String unit = "requests without faults or congestion";
+        return ending == null ? Examined.of(requests, unit) : new Examined(requests, unit, ending);
     }
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        if (hasEnded) {
+        if (ending != null) {
             return;
         }
         congestedNanos = isCongested ? timeNanos : congestedNanos;
@@ -104,11 +108,21 @@ public final class PbftStability implements Invariant {
         } else if (event instanceof PbftEvent.AskedAll || event instanceof ClientEvent.Abandoned) {
             onSymptom(timeNanos, node, "needless-timeout", "a request of client " + node + " timed out");
         } else if (event instanceof PbftEvent.StateTransferred) {
-            // with a short status interval, one agreement looks like a stall
-            hasEnded = options.statusInterval().toNanos() <= boundNanos;
-            onSymptom(timeNanos, node, "needless-state-transfer", "replica " + node + " fetched a checkpoint");
-        } else if (!trackBatches(node, event) && event instanceof NodeLifecycle) {
-            hasEnded = !(event instanceof NodeLifecycle.Started started) || started.restart();
+            onStateTransfer(timeNanos, node);
+        } else if (!trackBatches(node, event)
+                && event instanceof NodeLifecycle
+                && (!(event instanceof NodeLifecycle.Started started) || started.restart())) {
+            end(timeNanos, "node " + node + " became faulty or restarted");
+        }
+    }
+
+    private void onStateTransfer(long nowNanos, int node) {
+        String symptom = "replica " + node + " fetched a checkpoint";
+        // with a short status interval, one agreement looks like a stall
+        if (options.statusInterval().toNanos() <= boundNanos) {
+            end(nowNanos, symptom + ", which the short status interval may explain");
+        } else {
+            onSymptom(nowNanos, node, "needless-state-transfer", symptom);
         }
     }
 
@@ -172,12 +186,16 @@ public final class PbftStability implements Invariant {
     }
 
     private void onSymptom(long nowNanos, int node, String rule, String symptom) {
-        hasEnded |= nowNanos - congestedNanos <= boundNanos;
-        if (!hasEnded) {
+        if (nowNanos - congestedNanos > boundNanos) {
             throw violation(symptom + ", though there was no fault or congestion")
                     .rule(rule)
                     .nodes(node);
         }
+        end(nowNanos, symptom + ", which congestion may explain");
+    }
+
+    private void end(long nowNanos, String cause) {
+        ending = "stopped checking at " + nowNanos / NANOS_PER_SECOND + " s: " + cause;
     }
 
     private static long lowest(long[] values) {

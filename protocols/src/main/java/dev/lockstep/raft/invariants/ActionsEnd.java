@@ -12,6 +12,7 @@ import dev.lockstep.protocol.AdministrationEvent;
 import dev.lockstep.protocol.AdministrativeAction;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.raft.Configuration;
+import dev.lockstep.raft.RaftAction;
 import dev.lockstep.raft.RaftEvent;
 import dev.lockstep.raft.RaftOptions;
 import java.time.Duration;
@@ -40,7 +41,15 @@ public final class ActionsEnd implements Invariant {
     private long snapshotNanos;
     private long ended;
 
-    private record Pending(int client, AdministrativeAction action) {}
+    private record Pending(int client, AdministrativeAction action) {
+
+        /** Returns whether the action makes a server a voter, which must catch up first. A new learner need not. */
+        boolean waitsFor(int server) {
+            return (action instanceof RaftAction.AddServer add && add.server() == server)
+                    || (action instanceof RaftAction.ChangeVoters change
+                            && change.voters().contains(server));
+        }
+    }
 
     /** Creates the check for one run, given the liveness bound of an operation. */
     public ActionsEnd(RaftOptions options, int servers, Configuration initial, Synchrony synchrony, Duration bound) {
@@ -58,7 +67,7 @@ public final class ActionsEnd implements Invariant {
 
     @Override
     public Examined examined() {
-        return Examined.of(ended, "administrative actions");
+        return Examined.of(ended, "administrative actions").awaiting(!pending.isEmpty(), "an administrative action");
     }
 
     @Override
@@ -99,7 +108,9 @@ public final class ActionsEnd implements Invariant {
     private boolean isProgress(int node, ProtocolEvent event) {
         if (event instanceof RaftEvent.LogStored) {
             Configuration members = tracker.members();
-            return members != null && !Majorities.isVoter(members, node);
+            return members != null
+                    && !Majorities.isVoter(members, node)
+                    && pending.values().stream().anyMatch(request -> request.waitsFor(node));
         }
         return event instanceof AdministrationEvent
                 || event instanceof RaftEvent.ConfigurationUsed
@@ -111,12 +122,10 @@ public final class ActionsEnd implements Invariant {
         checkDeadline(endNanos);
     }
 
+    /** Overridden to declare that a run may end early: {@link #examined} reports the actions in progress. */
     @Override
     public List<Undecided> undecided() {
-        return pending.isEmpty()
-                ? List.of()
-                : List.of(
-                        new Undecided(NAME, "the end of the run", 0, "an administrative action was still in progress"));
+        return List.of();
     }
 
     private void checkDeadline(long nowNanos) {

@@ -87,7 +87,7 @@ class BroadcastPromisesTest {
     }
 
     @Test
-    void aRecentOneSidedLinkIsUndecidedHoweverLongTheRunWas() {
+    void aRecentOneSidedLinkIsAwaitedAfterTheFirstDeadline() {
         LinksAreMutual check = new LinksAreMutual(
                 CLUSTER, new Synchrony(Duration.ZERO, Duration.ofNanos(1)), Duration.ZERO, Duration.ofNanos(100));
         check.observe(0, 0, new NodeLifecycle.Started(false));
@@ -95,7 +95,8 @@ class BroadcastPromisesTest {
         check.observe(500, 0, new BroadcastEvent.Linked(1));
         check.finish(501);
 
-        assertThat(check.undecided()).hasSize(1);
+        assertThat(check.undecided()).isEmpty();
+        assertThat(check.examined().isAwaiting()).isTrue();
     }
 
     private void link(int one, int other) {

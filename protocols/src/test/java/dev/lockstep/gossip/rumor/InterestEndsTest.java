@@ -27,11 +27,12 @@ class InterestEndsTest {
     @Test
     void aRumorIsAwaitedOnlyUntilItDiesOut() {
         check.finish(1);
-        assertThat(check.undecided()).hasSize(1);
+        assertThat(check.undecided()).isEmpty();
+        assertThat(check.examined().isAwaiting()).isTrue();
 
         check.observe(2, 0, new RumorEvent.InterestLost(7));
         check.finish(3);
-        assertThat(check.undecided()).isEmpty();
+        assertThat(check.examined().isAwaiting()).isFalse();
         assertThat(check.examined().count()).isOne();
     }
 

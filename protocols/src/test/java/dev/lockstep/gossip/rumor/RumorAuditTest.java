@@ -1,7 +1,9 @@
 package dev.lockstep.gossip.rumor;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.byzantine.ForwardingContext;
 import dev.lockstep.gossip.rumor.RumorOptions.Exchange;
 import dev.lockstep.gossip.rumor.RumorOptions.Removal;
 import dev.lockstep.gossip.rumor.RumorOptions.Response;
@@ -11,6 +13,21 @@ import dev.lockstep.testing.RecordingContext;
 import org.junit.jupiter.api.Test;
 
 class RumorAuditTest {
+    @Test
+    void aReplicaIsAuditedOnlyInVirtualTime() {
+        ForwardingContext real = new ForwardingContext() {
+            @Override
+            public boolean isRealTime() {
+                return true;
+            }
+        };
+        real.use(new RecordingContext(0));
+        RumorProtocol protocol = new RumorProtocol();
+
+        assertThat(protocol.replica(blind(1), new Cluster(3, 0), real)).isInstanceOf(RumorNode.class);
+        assertThat(protocol.replica(blind(1), new Cluster(3, 0), real.host())).isInstanceOf(RumorAudit.class);
+    }
+
     @Test
     void aNodeThatLosesInterestTooEarlyIsFound() {
         Cluster cluster = new Cluster(3, 0);

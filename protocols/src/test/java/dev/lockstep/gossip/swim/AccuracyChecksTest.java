@@ -23,6 +23,18 @@ class AccuracyChecksTest {
     private static final Synchrony SYNCHRONY = new Synchrony(Duration.ofSeconds(10), Duration.ofMillis(10));
 
     @Test
+    void aLeaveInProgressIsAwaitedUntilItsDeadline() {
+        Invariant check =
+                new ConvergesWithin("leaves-complete", new CompletedLeaves(), SYNCHRONY, Duration.ofSeconds(5));
+        check.observe(30 * SECOND, 4, new MemberEvent.Leaving(0));
+        check.finish(31 * SECOND);
+
+        assertThat(check.undecided()).isEmpty();
+        assertThat(check.examined().isAwaiting()).isTrue();
+        assertThatThrownBy(() -> check.finish(60 * SECOND)).hasMessageContaining("still leaving");
+    }
+
+    @Test
     void aProbeMayFailOnlyDuringFaultsOrIfItsTargetWasDown() {
         Invariant check = started(new AccurateProbes(OPTIONS, CLUSTER, SYNCHRONY, false));
         check.observe(11 * SECOND, 0, new ProbeFailed(1, 0));
@@ -78,7 +90,8 @@ class AccuracyChecksTest {
         check.observe(35 * SECOND, 4, new SwimEvent.Departed());
 
         check.finish(36 * SECOND);
-        assertThat(check.undecided()).hasSize(1);
+        assertThat(check.undecided()).isEmpty();
+        assertThat(check.examined().isAwaiting()).isTrue();
         assertThatThrownBy(() -> check.finish(60 * SECOND)).hasMessageContaining("member 4 left while no message");
     }
 

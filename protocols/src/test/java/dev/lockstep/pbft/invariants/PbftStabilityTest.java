@@ -49,6 +49,21 @@ class PbftStabilityTest {
                 new PbftEvent.Accepted(0, PbftOptions.DEFAULTS.batching().concurrentBatches(), new Batch(List.of())));
 
         assertThatNoException().isThrownBy(() -> afterARequest(symptom));
+        assertThat(check.undecided()).isEmpty();
+    }
+
+    @Test
+    void theResultShowsWhenCongestionEndedTheCheck() {
+        check.observe(0, 4, new PbftEvent.Asked(0, 1, 0));
+        check.observe(1, 4, new PbftEvent.Answered(1, 0, 1, true, Outcome.DONE));
+        check.observe(
+                2,
+                0,
+                new PbftEvent.Accepted(0, PbftOptions.DEFAULTS.batching().concurrentBatches(), new Batch(List.of())));
+        check.observe(SECOND, 1, new PbftEvent.ViewChangeStarted(1));
+
+        assertThat(check.examined().count()).isOne();
+        assertThat(check.examined().reason()).contains("stopped checking at 1.0 s", "congestion");
     }
 
     @Test

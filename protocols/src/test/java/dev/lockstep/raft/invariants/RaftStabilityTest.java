@@ -77,12 +77,25 @@ class RaftStabilityTest {
     }
 
     @Test
-    void anActionIsUndecidedUntilItsDeadlineAndThenFails() {
+    void anActionIsAwaitedUntilItsDeadlineAndThenFails() {
         actions.observe(0, CLIENT, new AdministrationEvent.Requested(1, new RaftAction.TransferLeadership(1)));
         actions.finish(1);
 
-        assertThat(actions.undecided()).hasSize(1);
+        assertThat(actions.undecided()).isEmpty();
+        assertThat(actions.examined().isAwaiting()).isTrue();
         assertThatThrownBy(() -> actions.finish(MINUTE)).hasMessageContaining("neither completed nor rejected");
+    }
+
+    @Test
+    void onlyTheServerThatAnActionAddsExtendsItsDeadline() {
+        Invariant adding = new ActionsEnd(OPTIONS, 5, ALL, SYNCHRONY, Duration.ofMinutes(1));
+        adding.observe(
+                0, 0, new RaftEvent.RoleChanged(1, RoleName.CANDIDATE, RoleName.LEADER, RoleChange.MAJORITY_OF_VOTES));
+        adding.observe(0, 5, new AdministrationEvent.Requested(1, new RaftAction.AddServer(3)));
+        adding.observe(MINUTE, 3, new RaftEvent.LogStored(1));
+        adding.observe(2 * MINUTE, 4, new RaftEvent.LogStored(1));
+
+        assertThatThrownBy(() -> adding.finish(2 * MINUTE + 1)).hasMessageContaining("since 60.0 s");
     }
 
     @Test
@@ -91,7 +104,7 @@ class RaftStabilityTest {
         actions.observe(1, CLIENT, new NodeLifecycle.Crashed(DiskFate.WIPE));
         actions.finish(MINUTE);
 
-        assertThat(actions.undecided()).isEmpty();
+        assertThat(actions.examined().isAwaiting()).isFalse();
     }
 
     private void electAndCommitOn(int servers) {

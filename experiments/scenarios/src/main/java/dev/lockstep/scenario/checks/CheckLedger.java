@@ -139,7 +139,12 @@ public record CheckLedger(
         }
         return examined.count() == 0
                 ? new CheckResult(invariant.name(), CheckStatus.NOT_RUN, 0L, examined.unit(), examined.reason())
-                : new CheckResult(invariant.name(), status, examined.count(), examined.unit(), reason);
+                : new CheckResult(
+                        invariant.name(),
+                        status,
+                        examined.count(),
+                        examined.unit(),
+                        reason.isEmpty() ? examined.reason() : reason);
     }
 
     /** Merges the entries of each name, keeping the status of highest precedence and the largest count. */

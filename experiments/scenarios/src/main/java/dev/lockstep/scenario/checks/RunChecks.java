@@ -1,6 +1,7 @@
 package dev.lockstep.scenario.checks;
 
 import dev.lockstep.check.CheckActivity;
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
@@ -53,6 +54,7 @@ public final class RunChecks {
     private final List<Undecided> undecidable = new ArrayList<>();
     private @Nullable SynchronyMonitor monitor;
     private @Nullable ProgressCheck progress;
+    private boolean isStoppedEarly;
 
     /**
      * Creates the checks.
@@ -155,6 +157,19 @@ public final class RunChecks {
         undecidable.add(undecided);
     }
 
+    /** Records that the run was stopped before its scheduled end, so that an item in flight may be stuck. */
+    public void stoppedEarly() {
+        isStoppedEarly = true;
+    }
+
+    private List<Undecided> undecidedParts(Invariant check) {
+        List<Undecided> parts = check.undecided();
+        Examined examined = isStoppedEarly && parts.isEmpty() ? check.examined() : null;
+        return examined != null && examined.isAwaiting()
+                ? List.of(new Undecided(check.name(), "the end of the run", 0, examined.reason()))
+                : parts;
+    }
+
     /**
      * Returns the ledger of a run that reached its end.
      *
@@ -164,7 +179,7 @@ public final class RunChecks {
         List<Undecided> undecided = new ArrayList<>(undecidable);
         CheckLedger ledger;
         try {
-            active.forEach(check -> CheckLedger.query(check, () -> undecided.addAll(check.undecided())));
+            active.forEach(check -> CheckLedger.query(check, () -> undecided.addAll(undecidedParts(check))));
             ledger = CheckLedger.completed(all, activity, undecided);
         } catch (InvariantViolation brokenCheck) {
             return cutShort(activity, atEnd.apply(brokenCheck));

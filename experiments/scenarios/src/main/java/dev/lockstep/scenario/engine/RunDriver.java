@@ -159,6 +159,9 @@ final class RunDriver {
             catchUpChecker(progress);
             StopReason reason = simulation.run();
             reportUnreproducedFailure(reason);
+            if (reason == StopReason.STOPPED) {
+                wired().checks().stoppedEarly();
+            }
             windows.finish(
                     reason == StopReason.STOPPED || reason == StopReason.EVENT_LIMIT
                             ? simulation.nowNanos()

@@ -3,11 +3,13 @@ package dev.lockstep.scenario.checks;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.check.CheckActivity;
+import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import java.util.List;
@@ -58,6 +60,39 @@ class ExaminedCountsTest {
         assertThat(passedInvariants(run("protocol: %s, %s, %s, duration: 90s, checks: {synchronousHop: 10ms}"
                         .formatted(protocol, fields, load))))
                 .contains(passed.split(" "));
+    }
+
+    @Test
+    void itemsInFlightAreACaveatAtTheScheduledEndAndUndecidedAfterAnEarlyStop() {
+        String fields =
+                "protocol: rumor, nodes: 3, clients: 1, workload: {closedLoop: {}}, duration: 1100ms, checks: {synchronousHop: 10ms}";
+        Run stopped = Runner.prepare(Scenario.fromYaml("{" + fields + "}"), 1, List.of());
+        List<CheckResult> early = stopped.check((nowNanos, endNanos, events) -> {
+                    if (nowNanos > 0.95 * endNanos) {
+                        stopped.observedSimulation().stop();
+                    }
+                })
+                .checks();
+
+        assertThat(run(fields))
+                .noneMatch(check -> check.status() == CheckStatus.UNDECIDED)
+                .anyMatch(check ->
+                        check.status() == CheckStatus.PASSED && check.reason().endsWith("operations in flight"));
+        assertThat(early)
+                .filteredOn(check -> check.status() == CheckStatus.UNDECIDED)
+                .extracting(CheckResult::name)
+                .contains("requests-end", "interest-ends");
+    }
+
+    @Test
+    void theTotalOfSeveralGroupsKeepsTheCaveatOfAnyGroup() {
+        Examined plain = Examined.of(2, "items");
+        Examined awaiting = Examined.of(0, "items").awaiting(true, "an item");
+
+        assertThat(List.of(plain.plus(awaiting), awaiting.plus(plain))).containsOnly(plain.awaiting(true, "an item"));
+        assertThat(plain.plus(new Examined(1, "items", "stopped")).plus(plain).reason())
+                .isEqualTo("stopped");
+        assertThat(Examined.nothing("disabled").plus(plain)).isEqualTo(plain);
     }
 
     @Test
