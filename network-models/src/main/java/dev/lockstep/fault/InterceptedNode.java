@@ -214,7 +214,12 @@ final class InterceptedNode implements NodeWrapper {
         }
 
         @Override
-        public Storage storage() {
+        public boolean toleratesExit() {
+return isStopping || state.rejectedWrites() > rejectedWritesAtStart || host().toleratesExit();
+}
+
+@Override
+public Storage storage() {
             return storage;
         }
     }

@@ -119,7 +119,12 @@ public abstract class ForwardingContext implements NodeContext {
     }
 
     @Override
-    public int runtimeRevision() {
+    public boolean toleratesExit() {
+return host().toleratesExit();
+}
+
+@Override
+public int runtimeRevision() {
         return host().runtimeRevision();
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.kernel;
 
+import dev.lockstep.host.NodeFailures;
 import dev.lockstep.host.TriggerListener;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.machine.DrawKeys;
@@ -32,6 +33,7 @@ final class Callback implements NodeContext, StorageHost {
 
     private final long seed;
     private final int runtimeRevision;
+    private final boolean toleratesExit;
     private final NodeTable nodes;
     private final TimerTable timers;
     private final MessageSlab slab;
@@ -63,6 +65,7 @@ final class Callback implements NodeContext, StorageHost {
         this.drawSlots = drawSlots;
         seed = builder.seed;
         runtimeRevision = builder.runtimeRevision;
+toleratesExit = builder.nodeFailures != NodeFailures.VIOLATION;
         this.nodes = nodes;
         this.timers = timers;
         this.slab = slab;
@@ -296,7 +299,12 @@ final class Callback implements NodeContext, StorageHost {
     }
 
     @Override
-    public int runtimeRevision() {
+    public boolean toleratesExit() {
+return toleratesExit;
+}
+
+@Override
+public int runtimeRevision() {
         return runtimeRevision;
     }
 

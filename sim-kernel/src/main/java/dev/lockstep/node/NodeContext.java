@@ -127,6 +127,12 @@ public interface NodeContext {
     @Internal
     default void attach(SocketStack sockets) {}
 
+    /** Returns whether the run continues if this process exits, now or at any later time. */
+    @Internal
+    default boolean toleratesExit() {
+        return false;
+    }
+
     /** Returns the {@link RuntimeRevision} with which this run hosts libraries that have their own threads. */
     @Internal
     default int runtimeRevision() {

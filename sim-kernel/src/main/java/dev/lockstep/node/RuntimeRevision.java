@@ -12,8 +12,11 @@ public final class RuntimeRevision {
     /** The first revision in which scheduling choices and a guest's random numbers are keyed. */
     public static final int KEYED = 3;
 
+    /** The first revision in which shutdown hooks run, and a server's changed configuration files are replaced. */
+    public static final int UPGRADES = 4;
+
     /** The revision of runs whose scenario names none. */
-    public static final int LATEST = KEYED;
+    public static final int LATEST = UPGRADES;
 
     private RuntimeRevision() {}
 }

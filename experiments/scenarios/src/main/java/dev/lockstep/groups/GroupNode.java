@@ -166,7 +166,12 @@ final class GroupNode implements NodeWrapper {
         }
 
         @Override
-        public int runtimeRevision() {
+        public boolean toleratesExit() {
+return context.toleratesExit();
+}
+
+@Override
+public int runtimeRevision() {
             return context.runtimeRevision();
         }
     }

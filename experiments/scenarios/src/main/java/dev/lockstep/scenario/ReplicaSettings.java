@@ -53,11 +53,15 @@ public record ReplicaSettings(NavigableMap<Long, Deployment<?>> deployments, Cos
         return new ReplicaSettings(new TreeMap<>(ImmutableMap.of(0L, deployment)), scenario.costs(), scenario.disk());
     }
 
-    /** Returns whether replicas may differ in options that the checks depend on, which live options are not. */
+    /**
+     * Returns whether replicas may differ in options that the checks depend on. Live options are not among those, and an
+     * external system rejects overrides of them.
+     */
     public static boolean differInOptions(Scenario scenario) {
         List<NodeOverride> overrides = scenario.overrides();
         return overrides != null
-                && overrides.stream().anyMatch(override -> override.options() != null && !override.appliesLive());
+                && overrides.stream().anyMatch(override -> override.options() != null && !override.appliesLive())
+&& !scenario.deployment().isExternalSystem();
     }
 
     private ReplicaSettings with(NodeOverride override) {

@@ -1,5 +1,8 @@
 package dev.lockstep.server.guest;
 
+import org.jspecify.annotations.Nullable;
+import dev.lockstep.protocol.Shutdown;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.Message;
@@ -23,6 +26,7 @@ import java.util.regex.Pattern;
 /** Does what an installer and the {@code java} launcher would: writes the configuration files and calls {@code main}. */
 public final class ServerProcess implements ThreadedGuest {
     private static final int MAX_CAUSES = 5;
+private static final int SIGTERM_STATUS = 143;
     private static final Pattern JDK_CLASS = Pattern.compile("(java|javax|jdk|sun|simulated|dev\\.lockstep)\\.");
 
     private final ServerCommand command;
@@ -35,9 +39,7 @@ public final class ServerProcess implements ThreadedGuest {
     @Override
     public void start(GuestServices services) throws IOException {
         Method main = mainMethod();
-        for (Map.Entry<String, String> file : command.files().entrySet()) {
-            install(Path.of(file.getKey()).toAbsolutePath(), file.getValue());
-        }
+install(services);
         Log4jAppender.install(services);
         Thread thread = new Thread(() -> run(main, services), "main");
         thread.setDaemon(false);
@@ -45,7 +47,25 @@ public final class ServerProcess implements ThreadedGuest {
     }
 
     @Override
-    public void receive(int from, Message message) {}
+    public void receive(int from, Message message) {
+if (message instanceof Shutdown) {
+System.exit(SIGTERM_STATUS);
+}
+}
+
+private void install(GuestServices services) throws IOException {
+if (services.runtimeRevision() < RuntimeRevision.UPGRADES) {
+Installer.addMissing(command.files());
+return;
+}
+try {
+Installer.removeOutdated(command.files());
+Installer.addMissing(command.files());
+} catch (IOException e) {
+// after a disk fault, the node starts again when the disk has recovered
+services.abort(e);
+}
+}
 
     private Method mainMethod() {
         String option = "options.mainClass=" + command.mainClass();
@@ -66,42 +86,39 @@ public final class ServerProcess implements ThreadedGuest {
         }
     }
 
-    /**
-     * Writes a file unless it exists, because a server may have rewritten it. The file is durable and complete, as if
-     * it had been installed long before.
-     */
-    private static void install(Path file, String text) throws IOException {
-        if (Files.exists(file)) {
-            return;
-        }
-        Path directory = Files.createDirectories(Objects.requireNonNull(file.getParent()));
-        Path partial = directory.resolve(".installing");
-        Files.write(partial, text.getBytes(StandardCharsets.UTF_8));
-        sync(partial);
-        Files.move(partial, file);
-        for (Path parent = directory; parent != null; parent = parent.getParent()) {
-            sync(parent);
-        }
-    }
+private void run(Method main, GuestServices services) {
+try {
+main.invoke(null, (Object) command.arguments().toArray(new String[0]));
+afterMain(services, null);
+} catch (ReflectiveOperationException | ExceptionInInitializerError e) {
+afterMain(services, e);
+}
+}
 
-    private static void sync(Path path) throws IOException {
-        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-            channel.force(true);
-        }
-    }
+/** Lets the main thread terminate, because a shutdown hook may join it. */
+private static void afterMain(GuestServices services, @Nullable Throwable failure) {
+if (services.runtimeRevision() < RuntimeRevision.UPGRADES) {
+exit(services, failure);
+} else {
+new Thread(() -> exit(services, failure), "DestroyJavaVM").start();
+}
+}
 
-    /** Exits with status 1 if {@code main} throws, and otherwise with status 0 once only daemon threads are left. */
-    private void run(Method main, GuestServices services) {
-        try {
-            main.invoke(null, (Object) command.arguments().toArray(new String[0]));
-            joinOtherThreads();
-            System.exit(0);
-        } catch (ReflectiveOperationException | InterruptedException | ExceptionInInitializerError e) {
-            Throwable thrown = e instanceof InvocationTargetException ? Objects.requireNonNull(e.getCause()) : e;
-            services.emit(new LogLine(LogLine.Level.ERROR, "stderr", "main", describe(thrown)));
-            System.exit(1);
-        }
-    }
+/** Exits with status 1 if {@code main} has thrown, and otherwise with status 0 once only daemon threads are left. */
+private static void exit(GuestServices services, @Nullable Throwable failure) {
+try {
+if (failure != null) {
+// an exit is identified by the exception that its thread has just caught
+throw failure;
+}
+joinOtherThreads();
+System.exit(0);
+} catch (Throwable e) {
+Throwable thrown = e instanceof InvocationTargetException ? Objects.requireNonNull(e.getCause()) : e;
+services.emit(new LogLine(LogLine.Level.ERROR, "stderr", "main", describe(thrown)));
+System.exit(1);
+}
+}
 
     private static void joinOtherThreads() throws InterruptedException {
         ThreadGroup all = Objects.requireNonNull(Thread.currentThread().getThreadGroup());

@@ -49,7 +49,9 @@ public record Pins(List<String> assignments) {
         }
         if (scenario.overrides() != null) {
             // an override names replicas, and is valid only for the options that it was written against
-            List.of("nodes", OPTIONS)
+// (of an external system, only settings of the runtime are generated, which suit any override)
+List<String> fields = scenario.deployment().isExternalSystem() ? List.of("nodes") : List.of("nodes", OPTIONS);
+fields
                     .forEach(field -> collect(field, complete.path(field), complete.path(field), pinned));
         }
         assignments.stream()

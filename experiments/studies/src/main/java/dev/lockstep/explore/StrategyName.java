@@ -1,5 +1,6 @@
 package dev.lockstep.explore;
 
+import dev.lockstep.explore.generate.UpgradeGenerator;
 import dev.lockstep.coverage.CombinationCoverage;
 import dev.lockstep.explore.generate.ClusterGenerator;
 import dev.lockstep.explore.generate.SwarmStrategy;
@@ -36,8 +37,13 @@ public enum StrategyName {
     /** Returns this strategy with a store for its corpus, and the enumeration from which to resume. */
     Strategy on(Scenario given, Pins all, CorpusStore store, @Nullable CombinationCoverage before) {
         // controllers are fitted to each generated run, which a pin would undo
-        Scenario base = all.only("controllers").applyTo(given, given);
-        ClusterGenerator clusters = new ClusterGenerator(base, all.except("controllers"));
+        Scenario controlled = all.only("controllers").applyTo(given, given);
+// so is an upgrade
+Scenario overridden = all.only("overrides").applyTo(controlled, controlled);
+boolean hasUpgrade = UpgradeGenerator.hasUpgrade(overridden);
+Scenario base = hasUpgrade ? overridden : controlled;
+Pins pins = hasUpgrade ? all.except("overrides") : all;
+        ClusterGenerator clusters = new ClusterGenerator(base, pins.except("controllers"));
         Strategy swarm = new SwarmStrategy(clusters, false);
         return switch (this) {
             case RANDOM, EXHAUSTIVE -> seed -> Draft.of(() -> new PlannedRun(base, seed));

@@ -150,7 +150,8 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
                                 scenario.workload() instanceof Script script
                                         ? ScriptSimplifier.forClients(script, cluster.clients())
                                         : scenario.workload())
-                        .administration(Steps.possibleIn(cluster, scenario))
+                        .overrides(new OverrideSimplifier(scenario).within(cluster.replicas()))
+.administration(Steps.possibleIn(cluster, scenario))
                         .faults(plan)));
     }
 
@@ -173,8 +174,8 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
                             Stream.of(scenario.toBuilder()
                                     .eventLimit(plain.eventLimit())
                                     .shuffleTies(false)),
-                            Stream.ofNullable(scenario.overrides())
-                                    .map(some -> scenario.toBuilder().overrides(null)),
+                            new OverrideSimplifier(scenario).fewer()
+                                    .map(fewer -> scenario.toBuilder().overrides(fewer)),
                             Stream.ofNullable(scenario.machines())
                                     .map(some -> scenario.toBuilder().machines(null)),
                             Stream.ofNullable(scenario.preload())
@@ -202,7 +203,7 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
         Complexity complexity(Scenario scenario) {
             int others = (scenario.shuffleTies() ? 1 : 0)
                     + (scenario.eventLimit() == plain.eventLimit() ? 0 : 1)
-                    + (scenario.overrides() == null ? 0 : 1)
+                    + new OverrideSimplifier(scenario).count()
                     + (scenario.machines() == null ? 0 : 1)
                     + (scenario.preload() == null ? 0 : 1);
             return RecordSimplifier.complexity(scenario.options(), plain.options())

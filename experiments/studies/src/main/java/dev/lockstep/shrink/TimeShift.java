@@ -28,6 +28,7 @@ final class TimeShift {
         }
         List<Duration> times = Stream.of(
                         Stream.of(Duration.ZERO),
+new OverrideSimplifier(scenario).times(),
                         script.operations().stream().map(ScriptedOperation::at),
                         scenario.faults().faults().stream().map(Fault::at),
                         scenario.administration().stream().map(ScheduledAction::at))
@@ -71,7 +72,8 @@ final class TimeShift {
         return Steps.built(scenario.toBuilder()
                         .workload(new Script(operations))
                         .faults(new FaultPlan(faults))
-                        .administration(actions))
+                        .overrides(new OverrideSimplifier(scenario).moved(time -> shifted(time, from, amount)))
+.administration(actions))
                 .stream();
     }
 

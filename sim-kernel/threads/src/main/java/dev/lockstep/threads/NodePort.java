@@ -39,6 +39,7 @@ final class NodePort implements GuestServices, FileHost {
 
     private final Storage hostStorage;
     private @Nullable Storage storage;
+    private @Nullable NodeContext callback;
     private boolean isExiting;
     private long writes;
     private long durableWrites;
@@ -74,6 +75,7 @@ final class NodePort implements GuestServices, FileHost {
     }
 
     void beginCallback(NodeContext context) {
+callback = context;
         storage = context.storage();
         if (durableEvents != null) {
             durableEvents.emitDurable(context);
@@ -94,6 +96,10 @@ final class NodePort implements GuestServices, FileHost {
         action.run();
         isExiting = false;
     }
+
+boolean toleratesExit() {
+return Objects.requireNonNull(callback).toleratesExit();
+}
 
     void synced(Synced completion) {
         durableWrites = Math.max(durableWrites, completion.writes);

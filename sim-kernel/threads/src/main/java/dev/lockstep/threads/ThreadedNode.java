@@ -1,5 +1,6 @@
 package dev.lockstep.threads;
 
+import dev.lockstep.threads.scheduler.ShutdownHooks;
 import dev.lockstep.hosting.ThreadedProcess;
 import dev.lockstep.hosting.WaitingThread;
 import dev.lockstep.node.Damaged;
@@ -125,6 +126,7 @@ final class ThreadedNode implements NodeWrapper {
             NodeFiles files = new NodeFiles(context.storage(), port);
             mappings = files.mappings();
             incarnation.provide(NodeFiles.class, files);
+incarnation.provide(ShutdownHooks.class, new ShutdownHooks(incarnation, port::toleratesExit));
             spawn("main", () -> boot(program));
         }
 

@@ -1,5 +1,7 @@
 package dev.lockstep.scenario.checks;
 
+import dev.lockstep.check.Undecided;
+import java.util.List;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.StreamedLinearizability;
 import dev.lockstep.network.ModeledNetwork;
@@ -32,6 +34,9 @@ public interface CheckedRun {
 
     /** Returns the number of measured operations that have succeeded so far. */
     long succeededOperations();
+
+    /** Returns the parts of an upgrade that have not happened so far. */
+    List<Undecided> unappliedOverrides();
 
     /** Builds the same run again with its checks disabled. The caller must close the simulation. */
     Rerun rerunUnchecked();

@@ -1,5 +1,7 @@
 package dev.lockstep.scenario.engine;
 
+import dev.lockstep.check.Undecided;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.data.HeapLimit;
 import dev.lockstep.fault.Adversary;
 import dev.lockstep.fault.CommonRoles;
@@ -249,6 +251,18 @@ final class RunComponents implements CheckedRun {
         return new ResultCollector(this, measurements, injector(), unappliedOverrides, traffic, endNanos);
     }
 
+/** In earlier revisions, a stop kills a whole server. */
+private boolean stopsGracefully() {
+Integer revision = scenario.runtimeRevision();
+boolean runsHooks = revision == null || revision >= RuntimeRevision.UPGRADES;
+return deployment.protocol().stopsGracefully() && (runsHooks || !deployment.isExternalSystem());
+}
+
+@Override
+public List<Undecided> unappliedOverrides() {
+return deployment.isExternalSystem() ? unappliedOverrides.undecided() : List.of();
+}
+
     LiveOptions liveOptions() {
         return liveOptions;
     }
@@ -371,7 +385,7 @@ final class RunComponents implements CheckedRun {
      */
     void installOn(Host host, IntFunction<Host> hostOfClient) {
         targets = new CommonRoles(succession, cluster.replicas() / scenario.groups(), host);
-        interceptors.setGracefulReplicas(deployment.protocol().stopsGracefully() ? cluster.replicas() : 0);
+        interceptors.setGracefulReplicas(stopsGracefully() ? cluster.replicas() : 0);
         connections.start(hostOfClient);
         if (detector != null) {
             detector.start(host);

@@ -2,6 +2,11 @@ package dev.lockstep.scenario.results;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import org.jspecify.annotations.Nullable;
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.check.Undecided;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.NavigableSet;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.NodeOverride;
@@ -23,10 +28,11 @@ public final class UnappliedOverrides {
     /** The first word of the description of an override, which distinguishes it from a fault. */
     public static final String PREFIX = "override ";
 
+    private static final String CHECK = "overrides";
     private static final int MAX_LISTED_NODES = 10;
 
     private final List<NodeOverride> overrides;
-    private final Map<Integer, Long> latestStartNanos = new ConcurrentHashMap<>();
+    private final Map<Integer, NavigableSet<Long>> startNanos = new ConcurrentHashMap<>();
 
     public UnappliedOverrides(Scenario scenario) {
         this.overrides = Objects.requireNonNullElse(scenario.overrides(), List.of());
@@ -34,7 +40,42 @@ public final class UnappliedOverrides {
 
     /** Records that a replica started at this time on its own clock. */
     public void started(int node, long nanos) {
-        latestStartNanos.merge(node, nanos, Math::max);
+        startsOf(node).add(nanos);
+}
+
+private NavigableSet<Long> startsOf(int node) {
+return startNanos.computeIfAbsent(node, unseen -> new ConcurrentSkipListSet<>());
+}
+
+/** Returns an outcome for each override of options with which some of its replicas never started. */
+public List<Undecided> undecided() {
+List<Undecided> undecided = new ArrayList<>();
+for (int i = 0; i < overrides.size(); i++) {
+NodeOverride override = overrides.get(i);
+List<NodeOverride> later = overrides.subList(i + 1, overrides.size());
+SortedSet<Integer> missed = new TreeSet<>(override.nodes());
+boolean isUsed = missed.removeIf(node -> hasStartedWith(node, override, later));
+// an entry for the whole run may be a default from which later entries exempt some replicas
+boolean isDefault = isUsed && fromNanos(override) == 0;
+if (override.options() != null && !missed.isEmpty() && !isDefault) {
+undecided.add(new Undecided(CHECK, "overrides[" + i + "]", 0, describe(missed) + " never started with these options"));
+}
+}
+return undecided;
+}
+
+private boolean hasStartedWith(int node, NodeOverride override, List<NodeOverride> later) {
+Long start = startsOf(node).ceiling(fromNanos(override));
+return start != null && later.stream().filter(other -> other.nodes().contains(node) && fromNanos(other) <= start).noneMatch(other -> replaces(other.options(), override.options()));
+}
+
+/** Returns whether one set of changes assigns every field that an earlier one does. */
+private static boolean replaces(@Nullable JsonNode later, @Nullable JsonNode earlier) {
+return later != null && earlier != null && earlier.properties().stream().allMatch(field -> replaces(later.get(field.getKey()), field.getValue()));
+}
+
+private static long fromNanos(NodeOverride override) {
+return Objects.requireNonNullElse(override.from(), Duration.ZERO).toNanos();
     }
 
     /** Returns a window without effect for each time from which some replicas kept their old options. */
@@ -44,8 +85,7 @@ public final class UnappliedOverrides {
             Duration from = override.from();
             if (from != null && !from.isZero()) {
                 override.nodes().stream()
-                        .filter(node -> from.toNanos()
-                                > (override.appliesLive() ? endNanos : latestStartNanos.getOrDefault(node, 0L)))
+                        .filter(node -> override.appliesLive() ? from.toNanos() > endNanos : startsOf(node).ceiling(from.toNanos()) == null)
                         .forEach(node -> unchanged
                                 .computeIfAbsent(from, time -> new TreeSet<>())
                                 .add(node));

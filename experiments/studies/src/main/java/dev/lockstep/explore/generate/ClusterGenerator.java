@@ -155,7 +155,7 @@ public final class ClusterGenerator {
                 ? base.clients()
                 : groups * draw.oneOf("clients", List.of(1, 2, 4));
         List<Integer> sizes = base.deployment().needsNoQuorum() ? SIZES_WITHOUT_QUORUM : SIZES;
-        List<Cluster> allowed = (pins.has("nodes")
+        List<Cluster> allowed = (pins.has("nodes") || UpgradeGenerator.hasUpgrade(base)
                         ? Stream.of(base.nodes())
                         : sizes.stream().map(size -> groups * size))
                 .map(nodes -> new Cluster(nodes, clients))

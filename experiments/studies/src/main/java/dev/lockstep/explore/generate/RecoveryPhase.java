@@ -81,11 +81,12 @@ final class RecoveryPhase {
         this.ending = ending;
         this.mayEndEarly = EarlyEnd.maySkipDeadlines(model.scenario(), seed);
         Duration healAt = times.healAt();
-        this.faulty = PowerFailures.of(model.scenario(), seed)
+        Scenario scheduled = PowerFailures.of(model.scenario(), seed)
                 .restrict(schedule.addTo(model.scenario().toBuilder())
                         .controllers(ExploredControllers.fitted(clusters.base(), healAt))
                         .duration(healAt.plusSeconds(1))
                         .unvalidated());
+this.faulty = clusters.pins().has("faults") ? scheduled : UpgradeGenerator.addTo(scheduled, seed, healAt);
         this.deployment = faulty.deployment();
         this.loads = new WorkloadGenerator(draw, faulty, model.environment(), times);
         this.faults = new ArrayList<>(faulty.faults().faults());

@@ -1,5 +1,6 @@
 package dev.lockstep.explore.guided;
 
+import dev.lockstep.explore.generate.UpgradeGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.DurationText;
@@ -69,7 +70,7 @@ final class PlanMutator {
         double kept = draw.oneOf("kept", KEPT_FRACTIONS);
         for (int i = faults.size() - 1; i >= 0; i--) {
             Fault fault = faults.get(i);
-            if (phase.isMutable(fault) && fault.at().compareTo(after) > 0 && !draw.happens("keep " + i, kept)) {
+            if (isRemovable(fault) && fault.at().compareTo(after) > 0 && !draw.happens("keep " + i, kept)) {
                 faults.remove(i);
             }
         }
@@ -134,7 +135,7 @@ final class PlanMutator {
     PlanMutator splice(Scenario donor, FaultPhase donorPhase) {
         Duration cut = phase.anyTime(draw, "cut");
         Duration donorCut = donorPhase.anyTime(draw, "donor cut");
-        faults.removeIf(fault -> phase.isMutable(fault) && fault.at().compareTo(cut) > 0);
+        faults.removeIf(fault -> isRemovable(fault) && fault.at().compareTo(cut) > 0);
         for (Fault fault : donor.faults().faults()) {
             boolean isTrigger = fault instanceof Trigger;
             Duration at = isTrigger ? cut : fault.at().minus(donorCut).plus(cut);
@@ -147,6 +148,11 @@ final class PlanMutator {
         }
         return this;
     }
+
+/** An upgrade depends on its stops. */
+private boolean isRemovable(Fault fault) {
+return phase.isMutable(fault) && !(fault instanceof NodeFault.Stop && UpgradeGenerator.hasUpgrade(parent));
+}
 
     private boolean fits(Fault fault, FaultPhase donorPhase) {
         // whether clients may crash depends on the rest of the scenario

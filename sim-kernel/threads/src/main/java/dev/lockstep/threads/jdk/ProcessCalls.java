@@ -1,5 +1,6 @@
 package dev.lockstep.threads.jdk;
 
+import dev.lockstep.threads.scheduler.ShutdownHooks;
 import dev.lockstep.node.ProcessExit;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.GuestThread;
@@ -22,7 +23,9 @@ public final class ProcessCalls {
     @Replaces(System.class)
     public static void exit(int status) {
         Incarnation incarnation = Incarnation.current();
-        throw incarnation.fail(new ProcessExit("it exits with status " + status, incarnation.justCaught()));
+        ProcessExit exit = exitWith(status);
+        ShutdownHooks.of(incarnation).run();
+        throw incarnation.fail(exit);
     }
 
     @Replaces(Runtime.class)
@@ -32,16 +35,21 @@ public final class ProcessCalls {
 
     @Replaces(Runtime.class)
     public static void halt(Runtime runtime, int status) {
-        exit(status);
+        throw Incarnation.current().fail(exitWith(status));
     }
 
-    /** Does nothing: a simulated process always ends as if killed, so hooks never run. */
+    private static ProcessExit exitWith(int status) {
+        return new ProcessExit("it exits with status " + status, Incarnation.current().justCaught());
+    }
+
     @Replaces(Runtime.class)
-    public static void addShutdownHook(Runtime runtime, GuestThread hook) {}
+    public static void addShutdownHook(Runtime runtime, GuestThread hook) {
+ShutdownHooks.of(Incarnation.current()).add(hook);
+}
 
     @Replaces(Runtime.class)
     public static boolean removeShutdownHook(Runtime runtime, GuestThread hook) {
-        return true;
+return ShutdownHooks.of(Incarnation.current()).remove(hook);
     }
 
     @ReplacesInternal("sun/misc/Signal")

@@ -1,0 +1,92 @@
+package dev.lockstep.threads.scheduler;
+
+import dev.lockstep.node.RuntimeRevision;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+
+/** The shutdown sequence of one incarnation, as {@link Runtime} specifies it. */
+public final class ShutdownHooks {
+    private final Incarnation incarnation;
+    private final BooleanSupplier toleratesExit;
+    private final List<GuestThread> hooks = new ArrayList<>();
+    private boolean hasBegun;
+
+    /**
+     * Creates a sequence without hooks.
+     *
+     * @param toleratesExit whether the run continues after an exit of the process
+     */
+    public ShutdownHooks(Incarnation incarnation, BooleanSupplier toleratesExit) {
+        this.incarnation = incarnation;
+        this.toleratesExit = toleratesExit;
+    }
+
+    /** Returns the hooks of an incarnation. */
+    public static ShutdownHooks of(Incarnation incarnation) {
+        return incarnation.service(ShutdownHooks.class, () -> new ShutdownHooks(incarnation, () -> false));
+    }
+
+    /** Implements {@link Runtime#addShutdownHook}. */
+    public void add(GuestThread hook) {
+        if (areIgnored()) {
+            return;
+        }
+        requireNotBegun();
+        if (hook.isAlive()) {
+            throw new IllegalArgumentException("Hook already running");
+        }
+        if (hooks.stream().anyMatch(other -> other.id == hook.id)) {
+            throw new IllegalArgumentException("Hook previously registered");
+        }
+        hooks.add(hook);
+    }
+
+    /** Implements {@link Runtime#removeShutdownHook}. */
+    public boolean remove(GuestThread hook) {
+        requireNotBegun();
+        return areIgnored() || hooks.removeIf(other -> other.id == hook.id);
+    }
+
+    /**
+     * Starts all hooks and waits for them. Only the first caller returns. An exit that fails the run skips the hooks,
+     * because one that hangs would hide the failure, and their log lines would hide its cause.
+     */
+    public void run() {
+        if (hooks.isEmpty() || !toleratesExit.getAsBoolean()) {
+            return;
+        }
+        // a call of the host that exits is not expected to return
+        incarnation.scheduler.running().isCall = false;
+        while (hasBegun) {
+            incarnation.scheduler.block();
+        }
+        hasBegun = true;
+        hooks.stream().filter(hook -> !hook.hasStarted).forEach(GuestThread::start);
+        hooks.forEach(ShutdownHooks::await);
+    }
+
+    boolean hasBegun() {
+        return hasBegun;
+    }
+
+    private static void await(GuestThread hook) {
+        while (hook.isAlive()) {
+            try {
+                hook.join();
+            } catch (InterruptedException ignored) {
+                // an interrupt does not shorten the shutdown of a JVM
+            }
+        }
+    }
+
+    private boolean areIgnored() {
+        return incarnation.revision() < RuntimeRevision.UPGRADES;
+    }
+
+    private void requireNotBegun() {
+        if (hasBegun) {
+            throw new IllegalStateException("Shutdown in progress");
+        }
+    }
+}
