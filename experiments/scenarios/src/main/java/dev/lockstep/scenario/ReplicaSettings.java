@@ -1,5 +1,8 @@
 package dev.lockstep.scenario;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.node.RuntimeRevision;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableMap;
 import dev.lockstep.host.CostModel;
@@ -30,6 +33,7 @@ public record ReplicaSettings(NavigableMap<Long, Deployment<?>> deployments, Cos
             return byNode;
         }
         ReplicaSettings plain = of(scenario, scenario.deployment());
+boolean mergesMaps = scenario.deployment().isExternalSystem() && Objects.requireNonNullElse(scenario.runtimeRevision(), RuntimeRevision.LATEST) >= RuntimeRevision.UPGRADES;
         for (int i = 0; i < overrides.size(); i++) {
             try {
                 for (int node : overrides.get(i).nodes()) {
@@ -38,7 +42,7 @@ public record ReplicaSettings(NavigableMap<Long, Deployment<?>> deployments, Cos
                                 "nodes=" + node + " must be a replica between 0 and " + (scenario.nodes() - 1));
                     }
                     if (!overrides.get(i).appliesLive()) {
-                        byNode.put(node, byNode.getOrDefault(node, plain).with(overrides.get(i)));
+                        byNode.put(node, byNode.getOrDefault(node, plain).with(overrides.get(i), mergesMaps));
                     }
                 }
             } catch (IllegalArgumentException e) {
@@ -64,13 +68,26 @@ public record ReplicaSettings(NavigableMap<Long, Deployment<?>> deployments, Cos
 && !scenario.deployment().isExternalSystem();
     }
 
-    private ReplicaSettings with(NodeOverride override) {
+/** Completes each changed map with the entries that it does not name, and drops those that it sets to null. */
+private static ObjectNode withOtherEntries(ObjectNode changes, Record options) {
+JsonNode before = LockstepMapper.json().toTree(options);
+ObjectNode completed = changes.deepCopy();
+completed.properties().forEach(field -> {
+if (field.getValue() instanceof ObjectNode map) {
+before.path(field.getKey()).properties().forEach(entry -> map.putIfAbsent(entry.getKey(), entry.getValue()));
+map.properties().removeIf(entry -> entry.getValue().isNull());
+}
+});
+return completed;
+}
+
+    private ReplicaSettings with(NodeOverride override, boolean mergesMaps) {
         NavigableMap<Long, Deployment<?>> changed = new TreeMap<>(deployments);
         ObjectNode options = override.options();
         if (options != null) {
             long fromNanos = override.from() == null ? 0 : override.from().toNanos();
             changed.put(fromNanos, deploymentAt(fromNanos));
-            changed.tailMap(fromNanos, true).replaceAll((nanos, before) -> before.overridden(options));
+            changed.tailMap(fromNanos, true).replaceAll((nanos, before) -> before.overridden(mergesMaps ? withOtherEntries(options, before.options()) : options));
         }
         return new ReplicaSettings(
                 changed,
