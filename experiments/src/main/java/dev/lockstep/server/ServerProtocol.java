@@ -66,31 +66,40 @@ public final class ServerProtocol implements Protocol<ServerOptions>, ExternalSy
                 placeholders.expand("client.settings", options.client().settings());
     }
 
-/** Rejects the changes that no server would see. */
-@Override
-public void validateOverride(ServerOptions options, ServerOptions ofReplica) {
-requireSame("client", options.client(), ofReplica.client());
-requireSame("log", options.log(), ofReplica.log());
-requireSame("quorum", options.quorum(), ofReplica.quorum());
-requireSame("finalReads", options.finalReads(), ofReplica.finalReads());
-String templates = List.of(ofReplica.jars(), ofReplica.mainClass(), ofReplica.arguments(), ofReplica.properties(), ofReplica.files(), ofReplica.variables()).toString();
-ofReplica.variables().forEach((name, value) -> {
-if (!value.equals(options.variables().get(name)) && !templates.contains("${" + name + "}")) {
-throw new IllegalArgumentException("options.variables." + name + "=" + value + " must be used in jars, mainClass, arguments, properties or files");
-}
-});
-}
+    /** Rejects the changes that no server would see. */
+    @Override
+    public void validateOverride(ServerOptions options, ServerOptions ofReplica) {
+        requireSame("client", options.client(), ofReplica.client());
+        requireSame("log", options.log(), ofReplica.log());
+        requireSame("quorum", options.quorum(), ofReplica.quorum());
+        requireSame("finalReads", options.finalReads(), ofReplica.finalReads());
+        String templates = List.of(
+                        ofReplica.jars(),
+                        ofReplica.mainClass(),
+                        ofReplica.arguments(),
+                        ofReplica.properties(),
+                        ofReplica.files(),
+                        ofReplica.variables())
+                .toString();
+        ofReplica.variables().forEach((name, value) -> {
+            if (!value.equals(options.variables().get(name)) && !templates.contains("${" + name + "}")) {
+                throw new IllegalArgumentException("options.variables." + name + "=" + value
+                        + " must be used in jars, mainClass, arguments, properties or files");
+            }
+        });
+    }
 
-private static void requireSame(String option, Object ofScenario, Object ofReplica) {
-if (!ofScenario.equals(ofReplica)) {
-throw new IllegalArgumentException("options." + option + " must not be overridden: it applies to the whole run, not to one server");
-}
-}
+    private static void requireSame(String option, Object ofScenario, Object ofReplica) {
+        if (!ofScenario.equals(ofReplica)) {
+            throw new IllegalArgumentException(
+                    "options." + option + " must not be overridden: it applies to the whole run, not to one server");
+        }
+    }
 
-@Override
-public boolean stopsGracefully() {
-return true;
-}
+    @Override
+    public boolean stopsGracefully() {
+        return true;
+    }
 
     @Override
     public Node replica(ServerOptions options, Cluster cluster, NodeContext context) {

@@ -1,38 +1,13 @@
 package dev.lockstep.server;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.hosting.LogLine;
-import dev.lockstep.store.Capsule;
-import dev.lockstep.cli.Lockstep;
-import dev.lockstep.explore.Pins;
-import dev.lockstep.explore.Strategy;
-import dev.lockstep.explore.StrategyName;
-import dev.lockstep.scenario.CheckStatus;
-import dev.lockstep.scenario.RunResult;
-import dev.lockstep.scenario.Runner;
-import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.scenario.NodeOverride;
 import java.util.List;
-import java.util.ArrayList;
-import java.util.stream.Stream;
-import java.io.IOException;
-import java.io.PrintStream;
-import java.io.OutputStream;
-import java.time.Duration;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import javax.tools.ToolProvider;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import dev.lockstep.scenario.ProgressListener;
 
 @Tag("ci")
 final class ShutdownHooksTest {
@@ -45,7 +20,9 @@ final class ShutdownHooksTest {
                 clients: 0
                 options: {mainClass: org.example.versioned.HookedServer, arguments: ["${id}", %s], finalReads: 0s}
                 duration: 2s
-                """.formatted(mode)).with(List.of(assignments)).bind());
+                """.formatted(mode))
+                .with(List.of(assignments))
+                .bind());
     }
 
     @ParameterizedTest
@@ -64,7 +41,9 @@ final class ShutdownHooksTest {
 
     @Test
     void slowHooksAreKilledAtTheTimeout() {
-        assertThat(run("exitWhenStopped", STOP.replace("at:", "timeout: 50ms, at:")).lines()).containsExactly("received 7");
+        assertThat(run("exitWhenStopped", STOP.replace("at:", "timeout: 50ms, at:"))
+                        .lines())
+                .containsExactly("received 7");
     }
 
     @ParameterizedTest

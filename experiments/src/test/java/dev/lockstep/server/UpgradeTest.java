@@ -3,36 +3,27 @@ package dev.lockstep.server;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.lockstep.hosting.LogLine;
-import dev.lockstep.store.Capsule;
-import dev.lockstep.cli.Lockstep;
 import dev.lockstep.explore.Pins;
 import dev.lockstep.explore.Strategy;
 import dev.lockstep.explore.StrategyName;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.NodeOverride;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.scenario.NodeOverride;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.stream.Stream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.io.OutputStream;
-import java.time.Duration;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import javax.tools.ToolProvider;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import dev.lockstep.scenario.ProgressListener;
 
 /** Release 2 reads the data of release 1. Release 3 works by itself, but looks for its data under other names. */
 @Tag("ci")
@@ -63,13 +54,21 @@ final class UpgradeTest {
     static void compileReleases() throws IOException {
         for (int release = 1; release <= 3; release++) {
             Path classes = Files.createDirectory(directory.resolve("v" + release));
-            Path source = Files.writeString(classes.resolve("Release.java"), "public class Release { public static String SUFFIX = \"%s\"; }".formatted(release < 3 ? ".db" : ".data"));
-            assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, "-cp", classes.toString(), source.toString())).isZero();
+            Path source = Files.writeString(
+                    classes.resolve("Release.java"),
+                    "public class Release { public static String SUFFIX = \"%s\"; }"
+                            .formatted(release < 3 ? ".db" : ".data"));
+            assertThat(ToolProvider.getSystemJavaCompiler()
+                            .run(null, null, null, "-cp", classes.toString(), source.toString()))
+                    .isZero();
         }
     }
 
     private static Scenario upgrade(String... assignments) {
-        return ScenarioTree.parse(UPGRADE).readFrom(directory.resolve("s.yaml")).with(List.of(assignments)).bind();
+        return ScenarioTree.parse(UPGRADE)
+                .readFrom(directory.resolve("s.yaml"))
+                .with(List.of(assignments))
+                .bind();
     }
 
     private static CheckStatus status(String... assignments) {
@@ -86,7 +85,13 @@ final class UpgradeTest {
 
     @Test
     void eachGroupRunsItsOwnRelease() {
-        LoggedRun run = LoggedRun.of(upgrade("nodes=2", "clients=2", "groups=2", "workload.closedLoop.operations.keys.count=2", "overrides.0.nodes=[1]", "faults.0.stop.node=1"));
+        LoggedRun run = LoggedRun.of(upgrade(
+                "nodes=2",
+                "clients=2",
+                "groups=2",
+                "workload.closedLoop.operations.keys.count=2",
+                "overrides.0.nodes=[1]",
+                "faults.0.stop.node=1"));
 
         assertThat(run.lines()).containsExactly(".db a old", ".db a old", ".data a old+");
         assertThat(run.result().status()).isEqualTo(CheckStatus.FAILED);
@@ -94,17 +99,27 @@ final class UpgradeTest {
 
     @Test
     void aFileIsReplacedOnlyWhenItsTextInTheScenarioChanges() {
-        Scenario scenario = upgrade("faults=[{kill: {node: 0, at: 500ms, restartAfter: 100ms, every: 500ms, times: 4}}]").toBuilder()
-                .overrides(List.of(
-                        NodeOverride.of(List.of(0), "options.files.config=new", "options.variables.argument=b").afterRestartFrom(Duration.ofSeconds(1)),
-                        NodeOverride.of(List.of(0), "options.files.config=old").afterRestartFrom(Duration.ofSeconds(2))))
-                .build();
+        Scenario scenario =
+                upgrade("faults=[{kill: {node: 0, at: 500ms, restartAfter: 100ms, every: 500ms, times: 4}}]")
+                        .toBuilder()
+                        .overrides(List.of(
+                                NodeOverride.of(List.of(0), "options.files.config=new", "options.variables.argument=b")
+                                        .afterRestartFrom(Duration.ofSeconds(1)),
+                                NodeOverride.of(List.of(0), "options.files.config=old")
+                                        .afterRestartFrom(Duration.ofSeconds(2))))
+                        .build();
 
-        assertThat(LoggedRun.of(scenario).lines()).containsExactly(".db a old", ".db a old+", ".db b new", ".db b new+", ".db b old");
+        assertThat(LoggedRun.of(scenario).lines())
+                .containsExactly(".db a old", ".db a old+", ".db b new", ".db b new+", ".db b old");
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"faults=[]", "overrides.0.from=1h", "overrides=[{nodes: [0], from: 500ms, options: {jars: [v3]}}, {nodes: [0], from: 1s, options: {jars: [v1]}}]"})
+    @ValueSource(
+            strings = {
+                "faults=[]",
+                "overrides.0.from=1h",
+                "overrides=[{nodes: [0], from: 500ms, options: {jars: [v3]}}, {nodes: [0], from: 1s, options: {jars: [v1]}}]"
+            })
     void anOverrideThatNeverTakesEffectIsUndecided(String assignment) {
         assertThat(status(assignment)).isEqualTo(CheckStatus.UNDECIDED);
     }
@@ -112,7 +127,8 @@ final class UpgradeTest {
     @ParameterizedTest
     @ValueSource(strings = {"variables.typo=1", "client.bound=true", "log.leader=x", "quorum=1", "finalReads=2s"})
     void anOverrideThatNoServerWouldSeeIsRejected(String assignment) {
-        assertThatThrownBy(() -> upgrade("overrides.0.options." + assignment)).hasMessageContaining("overrides[0].options.");
+        assertThatThrownBy(() -> upgrade("overrides.0.options." + assignment))
+                .hasMessageContaining("overrides[0].options.");
     }
 
     @Test

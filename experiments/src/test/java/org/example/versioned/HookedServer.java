@@ -28,7 +28,8 @@ public final class HookedServer {
     private static void listen() throws Exception {
         try (ServerSocket listener = new ServerSocket(7000)) {
             while (true) {
-                System.out.println("received " + listener.accept().getInputStream().read());
+                System.out.println(
+                        "received " + listener.accept().getInputStream().read());
             }
         }
     }

@@ -31,7 +31,8 @@ public final class VersionedServer {
     private static void serve(Socket socket, String suffix) {
         try (socket) {
             while (true) {
-                String[] request = new DataInputStream(socket.getInputStream()).readUTF().split(" ", 3);
+                String[] request =
+                        new DataInputStream(socket.getInputStream()).readUTF().split(" ", 3);
                 new DataOutputStream(socket.getOutputStream()).writeUTF(execute(request, suffix));
             }
         } catch (IOException e) {

@@ -215,11 +215,11 @@ final class InterceptedNode implements NodeWrapper {
 
         @Override
         public boolean toleratesExit() {
-return isStopping || state.rejectedWrites() > rejectedWritesAtStart || host().toleratesExit();
-}
+            return isStopping || state.rejectedWrites() > rejectedWritesAtStart || host().toleratesExit();
+        }
 
-@Override
-public Storage storage() {
+        @Override
+        public Storage storage() {
             return storage;
         }
     }

@@ -120,11 +120,11 @@ public abstract class ForwardingContext implements NodeContext {
 
     @Override
     public boolean toleratesExit() {
-return host().toleratesExit();
-}
+        return host().toleratesExit();
+    }
 
-@Override
-public int runtimeRevision() {
+    @Override
+    public int runtimeRevision() {
         return host().runtimeRevision();
     }
 }

@@ -65,7 +65,7 @@ final class Callback implements NodeContext, StorageHost {
         this.drawSlots = drawSlots;
         seed = builder.seed;
         runtimeRevision = builder.runtimeRevision;
-toleratesExit = builder.nodeFailures != NodeFailures.VIOLATION;
+        toleratesExit = builder.nodeFailures != NodeFailures.VIOLATION;
         this.nodes = nodes;
         this.timers = timers;
         this.slab = slab;
@@ -300,11 +300,11 @@ toleratesExit = builder.nodeFailures != NodeFailures.VIOLATION;
 
     @Override
     public boolean toleratesExit() {
-return toleratesExit;
-}
+        return toleratesExit;
+    }
 
-@Override
-public int runtimeRevision() {
+    @Override
+    public int runtimeRevision() {
         return runtimeRevision;
     }
 

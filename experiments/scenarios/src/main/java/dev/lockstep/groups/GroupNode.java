@@ -167,11 +167,11 @@ final class GroupNode implements NodeWrapper {
 
         @Override
         public boolean toleratesExit() {
-return context.toleratesExit();
-}
+            return context.toleratesExit();
+        }
 
-@Override
-public int runtimeRevision() {
+        @Override
+        public int runtimeRevision() {
             return context.runtimeRevision();
         }
     }

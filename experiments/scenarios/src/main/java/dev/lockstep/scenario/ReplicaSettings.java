@@ -1,12 +1,12 @@
 package dev.lockstep.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import dev.lockstep.data.LockstepMapper;
-import dev.lockstep.node.RuntimeRevision;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.common.collect.ImmutableMap;
+import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.scenario.syntax.JsonTrees;
 import java.util.List;
 import java.util.NavigableMap;
@@ -33,7 +33,9 @@ public record ReplicaSettings(NavigableMap<Long, Deployment<?>> deployments, Cos
             return byNode;
         }
         ReplicaSettings plain = of(scenario, scenario.deployment());
-boolean mergesMaps = scenario.deployment().isExternalSystem() && Objects.requireNonNullElse(scenario.runtimeRevision(), RuntimeRevision.LATEST) >= RuntimeRevision.UPGRADES;
+        boolean mergesMaps = scenario.deployment().isExternalSystem()
+                && Objects.requireNonNullElse(scenario.runtimeRevision(), RuntimeRevision.LATEST)
+                        >= RuntimeRevision.UPGRADES;
         for (int i = 0; i < overrides.size(); i++) {
             try {
                 for (int node : overrides.get(i).nodes()) {
@@ -65,21 +67,23 @@ boolean mergesMaps = scenario.deployment().isExternalSystem() && Objects.require
         List<NodeOverride> overrides = scenario.overrides();
         return overrides != null
                 && overrides.stream().anyMatch(override -> override.options() != null && !override.appliesLive())
-&& !scenario.deployment().isExternalSystem();
+                && !scenario.deployment().isExternalSystem();
     }
 
-/** Completes each changed map with the entries that it does not name, and drops those that it sets to null. */
-private static ObjectNode withOtherEntries(ObjectNode changes, Record options) {
-JsonNode before = LockstepMapper.json().toTree(options);
-ObjectNode completed = changes.deepCopy();
-completed.properties().forEach(field -> {
-if (field.getValue() instanceof ObjectNode map) {
-before.path(field.getKey()).properties().forEach(entry -> map.putIfAbsent(entry.getKey(), entry.getValue()));
-map.properties().removeIf(entry -> entry.getValue().isNull());
-}
-});
-return completed;
-}
+    /** Completes each changed map with the entries that it does not name, and drops those that it sets to null. */
+    private static ObjectNode withOtherEntries(ObjectNode changes, Record options) {
+        JsonNode before = LockstepMapper.json().toTree(options);
+        ObjectNode completed = changes.deepCopy();
+        completed.properties().forEach(field -> {
+            if (field.getValue() instanceof ObjectNode map) {
+                before.path(field.getKey())
+                        .properties()
+                        .forEach(entry -> map.putIfAbsent(entry.getKey(), entry.getValue()));
+                map.properties().removeIf(entry -> entry.getValue().isNull());
+            }
+        });
+        return completed;
+    }
 
     private ReplicaSettings with(NodeOverride override, boolean mergesMaps) {
         NavigableMap<Long, Deployment<?>> changed = new TreeMap<>(deployments);
@@ -87,7 +91,9 @@ return completed;
         if (options != null) {
             long fromNanos = override.from() == null ? 0 : override.from().toNanos();
             changed.put(fromNanos, deploymentAt(fromNanos));
-            changed.tailMap(fromNanos, true).replaceAll((nanos, before) -> before.overridden(mergesMaps ? withOtherEntries(options, before.options()) : options));
+            changed.tailMap(fromNanos, true)
+                    .replaceAll((nanos, before) ->
+                            before.overridden(mergesMaps ? withOtherEntries(options, before.options()) : options));
         }
         return new ReplicaSettings(
                 changed,

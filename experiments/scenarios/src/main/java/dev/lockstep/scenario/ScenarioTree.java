@@ -271,13 +271,13 @@ public final class ScenarioTree {
         }
         rest.remove(OPTIONS);
         rest.remove(ADMINISTRATION);
-if (file != null && protocol instanceof ExternalSystem<?>) {
-for (JsonNode override : rest.path("overrides")) {
-if (override instanceof ObjectNode fields && fields.has(OPTIONS)) {
-fields.set(OPTIONS, ClassPathEntries.locate(fields.path(OPTIONS), file));
-}
-}
-}
+        if (file != null && protocol instanceof ExternalSystem<?>) {
+            for (JsonNode override : rest.path("overrides")) {
+                if (override instanceof ObjectNode fields && fields.has(OPTIONS)) {
+                    fields.set(OPTIONS, ClassPathEntries.locate(fields.path(OPTIONS), file));
+                }
+            }
+        }
         MeasuredParts.FIELDS.forEach(field -> MeasuredParts.resolve(rest, field, file));
         if (file != null) {
             RelativeFiles.resolve(rest, file);

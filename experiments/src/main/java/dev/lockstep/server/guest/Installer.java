@@ -21,7 +21,8 @@ final class Installer {
     /** Deletes the files whose text in the scenario has changed since they were installed. */
     static void removeOutdated(Map<String, String> files) throws IOException {
         Path manifest = Path.of(MANIFEST);
-        String installed = Files.exists(manifest) ? new String(Files.readAllBytes(manifest), StandardCharsets.UTF_8) : "";
+        String installed =
+                Files.exists(manifest) ? new String(Files.readAllBytes(manifest), StandardCharsets.UTF_8) : "";
         StringBuilder wanted = new StringBuilder();
         for (Map.Entry<String, String> file : files.entrySet()) {
             Path path = Path.of(file.getKey()).toAbsolutePath();
@@ -63,5 +64,4 @@ final class Installer {
             channel.force(true);
         }
     }
-
 }

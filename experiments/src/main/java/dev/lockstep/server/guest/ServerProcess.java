@@ -1,11 +1,10 @@
 package dev.lockstep.server.guest;
 
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.protocol.Shutdown;
-import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.Message;
+import dev.lockstep.node.RuntimeRevision;
+import dev.lockstep.protocol.Shutdown;
 import dev.lockstep.server.ServerCommand;
 import dev.lockstep.threads.GuestServices;
 import dev.lockstep.threads.ThreadedGuest;
@@ -13,20 +12,15 @@ import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
-import java.nio.channels.FileChannel;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
-import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /** Does what an installer and the {@code java} launcher would: writes the configuration files and calls {@code main}. */
 public final class ServerProcess implements ThreadedGuest {
     private static final int MAX_CAUSES = 5;
-private static final int SIGTERM_STATUS = 143;
+    private static final int SIGTERM_STATUS = 143;
     private static final Pattern JDK_CLASS = Pattern.compile("(java|javax|jdk|sun|simulated|dev\\.lockstep)\\.");
 
     private final ServerCommand command;
@@ -39,7 +33,7 @@ private static final int SIGTERM_STATUS = 143;
     @Override
     public void start(GuestServices services) throws IOException {
         Method main = mainMethod();
-install(services);
+        install(services);
         Log4jAppender.install(services);
         Thread thread = new Thread(() -> run(main, services), "main");
         thread.setDaemon(false);
@@ -48,24 +42,24 @@ install(services);
 
     @Override
     public void receive(int from, Message message) {
-if (message instanceof Shutdown) {
-System.exit(SIGTERM_STATUS);
-}
-}
+        if (message instanceof Shutdown) {
+            System.exit(SIGTERM_STATUS);
+        }
+    }
 
-private void install(GuestServices services) throws IOException {
-if (services.runtimeRevision() < RuntimeRevision.UPGRADES) {
-Installer.addMissing(command.files());
-return;
-}
-try {
-Installer.removeOutdated(command.files());
-Installer.addMissing(command.files());
-} catch (IOException e) {
-// after a disk fault, the node starts again when the disk has recovered
-services.abort(e);
-}
-}
+    private void install(GuestServices services) throws IOException {
+        if (services.runtimeRevision() < RuntimeRevision.UPGRADES) {
+            Installer.addMissing(command.files());
+            return;
+        }
+        try {
+            Installer.removeOutdated(command.files());
+            Installer.addMissing(command.files());
+        } catch (IOException e) {
+            // after a disk fault, the node starts again when the disk has recovered
+            services.abort(e);
+        }
+    }
 
     private Method mainMethod() {
         String option = "options.mainClass=" + command.mainClass();
@@ -86,39 +80,39 @@ services.abort(e);
         }
     }
 
-private void run(Method main, GuestServices services) {
-try {
-main.invoke(null, (Object) command.arguments().toArray(new String[0]));
-afterMain(services, null);
-} catch (ReflectiveOperationException | ExceptionInInitializerError e) {
-afterMain(services, e);
-}
-}
+    private void run(Method main, GuestServices services) {
+        try {
+            main.invoke(null, (Object) command.arguments().toArray(new String[0]));
+            afterMain(services, null);
+        } catch (ReflectiveOperationException | ExceptionInInitializerError e) {
+            afterMain(services, e);
+        }
+    }
 
-/** Lets the main thread terminate, because a shutdown hook may join it. */
-private static void afterMain(GuestServices services, @Nullable Throwable failure) {
-if (services.runtimeRevision() < RuntimeRevision.UPGRADES) {
-exit(services, failure);
-} else {
-new Thread(() -> exit(services, failure), "DestroyJavaVM").start();
-}
-}
+    /** Lets the main thread terminate, because a shutdown hook may join it. */
+    private static void afterMain(GuestServices services, @Nullable Throwable failure) {
+        if (services.runtimeRevision() < RuntimeRevision.UPGRADES) {
+            exit(services, failure);
+        } else {
+            new Thread(() -> exit(services, failure), "DestroyJavaVM").start();
+        }
+    }
 
-/** Exits with status 1 if {@code main} has thrown, and otherwise with status 0 once only daemon threads are left. */
-private static void exit(GuestServices services, @Nullable Throwable failure) {
-try {
-if (failure != null) {
-// an exit is identified by the exception that its thread has just caught
-throw failure;
-}
-joinOtherThreads();
-System.exit(0);
-} catch (Throwable e) {
-Throwable thrown = e instanceof InvocationTargetException ? Objects.requireNonNull(e.getCause()) : e;
-services.emit(new LogLine(LogLine.Level.ERROR, "stderr", "main", describe(thrown)));
-System.exit(1);
-}
-}
+    /** Exits with status 1 if {@code main} has thrown, and otherwise with status 0 once only daemon threads are left. */
+    private static void exit(GuestServices services, @Nullable Throwable failure) {
+        try {
+            if (failure != null) {
+                // an exit is identified by the exception that its thread has just caught
+                throw failure;
+            }
+            joinOtherThreads();
+            System.exit(0);
+        } catch (Throwable e) {
+            Throwable thrown = e instanceof InvocationTargetException ? Objects.requireNonNull(e.getCause()) : e;
+            services.emit(new LogLine(LogLine.Level.ERROR, "stderr", "main", describe(thrown)));
+            System.exit(1);
+        }
+    }
 
     private static void joinOtherThreads() throws InterruptedException {
         ThreadGroup all = Objects.requireNonNull(Thread.currentThread().getThreadGroup());

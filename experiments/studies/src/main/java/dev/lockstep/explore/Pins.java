@@ -49,10 +49,10 @@ public record Pins(List<String> assignments) {
         }
         if (scenario.overrides() != null) {
             // an override names replicas, and is valid only for the options that it was written against
-// (of an external system, only settings of the runtime are generated, which suit any override)
-List<String> fields = scenario.deployment().isExternalSystem() ? List.of("nodes") : List.of("nodes", OPTIONS);
-fields
-                    .forEach(field -> collect(field, complete.path(field), complete.path(field), pinned));
+            // (of an external system, only settings of the runtime are generated, which suit any override)
+            List<String> fields =
+                    scenario.deployment().isExternalSystem() ? List.of("nodes") : List.of("nodes", OPTIONS);
+            fields.forEach(field -> collect(field, complete.path(field), complete.path(field), pinned));
         }
         assignments.stream()
                 .filter(assignment -> !Presets.isAssignment(assignment))

@@ -1,9 +1,9 @@
 package dev.lockstep.explore;
 
-import dev.lockstep.explore.generate.UpgradeGenerator;
 import dev.lockstep.coverage.CombinationCoverage;
 import dev.lockstep.explore.generate.ClusterGenerator;
 import dev.lockstep.explore.generate.SwarmStrategy;
+import dev.lockstep.explore.generate.UpgradeGenerator;
 import dev.lockstep.explore.guided.GuidedStrategy;
 import dev.lockstep.explore.guided.RunFamily;
 import dev.lockstep.explore.store.CorpusStore;
@@ -38,11 +38,11 @@ public enum StrategyName {
     Strategy on(Scenario given, Pins all, CorpusStore store, @Nullable CombinationCoverage before) {
         // controllers are fitted to each generated run, which a pin would undo
         Scenario controlled = all.only("controllers").applyTo(given, given);
-// so is an upgrade
-Scenario overridden = all.only("overrides").applyTo(controlled, controlled);
-boolean hasUpgrade = UpgradeGenerator.hasUpgrade(overridden);
-Scenario base = hasUpgrade ? overridden : controlled;
-Pins pins = hasUpgrade ? all.except("overrides") : all;
+        // so is an upgrade
+        Scenario overridden = all.only("overrides").applyTo(controlled, controlled);
+        boolean hasUpgrade = UpgradeGenerator.hasUpgrade(overridden);
+        Scenario base = hasUpgrade ? overridden : controlled;
+        Pins pins = hasUpgrade ? all.except("overrides") : all;
         ClusterGenerator clusters = new ClusterGenerator(base, pins.except("controllers"));
         Strategy swarm = new SwarmStrategy(clusters, false);
         return switch (this) {

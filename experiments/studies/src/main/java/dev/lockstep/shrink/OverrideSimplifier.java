@@ -37,13 +37,23 @@ final class OverrideSimplifier {
     /** Returns the overrides for a cluster of only the first replicas. */
     List<NodeOverride> within(int replicas) {
         return overrides.stream()
-                .flatMap(override -> RecordEdit.with(override, "nodes", override.nodes().stream().filter(node -> node < replicas).toList()).stream())
+                .flatMap(override ->
+                        RecordEdit.with(
+                                override,
+                                "nodes",
+                                override.nodes().stream()
+                                        .filter(node -> node < replicas)
+                                        .toList())
+                                .stream())
                 .toList();
     }
 
     List<NodeOverride> moved(UnaryOperator<Duration> move) {
         return overrides.stream()
-                .map(override -> override.from() == null ? override : RecordEdit.with(override, "from", move.apply(override.from())).orElse(override))
+                .map(override -> override.from() == null
+                        ? override
+                        : RecordEdit.with(override, "from", move.apply(override.from()))
+                                .orElse(override))
                 .toList();
     }
 

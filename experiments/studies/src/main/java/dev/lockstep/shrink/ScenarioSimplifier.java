@@ -151,7 +151,7 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
                                         ? ScriptSimplifier.forClients(script, cluster.clients())
                                         : scenario.workload())
                         .overrides(new OverrideSimplifier(scenario).within(cluster.replicas()))
-.administration(Steps.possibleIn(cluster, scenario))
+                        .administration(Steps.possibleIn(cluster, scenario))
                         .faults(plan)));
     }
 
@@ -174,7 +174,8 @@ public final class ScenarioSimplifier implements Simplifier<Scenario> {
                             Stream.of(scenario.toBuilder()
                                     .eventLimit(plain.eventLimit())
                                     .shuffleTies(false)),
-                            new OverrideSimplifier(scenario).fewer()
+                            new OverrideSimplifier(scenario)
+                                    .fewer()
                                     .map(fewer -> scenario.toBuilder().overrides(fewer)),
                             Stream.ofNullable(scenario.machines())
                                     .map(some -> scenario.toBuilder().machines(null)),

@@ -28,7 +28,7 @@ final class TimeShift {
         }
         List<Duration> times = Stream.of(
                         Stream.of(Duration.ZERO),
-new OverrideSimplifier(scenario).times(),
+                        new OverrideSimplifier(scenario).times(),
                         script.operations().stream().map(ScriptedOperation::at),
                         scenario.faults().faults().stream().map(Fault::at),
                         scenario.administration().stream().map(ScheduledAction::at))
@@ -73,7 +73,7 @@ new OverrideSimplifier(scenario).times(),
                         .workload(new Script(operations))
                         .faults(new FaultPlan(faults))
                         .overrides(new OverrideSimplifier(scenario).moved(time -> shifted(time, from, amount)))
-.administration(actions))
+                        .administration(actions))
                 .stream();
     }
 

@@ -75,7 +75,7 @@ final class NodePort implements GuestServices, FileHost {
     }
 
     void beginCallback(NodeContext context) {
-callback = context;
+        callback = context;
         storage = context.storage();
         if (durableEvents != null) {
             durableEvents.emitDurable(context);
@@ -97,9 +97,9 @@ callback = context;
         isExiting = false;
     }
 
-boolean toleratesExit() {
-return Objects.requireNonNull(callback).toleratesExit();
-}
+    boolean toleratesExit() {
+        return Objects.requireNonNull(callback).toleratesExit();
+    }
 
     void synced(Synced completion) {
         durableWrites = Math.max(durableWrites, completion.writes);

@@ -1,6 +1,5 @@
 package dev.lockstep.threads;
 
-import dev.lockstep.threads.scheduler.ShutdownHooks;
 import dev.lockstep.hosting.ThreadedProcess;
 import dev.lockstep.hosting.WaitingThread;
 import dev.lockstep.node.Damaged;
@@ -17,6 +16,7 @@ import dev.lockstep.threads.net.Segment;
 import dev.lockstep.threads.net.Tcp;
 import dev.lockstep.threads.scheduler.Hangs;
 import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.ShutdownHooks;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -126,7 +126,7 @@ final class ThreadedNode implements NodeWrapper {
             NodeFiles files = new NodeFiles(context.storage(), port);
             mappings = files.mappings();
             incarnation.provide(NodeFiles.class, files);
-incarnation.provide(ShutdownHooks.class, new ShutdownHooks(incarnation, port::toleratesExit));
+            incarnation.provide(ShutdownHooks.class, new ShutdownHooks(incarnation, port::toleratesExit));
             spawn("main", () -> boot(program));
         }
 

@@ -1,13 +1,13 @@
 package dev.lockstep.scenario.checks;
 
 import dev.lockstep.check.Undecided;
-import java.util.List;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.StreamedLinearizability;
 import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.RunPlan;
 import dev.lockstep.scenario.Scenario;
+import java.util.List;
 import java.util.Optional;
 
 /** The parts of a run that its checks depend on. The engine implements this interface. */

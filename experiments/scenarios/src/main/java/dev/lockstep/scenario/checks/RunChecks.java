@@ -162,7 +162,7 @@ public final class RunChecks {
      */
     public CheckLedger completed(CheckActivity activity, UnaryOperator<InvariantViolation> atEnd) {
         List<Undecided> undecided = new ArrayList<>(undecidable);
-undecided.addAll(run.unappliedOverrides());
+        undecided.addAll(run.unappliedOverrides());
         CheckLedger ledger;
         try {
             active.forEach(check -> CheckLedger.query(check, () -> undecided.addAll(check.undecided())));

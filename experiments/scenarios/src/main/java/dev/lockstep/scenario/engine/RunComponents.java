@@ -1,7 +1,6 @@
 package dev.lockstep.scenario.engine;
 
 import dev.lockstep.check.Undecided;
-import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.data.HeapLimit;
 import dev.lockstep.fault.Adversary;
 import dev.lockstep.fault.CommonRoles;
@@ -19,6 +18,7 @@ import dev.lockstep.machine.Traffic;
 import dev.lockstep.measure.StreamedLinearizability;
 import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.node.NodeFactory;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.scenario.Deployment;
@@ -251,17 +251,17 @@ final class RunComponents implements CheckedRun {
         return new ResultCollector(this, measurements, injector(), unappliedOverrides, traffic, endNanos);
     }
 
-/** In earlier revisions, a stop kills a whole server. */
-private boolean stopsGracefully() {
-Integer revision = scenario.runtimeRevision();
-boolean runsHooks = revision == null || revision >= RuntimeRevision.UPGRADES;
-return deployment.protocol().stopsGracefully() && (runsHooks || !deployment.isExternalSystem());
-}
+    /** In earlier revisions, a stop kills a whole server. */
+    private boolean stopsGracefully() {
+        Integer revision = scenario.runtimeRevision();
+        boolean runsHooks = revision == null || revision >= RuntimeRevision.UPGRADES;
+        return deployment.protocol().stopsGracefully() && (runsHooks || !deployment.isExternalSystem());
+    }
 
-@Override
-public List<Undecided> unappliedOverrides() {
-return deployment.isExternalSystem() ? unappliedOverrides.undecided() : List.of();
-}
+    @Override
+    public List<Undecided> unappliedOverrides() {
+        return deployment.isExternalSystem() ? unappliedOverrides.undecided() : List.of();
+    }
 
     LiveOptions liveOptions() {
         return liveOptions;

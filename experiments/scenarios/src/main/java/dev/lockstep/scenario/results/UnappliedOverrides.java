@@ -2,11 +2,8 @@ package dev.lockstep.scenario.results;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.check.Undecided;
-import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.NavigableSet;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.NodeOverride;
@@ -15,12 +12,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListSet;
+import org.jspecify.annotations.Nullable;
 
 /** Finds the overrides that waited for a restart or a time which never came. Replicas may start on any thread. */
 public final class UnappliedOverrides {
@@ -41,41 +41,48 @@ public final class UnappliedOverrides {
     /** Records that a replica started at this time on its own clock. */
     public void started(int node, long nanos) {
         startsOf(node).add(nanos);
-}
+    }
 
-private NavigableSet<Long> startsOf(int node) {
-return startNanos.computeIfAbsent(node, unseen -> new ConcurrentSkipListSet<>());
-}
+    private NavigableSet<Long> startsOf(int node) {
+        return startNanos.computeIfAbsent(node, unseen -> new ConcurrentSkipListSet<>());
+    }
 
-/** Returns an outcome for each override of options with which some of its replicas never started. */
-public List<Undecided> undecided() {
-List<Undecided> undecided = new ArrayList<>();
-for (int i = 0; i < overrides.size(); i++) {
-NodeOverride override = overrides.get(i);
-List<NodeOverride> later = overrides.subList(i + 1, overrides.size());
-SortedSet<Integer> missed = new TreeSet<>(override.nodes());
-boolean isUsed = missed.removeIf(node -> hasStartedWith(node, override, later));
-// an entry for the whole run may be a default from which later entries exempt some replicas
-boolean isDefault = isUsed && fromNanos(override) == 0;
-if (override.options() != null && !missed.isEmpty() && !isDefault) {
-undecided.add(new Undecided(CHECK, "overrides[" + i + "]", 0, describe(missed) + " never started with these options"));
-}
-}
-return undecided;
-}
+    /** Returns an outcome for each override of options with which some of its replicas never started. */
+    public List<Undecided> undecided() {
+        List<Undecided> undecided = new ArrayList<>();
+        for (int i = 0; i < overrides.size(); i++) {
+            NodeOverride override = overrides.get(i);
+            List<NodeOverride> later = overrides.subList(i + 1, overrides.size());
+            SortedSet<Integer> missed = new TreeSet<>(override.nodes());
+            boolean isUsed = missed.removeIf(node -> hasStartedWith(node, override, later));
+            // an entry for the whole run may be a default from which later entries exempt some replicas
+            boolean isDefault = isUsed && fromNanos(override) == 0;
+            if (override.options() != null && !missed.isEmpty() && !isDefault) {
+                undecided.add(new Undecided(
+                        CHECK, "overrides[" + i + "]", 0, describe(missed) + " never started with these options"));
+            }
+        }
+        return undecided;
+    }
 
-private boolean hasStartedWith(int node, NodeOverride override, List<NodeOverride> later) {
-Long start = startsOf(node).ceiling(fromNanos(override));
-return start != null && later.stream().filter(other -> other.nodes().contains(node) && fromNanos(other) <= start).noneMatch(other -> replaces(other.options(), override.options()));
-}
+    private boolean hasStartedWith(int node, NodeOverride override, List<NodeOverride> later) {
+        Long start = startsOf(node).ceiling(fromNanos(override));
+        return start != null
+                && later.stream()
+                        .filter(other -> other.nodes().contains(node) && fromNanos(other) <= start)
+                        .noneMatch(other -> replaces(other.options(), override.options()));
+    }
 
-/** Returns whether one set of changes assigns every field that an earlier one does. */
-private static boolean replaces(@Nullable JsonNode later, @Nullable JsonNode earlier) {
-return later != null && earlier != null && earlier.properties().stream().allMatch(field -> replaces(later.get(field.getKey()), field.getValue()));
-}
+    /** Returns whether one set of changes assigns every field that an earlier one does. */
+    private static boolean replaces(@Nullable JsonNode later, @Nullable JsonNode earlier) {
+        return later != null
+                && earlier != null
+                && earlier.properties().stream()
+                        .allMatch(field -> replaces(later.get(field.getKey()), field.getValue()));
+    }
 
-private static long fromNanos(NodeOverride override) {
-return Objects.requireNonNullElse(override.from(), Duration.ZERO).toNanos();
+    private static long fromNanos(NodeOverride override) {
+        return Objects.requireNonNullElse(override.from(), Duration.ZERO).toNanos();
     }
 
     /** Returns a window without effect for each time from which some replicas kept their old options. */
@@ -85,7 +92,9 @@ return Objects.requireNonNullElse(override.from(), Duration.ZERO).toNanos();
             Duration from = override.from();
             if (from != null && !from.isZero()) {
                 override.nodes().stream()
-                        .filter(node -> override.appliesLive() ? from.toNanos() > endNanos : startsOf(node).ceiling(from.toNanos()) == null)
+                        .filter(node -> override.appliesLive()
+                                ? from.toNanos() > endNanos
+                                : startsOf(node).ceiling(from.toNanos()) == null)
                         .forEach(node -> unchanged
                                 .computeIfAbsent(from, time -> new TreeSet<>())
                                 .add(node));

@@ -86,7 +86,7 @@ final class RecoveryPhase {
                         .controllers(ExploredControllers.fitted(clusters.base(), healAt))
                         .duration(healAt.plusSeconds(1))
                         .unvalidated());
-this.faulty = clusters.pins().has("faults") ? scheduled : UpgradeGenerator.addTo(scheduled, seed, healAt);
+        this.faulty = clusters.pins().has("faults") ? scheduled : UpgradeGenerator.addTo(scheduled, seed, healAt);
         this.deployment = faulty.deployment();
         this.loads = new WorkloadGenerator(draw, faulty, model.environment(), times);
         this.faults = new ArrayList<>(faulty.faults().faults());

@@ -145,10 +145,12 @@ public final class ShortRunGenerator {
 
     /** Faults keep restarting nodes, so the runs without faults that have their full length also test a long uptime. */
     private Duration warmUp(ShortRun run, long seed) {
-if (UpgradeGenerator.hasUpgrade(cluster)) {
-// the old version needs time to start
-return PowerFailures.of(cluster, seed).warmUp().plus(TimeoutScale.of(group).longest());
-}
+        if (UpgradeGenerator.hasUpgrade(cluster)) {
+            // the old version needs time to start
+            return PowerFailures.of(cluster, seed)
+                    .warmUp()
+                    .plus(TimeoutScale.of(group).longest());
+        }
         return run.steps().isEmpty() && !group.isExternalSystem() && !EarlyEnd.maySkipDeadlines(cluster, seed)
                 ? TimeoutScale.of(group).longest().multipliedBy(SOAK_TIMEOUTS)
                 : PowerFailures.of(cluster, seed).warmUp();

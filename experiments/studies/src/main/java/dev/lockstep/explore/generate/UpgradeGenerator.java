@@ -42,7 +42,8 @@ public final class UpgradeGenerator {
         List<Fault> faults = new ArrayList<>(scenario.faults().faults());
         for (int i = 0; i < stages.size(); i++) {
             KeyedDraw ofStage = new KeyedDraw(seed, "explore", "upgrade stage", i);
-            faults.addAll(rollingRestart(ofStage, replicas(scenario, stages.get(i), ofStage), begin.plus(length.multipliedBy(i)), length));
+            faults.addAll(rollingRestart(
+                    ofStage, replicas(scenario, stages.get(i), ofStage), begin.plus(length.multipliedBy(i)), length));
         }
         if (!faults.contains(new Fault.Heal(healAt))) {
             faults.add(new Fault.Heal(healAt));
@@ -52,7 +53,10 @@ public final class UpgradeGenerator {
             int stage = stages.indexOf(from(override));
             moved.add(stage < 0 ? override : override.afterRestartFrom(begin.plus(length.multipliedBy(stage))));
         }
-        return scenario.toBuilder().overrides(moved).faults(new FaultPlan(faults)).unvalidated();
+        return scenario.toBuilder()
+                .overrides(moved)
+                .faults(new FaultPlan(faults))
+                .unvalidated();
     }
 
     private static List<Fault> rollingRestart(KeyedDraw draw, List<Integer> replicas, Duration begin, Duration length) {
@@ -77,7 +81,12 @@ public final class UpgradeGenerator {
     }
 
     private static List<Duration> stages(Scenario scenario) {
-        return overrides(scenario).stream().map(UpgradeGenerator::from).filter(from -> !from.isZero()).distinct().sorted().toList();
+        return overrides(scenario).stream()
+                .map(UpgradeGenerator::from)
+                .filter(from -> !from.isZero())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     private static List<NodeOverride> overrides(Scenario scenario) {

@@ -1,6 +1,5 @@
 package dev.lockstep.explore.guided;
 
-import dev.lockstep.explore.generate.UpgradeGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.DurationText;
@@ -11,6 +10,7 @@ import dev.lockstep.explore.generate.FaultPhase;
 import dev.lockstep.explore.generate.ReactionGenerator;
 import dev.lockstep.explore.generate.StepType;
 import dev.lockstep.explore.generate.TriggerGenerator;
+import dev.lockstep.explore.generate.UpgradeGenerator;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.NodeFault;
@@ -149,10 +149,10 @@ final class PlanMutator {
         return this;
     }
 
-/** An upgrade depends on its stops. */
-private boolean isRemovable(Fault fault) {
-return phase.isMutable(fault) && !(fault instanceof NodeFault.Stop && UpgradeGenerator.hasUpgrade(parent));
-}
+    /** An upgrade depends on its stops. */
+    private boolean isRemovable(Fault fault) {
+        return phase.isMutable(fault) && !(fault instanceof NodeFault.Stop && UpgradeGenerator.hasUpgrade(parent));
+    }
 
     private boolean fits(Fault fault, FaultPhase donorPhase) {
         // whether clients may crash depends on the rest of the scenario

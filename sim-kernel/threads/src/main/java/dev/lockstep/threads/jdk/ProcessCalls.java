@@ -1,10 +1,10 @@
 package dev.lockstep.threads.jdk;
 
-import dev.lockstep.threads.scheduler.ShutdownHooks;
 import dev.lockstep.node.ProcessExit;
 import dev.lockstep.threads.scheduler.CallSites;
 import dev.lockstep.threads.scheduler.GuestThread;
 import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.ShutdownHooks;
 import dev.lockstep.threads.substitution.Replaces;
 import dev.lockstep.threads.substitution.ReplacesInternal;
 import java.util.ServiceLoader;
@@ -39,17 +39,18 @@ public final class ProcessCalls {
     }
 
     private static ProcessExit exitWith(int status) {
-        return new ProcessExit("it exits with status " + status, Incarnation.current().justCaught());
+        return new ProcessExit(
+                "it exits with status " + status, Incarnation.current().justCaught());
     }
 
     @Replaces(Runtime.class)
     public static void addShutdownHook(Runtime runtime, GuestThread hook) {
-ShutdownHooks.of(Incarnation.current()).add(hook);
-}
+        ShutdownHooks.of(Incarnation.current()).add(hook);
+    }
 
     @Replaces(Runtime.class)
     public static boolean removeShutdownHook(Runtime runtime, GuestThread hook) {
-return ShutdownHooks.of(Incarnation.current()).remove(hook);
+        return ShutdownHooks.of(Incarnation.current()).remove(hook);
     }
 
     @ReplacesInternal("sun/misc/Signal")

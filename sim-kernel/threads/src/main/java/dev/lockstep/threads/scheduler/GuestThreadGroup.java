@@ -133,14 +133,15 @@ public class GuestThreadGroup implements GuestThread.UncaughtExceptionHandler {
     @Override
     public void uncaughtException(GuestThread thread, Throwable thrown) {
         GuestThread.UncaughtExceptionHandler next = parent != null ? parent : thread.incarnation.defaultHandler;
-if (next != null) {
-next.uncaughtException(thread, thrown);
-} else if (thrown instanceof Exception && ShutdownHooks.of(thread.incarnation).hasBegun()) {
-// hooks close what other threads still use, and the process is about to end anyway
-String text = "Exception in thread \"" + thread.getName() + "\" " + thrown;
-thread.incarnation.emit(new LogLine(LogLine.Level.ERROR, "stderr", thread.getName(), text));
-} else {
-throw thread.incarnation.fail(thrown);
-}
+        if (next != null) {
+            next.uncaughtException(thread, thrown);
+        } else if (thrown instanceof Exception
+                && ShutdownHooks.of(thread.incarnation).hasBegun()) {
+            // hooks close what other threads still use, and the process is about to end anyway
+            String text = "Exception in thread \"" + thread.getName() + "\" " + thrown;
+            thread.incarnation.emit(new LogLine(LogLine.Level.ERROR, "stderr", thread.getName(), text));
+        } else {
+            throw thread.incarnation.fail(thrown);
+        }
     }
 }
