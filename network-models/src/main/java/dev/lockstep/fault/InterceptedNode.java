@@ -214,6 +214,11 @@ final class InterceptedNode implements NodeWrapper {
         }
 
         @Override
+        public boolean toleratesExit() {
+            return isStopping || state.rejectedWrites() > rejectedWritesAtStart || host().toleratesExit();
+        }
+
+        @Override
         public Storage storage() {
             return storage;
         }

@@ -124,6 +124,11 @@ public abstract class ForwardingContext implements NodeContext {
     }
 
     @Override
+    public boolean toleratesExit() {
+        return host().toleratesExit();
+    }
+
+    @Override
     public int runtimeRevision() {
         return host().runtimeRevision();
     }
