@@ -14,6 +14,7 @@ options:
   arguments: [/zoo.cfg]
   resources: {keys.jks: keys.jks}
   properties:
+    keystore.pkcs12.keyPbeIterationCount: 1 # Netty encrypts the key in memory for each connection
     zookeeper.client.secure: true
     zookeeper.clientCnxnSocket: org.apache.zookeeper.ClientCnxnSocketNetty
     zookeeper.ssl.keyStore.location: keys.jks

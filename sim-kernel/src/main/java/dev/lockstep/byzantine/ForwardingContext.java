@@ -54,6 +54,11 @@ public abstract class ForwardingContext implements NodeContext {
     }
 
     @Override
+    public boolean isRealTime() {
+        return host().isRealTime();
+    }
+
+    @Override
     public boolean isResumedRun() {
         return host().isResumedRun();
     }
@@ -116,6 +121,11 @@ public abstract class ForwardingContext implements NodeContext {
     @Override
     public long randomKey(Purpose purpose) {
         return host().randomKey(purpose);
+    }
+
+    @Override
+    public boolean toleratesExit() {
+        return host().toleratesExit();
     }
 
     @Override

@@ -37,6 +37,12 @@ public interface NodeContext {
         return false;
     }
 
+    /** Returns whether this node runs on real threads, where the CPU time of its callbacks is measured. */
+    @Internal
+    default boolean isRealTime() {
+        return false;
+    }
+
     /** Returns whether this node has run before in this run, whatever has happened to its disk since. */
     @Internal
     default boolean isRestart() {
@@ -126,6 +132,12 @@ public interface NodeContext {
     /** Registers the sockets of this incarnation, on which the faults {@code kill} and {@code resetConnection} act. */
     @Internal
     default void attach(SocketStack sockets) {}
+
+    /** Returns whether the run continues if this process exits, now or at any later time. */
+    @Internal
+    default boolean toleratesExit() {
+        return false;
+    }
 
     /** Returns the {@link RuntimeRevision} with which this run hosts libraries that have their own threads. */
     @Internal

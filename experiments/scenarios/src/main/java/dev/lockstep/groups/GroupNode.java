@@ -101,6 +101,11 @@ final class GroupNode implements NodeWrapper {
         }
 
         @Override
+        public boolean isRealTime() {
+            return context.isRealTime();
+        }
+
+        @Override
         public boolean isResumedRun() {
             return context.isResumedRun();
         }
@@ -163,6 +168,11 @@ final class GroupNode implements NodeWrapper {
         @Override
         public long randomKey(Purpose purpose) {
             return context.randomKey(purpose);
+        }
+
+        @Override
+        public boolean toleratesExit() {
+            return context.toleratesExit();
         }
 
         @Override

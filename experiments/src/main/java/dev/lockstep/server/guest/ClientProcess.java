@@ -57,7 +57,7 @@ public final class ClientProcess implements ThreadedGuest {
     @Override
     public void start(GuestServices services) throws IOException {
         this.services = services;
-        ServerProcess.installResources(plan.resources());
+        Installer.copy(plan.resources());
         Log4jAppender.install(services);
     }
 

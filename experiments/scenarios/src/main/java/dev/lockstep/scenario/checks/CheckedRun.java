@@ -1,11 +1,13 @@
 package dev.lockstep.scenario.checks;
 
+import dev.lockstep.check.Undecided;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.StreamedLinearizability;
 import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.RunPlan;
 import dev.lockstep.scenario.Scenario;
+import java.util.List;
 import java.util.Optional;
 
 /** The parts of a run that its checks depend on. The engine implements this interface. */
@@ -32,6 +34,9 @@ public interface CheckedRun {
 
     /** Returns the number of measured operations that have succeeded so far. */
     long succeededOperations();
+
+    /** Returns the parts of an upgrade that have not happened so far. */
+    List<Undecided> unappliedOverrides();
 
     /** Builds the same run again with its checks disabled. The caller must close the simulation. */
     Rerun rerunUnchecked();

@@ -32,7 +32,7 @@ public final class SecurityCopies {
             Pattern.compile("(java/security/SignedObject|javax/net/ssl/(SSL(Server)?Socket|HandshakeCompleted\\w+)"
                     + "|sun/security/(ssl|pkcs12|action)/\\w+"
                     + "|sun/security/provider/(JavaKeyStore|KeyProtector)"
-                    + "|sun/security/util/(\\w*Cache|(Abstract|Disabled|Legacy)AlgorithmConstraints|AlgorithmDecomposer|KeyStoreDelegator)"
+                    + "|sun/security/util/(\\w*Cache|(Abstract|Disabled|Legacy)AlgorithmConstraints|AlgorithmDecomposer|KeyStoreDelegator|SecurityProperties)"
                     + ")(\\$.*)?");
 
     private SecurityCopies() {}
