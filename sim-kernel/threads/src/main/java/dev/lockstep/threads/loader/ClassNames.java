@@ -55,7 +55,7 @@ final class ClassNames {
     }
 
     static boolean isRenamed(String name) {
-        return !name.startsWith("java/lang/") && RENAMED.matcher(name).matches() || SecurityCopies.contain(name);
+        return (!name.startsWith("java/lang/") && RENAMED.matcher(name).matches()) || SecurityCopies.contain(name);
     }
 
     static boolean isSubclassed(String name) {
