@@ -78,6 +78,10 @@ final class RandomOptions {
                 draw.mostly("lanes", base.lanes(), List.of(1, 16)),
                 retry,
                 draw.mostly("reply quorum", base.replyQuorum(), List.of(correct)),
-                draw.mostly("give up", base.giveUpAfter(), List.of(retry.multipliedBy(10))));
+                // a lagging designated replier costs a retry timeout at each of its turns, which queued operations add
+                // up
+                options.optimizations().digestReplies()
+                        ? base.giveUpAfter()
+                        : draw.mostly("give up", base.giveUpAfter(), List.of(retry.multipliedBy(10))));
     }
 }
