@@ -1,0 +1,62 @@
+package dev.lockstep.scenario;
+
+import java.util.function.BooleanSupplier;
+import dev.lockstep.protocol.Cluster;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import dev.lockstep.node.Internal;
+import java.util.List;
+import dev.lockstep.node.Message;
+import dev.lockstep.node.Node;
+import dev.lockstep.node.NodeContext;
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.nio.file.Path;
+import dev.lockstep.realtime.ProcessMeter;
+/** The operating system processes of one run. On the real-time host, a node stands for each of them. */
+@Internal
+public interface ProcessCluster extends AutoCloseable {
+
+    /** Implemented by a protocol whose nodes can run as processes. */
+    interface Source {
+        /** Validates a run, and starts nothing. */
+        ProcessCluster processes(Setup setup);
+    }
+
+    /**
+     * What a run needs.
+     *
+     * @param options all options of the protocol that a node may start with, beginning with those of its first start
+     * @param needsProxy a fault or setting that traffic would miss if it bypassed the {@link Links}
+     */
+    record Setup(Cluster cluster, IntFunction<List<Record>> options, List<String> jvmOptions, @Nullable Path directory, Optional<String> needsProxy) {}
+
+    /** The scenario's network. Thread-safe. */
+    interface Links {
+        /** Returns the {@link System#nanoTime} at which bytes that are sent now arrive, or empty if the link is cut. */
+        OptionalLong arrivalNanos(int from, int to, int bytes);
+    }
+
+    /** Starts all processes, and waits until they serve or the run is stopped. */
+    void start(Links links, BooleanSupplier isStopped);
+
+    /**
+     * Returns the node for a process. A restart starts a new process with these options, and a crash kills it.
+     *
+     * @param inbox delivers a message to the node, from any thread
+     */
+    Node node(NodeContext context, Record options, Consumer<Message> inbox);
+
+    void setPaused(int node, boolean isPaused);
+
+    /** Returns the meter of each node. */
+    List<ProcessMeter> meters();
+
+    /** Returns the number of open connections between nodes. */
+    int connections();
+
+    /** Ends all processes. */
+    @Override
+    void close();
+}

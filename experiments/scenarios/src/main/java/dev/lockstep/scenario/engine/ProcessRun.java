@@ -1,0 +1,84 @@
+package dev.lockstep.scenario.engine;
+
+import java.util.function.BooleanSupplier;
+import java.time.Duration;
+import dev.lockstep.fault.Fault;
+import java.util.List;
+import dev.lockstep.host.NodeLifecycle;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import dev.lockstep.scenario.ProcessCluster;
+import dev.lockstep.scenario.Processes;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.realtime.RealTimeHost;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.host.Observer;
+
+/** What a {@link RealTimeRun} does in addition if its nodes stand for real processes. */
+final class ProcessRun implements Observer, AutoCloseable {
+    private final RunComponents components;
+    private final ProcessCluster processes;
+    private @Nullable ProcessLinks links;
+    private @Nullable ProcessResources resources;
+
+    /** Validates the scenario, and starts nothing. */
+    ProcessRun(RunComponents components, Processes settings) {
+        this.components = components;
+        Scenario scenario = components.scenario();
+        List<Fault> faults = components.plan().faults().faults();
+        if (!components.deployment().hasProcesses()) {
+            throw new IllegalArgumentException("protocol=" + scenario.protocol() + " must be server to run on real processes");
+        }
+        ProcessLimits.require(scenario, faults);
+        ProcessLimits.requireEmpty(settings.directory());
+        processes = ((ProcessCluster.Source) components.deployment().protocol()).processes(new ProcessCluster.Setup(
+                components.cluster(), components.liveOptions()::optionsOfStarts, settings.jvmOptions(), settings.directory(), ProcessLimits.needsProxy(scenario, faults)));
+    }
+
+    /** Adds the nodes, faults, workload and final phase to a host. */
+    void installOn(RealTimeHost host, Duration warmUp) {
+        ProcessLinks network = new ProcessLinks(host, components.network());
+        links = network;
+        resources = new ProcessResources(processes, network, components.cluster());
+        components.addNodes(false,
+                (node, simulated) -> context -> processes.node(context, components.optionsOfStart(context), message -> host.post(node, message)),
+                (factory, costs, disk) -> host.addReplica(factory, disk), host::addClient);
+        host.schedule(0, at -> network.begin());
+        components.installOn(host);
+        components.stopGracefully();
+        host.schedule(warmUp.toNanos(), at -> resources().beginMeasuring());
+        host.schedule(components.scenario().duration().toNanos(), at -> resources().endMeasuring());
+        FinalPhase.schedule(components, host);
+    }
+
+    void start(BooleanSupplier isStopped) {
+        processes.start(Objects.requireNonNull(links), isStopped);
+        resources().beginRun();
+    }
+
+    ProcessResources resources() {
+        return Objects.requireNonNull(resources);
+    }
+
+    @Override
+    public List<Class<? extends ProtocolEvent>> interests() {
+        return List.of(NodeLifecycle.Paused.class, NodeLifecycle.Resumed.class, NodeLifecycle.Crashed.class);
+    }
+
+    /** A crash resumes too: events arrive late, so the pause before it may have hit the next process. */
+    @Override
+    public void observe(long timeNanos, int node, ProtocolEvent event) {
+        if (event instanceof NodeLifecycle.Paused) {
+            processes.setPaused(node, true);
+        } else if (event instanceof NodeLifecycle.Resumed || event instanceof NodeLifecycle.Crashed) {
+            processes.setPaused(node, false);
+        }
+    }
+
+    @Override
+    public void close() {
+        try (processes) {
+            resources().endMeasuring();
+        }
+    }
+}

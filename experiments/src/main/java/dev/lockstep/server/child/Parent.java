@@ -1,0 +1,134 @@
+package dev.lockstep.server.child;
+
+import java.util.concurrent.atomic.AtomicLong;
+import java.io.BufferedInputStream;
+import java.io.BufferedOutputStream;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import dev.lockstep.node.CpuWork;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.FileInputStream;
+import java.io.FileOutputStream;
+import dev.lockstep.threads.GuestServices;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.util.List;
+import dev.lockstep.hosting.LogLine;
+import dev.lockstep.threads.jdk.Logging;
+import java.util.Map;
+import dev.lockstep.node.Message;
+import java.util.Objects;
+import dev.lockstep.node.ProtocolEvent;
+import java.io.UncheckedIOException;
+import dev.lockstep.hosting.UnsupportedGuestException;
+import dev.lockstep.server.child.Frame.Kind;
+
+/** A child's pipes to Lockstep. The child halts when either of them closes. */
+final class Parent implements GuestServices {
+    private final DataOutputStream out;
+    private final DataInputStream in;
+    private final Frame machine;
+    private final AtomicLong requests = new AtomicLong();
+    private final Map<Long, CompletableFuture<Frame>> routes = new ConcurrentHashMap<>();
+
+    /** Opens the pipes, which are not the standard streams because the JVM and the server use those. */
+    Parent() {
+        try {
+            out = new DataOutputStream(new BufferedOutputStream(new FileOutputStream("/proc/self/fd/3")));
+            in = new DataInputStream(new BufferedInputStream(new FileInputStream("/proc/self/fd/4")));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        machine = read();
+    }
+
+    NodeMachine machine() {
+        List<String> shared = machine.fields().subList(3, machine.fields().size());
+        return new NodeMachine(this, machine.integer(1), new Subnet(machine.integer(2)), new NodeRoot(System.getProperty("user.dir"), shared));
+    }
+
+    Frame read() {
+        try {
+            return Frame.read(in);
+        } catch (IOException e) {
+            throw halt();
+        }
+    }
+
+    synchronized void write(Frame frame) {
+        try {
+            frame.write(out);
+        } catch (IOException e) {
+            throw halt();
+        }
+    }
+
+    /** Returns where to connect in order to reach a port of a node. */
+    InetSocketAddress route(int node, int port) {
+        long request = requests.incrementAndGet();
+        CompletableFuture<Frame> reply = new CompletableFuture<>();
+        routes.put(request, reply);
+        write(Frame.of(Kind.CONNECT, request, node, port));
+        Frame route = reply.join();
+        return new InetSocketAddress(route.text(1), route.integer(2));
+    }
+
+    void routed(Frame route) {
+        Objects.requireNonNull(routes.remove(route.number(0))).complete(route);
+    }
+
+    @Override
+    public int id() {
+        return machine.integer(0);
+    }
+
+    @Override
+    public void emit(ProtocolEvent event) {
+        write(Frames.of(event));
+    }
+
+    @Override
+    public void abort(Throwable cause) {
+        try {
+            String thread = "thread " + Thread.currentThread().getName() + " died";
+            write(cause instanceof UnsupportedGuestException
+                    ? Frame.of(Kind.UNSUPPORTED, String.valueOf(cause.getMessage()))
+                    : Frame.of(Kind.UNCAUGHT, Logging.text(LogLine.Level.ERROR, thread, cause)));
+        } finally {
+            // the heap may be too full for the report
+            Runtime.getRuntime().halt(1);
+        }
+    }
+
+    @Override
+    public void send(int to, Message message) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void emitWhenDurable(ProtocolEvent event) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void charge(CpuWork work, int times) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void sometimes(boolean condition, String name) {
+        throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public void onLoggedException(Consumer<Throwable> listener) {
+        throw new UnsupportedOperationException();
+    }
+
+    private static IllegalStateException halt() {
+        Runtime.getRuntime().halt(1);
+        return new IllegalStateException("halt returned");
+    }
+}

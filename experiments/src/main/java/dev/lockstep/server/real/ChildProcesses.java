@@ -1,0 +1,125 @@
+package dev.lockstep.server.real;
+
+import dev.lockstep.scenario.ProcessCluster;
+import dev.lockstep.realtime.ProcessMeter;
+import java.util.ArrayList;
+import java.util.function.BooleanSupplier;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.nio.file.Files;
+import java.util.HashMap;
+import java.io.IOException;
+import java.util.stream.IntStream;
+import java.util.List;
+import java.util.Map;
+import dev.lockstep.node.Message;
+import dev.lockstep.node.Node;
+import dev.lockstep.node.NodeContext;
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import java.util.Optional;
+import java.nio.file.Path;
+import dev.lockstep.server.child.Subnet;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.UnaryOperator;
+import dev.lockstep.hosting.UnsupportedGuestException;
+import java.util.function.BiFunction;
+
+/** The JVMs of one run. */
+public final class ChildProcesses implements ProcessCluster {
+    private final Setup setup;
+    private final UnaryOperator<Node> decorator;
+    private final List<Map<Record, Launch>> launches = new ArrayList<>();
+    private final List<ProcessMeter> meters = new ArrayList<>();
+    private final Map<Integer, Child> children = new ConcurrentHashMap<>();
+    private @Nullable Reaper reaper;
+    private volatile Child.@Nullable Surroundings run;
+
+    /**
+     * Resolves the jars of every start, so that no download or mistake interrupts the run. Starts nothing.
+     *
+     * @param launcher returns how a node is started with some options of the protocol
+     * @param decorator wraps each node
+     */
+    public ChildProcesses(Setup setup, BiFunction<Integer, Record, Launch> launcher, UnaryOperator<Node> decorator) {
+        if (!System.getProperty("os.name").equals("Linux")) {
+            throw new IllegalArgumentException("real processes require Linux, where each node can have a loopback address");
+        } else if (setup.cluster().size() > Subnet.MAX_NODES) {
+            throw new IllegalArgumentException("nodes + clients=" + setup.cluster().size() + " must be at most " + Subnet.MAX_NODES + " on real processes, because each is a JVM");
+        }
+        this.setup = setup;
+        this.decorator = decorator;
+        for (int node = 0; node < setup.cluster().size(); node++) {
+            Map<Record, Launch> byOptions = new HashMap<>();
+            for (Record options : setup.options().apply(node)) {
+                Launch launch = launcher.apply(node, options);
+                var unused = Installation.userOptions(launch, setup.jvmOptions());
+                byOptions.put(options, launch);
+            }
+            launches.add(byOptions);
+            meters.add(new ProcessMeter());
+        }
+    }
+
+    @Override
+    public void start(Links links, BooleanSupplier isStopped) {
+        // random, so that concurrent runs can use the same ports; 127.0.x.y belongs to the system
+        Subnet subnet = new Subnet(ThreadLocalRandom.current().nextInt(1 << 8, 255 << 8));
+        try {
+            Path temporary = Files.createTempDirectory("lockstep-real-");
+            reaper = new Reaper(temporary);
+            run = new Child.Surroundings(new Installation(temporary, subnet, setup), reaper,
+                    new LinkProxy(subnet, links, failure -> children.values().forEach(child -> child.fail(failure))), setup);
+        } catch (IOException e) {
+            throw new UnsupportedGuestException("cannot prepare the real processes: " + e);
+        }
+        List<Child> started = IntStream.range(0, launches.size()).mapToObj(node -> launch(node, setup.options().apply(node).get(0))).toList();
+        new StartUp(started, setup.cluster()).await(isStopped);
+    }
+
+    @Override
+    public Node node(NodeContext context, Record options, Consumer<Message> inbox) {
+        Child child = context.isRestart() ? launch(context.id(), options) : child(context.id());
+        return decorator.apply(new ChildNode(child, () -> inbox.accept(new ChildNode.Output())));
+    }
+
+    private Child launch(int node, Record options) {
+        try {
+            Launch launch = Objects.requireNonNull(launches.get(node).get(options));
+            Child child = new Child(node, launch, Objects.requireNonNull(run), meters.get(node));
+            children.put(node, child);
+            return child;
+        } catch (IOException e) {
+            throw new UnsupportedGuestException("cannot start the process of node " + node + ": " + e);
+        }
+    }
+
+    private Child child(int node) {
+        return Objects.requireNonNull(children.get(node));
+    }
+
+    @Override
+    public void setPaused(int node, boolean isPaused) {
+        child(node).signal(isPaused ? "STOP" : "CONT");
+    }
+
+    @Override
+    public List<ProcessMeter> meters() {
+        return meters;
+    }
+
+    @Override
+    public int connections() {
+        return Objects.requireNonNull(run).proxy().connections();
+    }
+
+    @Override
+    public void close() {
+        try {
+            children.values().forEach(Child::kill);
+        } finally {
+            Optional.ofNullable(run).ifPresent(started -> started.proxy().close());
+            Optional.ofNullable(reaper).ifPresent(Reaper::close);
+        }
+    }
+}
