@@ -270,7 +270,11 @@ public final class RealTimeHost implements Host, AutoCloseable {
         handleForAction(node).receive(NodeContext.ENVIRONMENT, message);
     }
 
-    @Override
+    /** Delivers an input to a node unless it is down. Unlike {@link #input}, any thread may call it during the run. */
+@Internal
+public void post(int node, Message message) { handle(node).receive(NodeContext.ENVIRONMENT, message); }
+
+@Override
     public void publish(int node, ProtocolEvent event) {
         confinement.requireAccess();
         coordinator.publish(coordinator.nowNanos(), node, event);

@@ -215,7 +215,10 @@ final class ResourceSampler implements Runnable {
         if (load >= 0) {
             figures.put(ResourceFigure.LOAD, load);
         }
-        perOperation(figures, ResourceFigure.OPERATION_CPU, ResourceFigure.PROCESS_CPU, MICROS_PER_SECOND);
+        addPerOperation(figures); return figures; }
+
+static void addPerOperation(Map<ResourceFigure, Double> figures) {
+perOperation(figures, ResourceFigure.OPERATION_CPU, ResourceFigure.PROCESS_CPU, MICROS_PER_SECOND);
         perOperation(figures, ResourceFigure.OPERATION_REPLICAS_CPU, ResourceFigure.REPLICAS_CPU, MICROS_PER_SECOND);
         perOperation(figures, ResourceFigure.OPERATION_ALLOCATED, ResourceFigure.ALLOCATED, MEBIBYTE);
         perOperation(figures, ResourceFigure.OPERATION_SOCKETS, ResourceFigure.SOCKETS, MEBIBYTE);
@@ -223,7 +226,6 @@ final class ResourceSampler implements Runnable {
         perOperation(figures, ResourceFigure.OPERATION_FSYNCS, ResourceFigure.FSYNCS, 1);
         perOperation(figures, ResourceFigure.OPERATION_SWITCHES, ResourceFigure.SWITCHES, 1);
         perOperation(figures, ResourceFigure.OPERATION_LOCK_WAITS, ResourceFigure.LOCK_WAITS, 1);
-        return figures;
     }
 
     private static void perOperation(
@@ -253,9 +255,11 @@ final class ResourceSampler implements Runnable {
     }
 
     /** Reads a numeric field from a file in {@code /proc/self}, or returns null if it is unavailable. */
-    private static @Nullable Long procNumber(String file, String name) {
+    private static @Nullable Long procNumber(String file, String name) { return procNumber("self", file, name); }
+
+static @Nullable Long procNumber(String process, String file, String name) {
         try {
-            for (String line : Files.readAllLines(Path.of("/proc/self", file), StandardCharsets.UTF_8)) {
+            for (String line : Files.readAllLines(Path.of("/proc", process, file), StandardCharsets.UTF_8)) {
                 if (line.startsWith(name)) {
                     return Long.valueOf(line.replaceAll("\\D", ""));
                 }

@@ -2,6 +2,7 @@ package dev.lockstep.realtime;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,6 +31,7 @@ final class SystemMeter {
     private static final int STEAL = 8;
 
     private final Path proc;
+private final String process;
     private final int cores;
     private final Map<String, Task> tasks = new HashMap<>();
 
@@ -73,7 +75,12 @@ final class SystemMeter {
      * @param proc the directory to read
      * @param cores the number of cores that the JVM may use
      */
-    SystemMeter(Path proc, int cores) {
+    SystemMeter(Path proc, int cores) { this(proc, "self", cores); }
+
+/** Creates a meter for the threads of another JVM. */
+SystemMeter(long pid) { this(Path.of("/proc"), Long.toString(pid), Runtime.getRuntime().availableProcessors()); }
+
+private SystemMeter(Path proc, String process, int cores) { this.process = process;
         this.proc = proc;
         this.cores = cores;
     }
@@ -116,11 +123,11 @@ final class SystemMeter {
 
     private void readTasks() {
         try (DirectoryStream<Path> directories =
-                Files.newDirectoryStream(proc.resolve("self").resolve("task"))) {
+                Files.newDirectoryStream(proc.resolve(process).resolve("task"))) {
             for (Path directory : directories) {
                 readTask(directory);
             }
-        } catch (IOException unavailable) {
+        } catch (IOException | DirectoryIteratorException unavailable) {
             // not Linux, or /proc is restricted: there are no per-thread statistics
         }
     }

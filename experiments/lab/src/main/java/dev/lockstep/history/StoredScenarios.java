@@ -1,5 +1,6 @@
 package dev.lockstep.history;
 
+import dev.lockstep.metric.ProcessMetric;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.CommonMetrics;
@@ -37,7 +38,8 @@ final class StoredScenarios {
     /** Returns the registered metrics of a scenario's runs. */
     MetricRegistry metrics(String hash) {
         JsonNode scenario = content(hash);
-        List<Object> kind = List.of(
+        int processes = scenario.path("protocol").asText().equals("server") ? scenario.path("nodes").asInt() + scenario.path("clients").asInt() : 0;
+List<Object> kind = List.of(processes, 
                 scenario.path("protocol"),
                 scenario.path("clients").asInt() > 0,
                 scenario.path("groups").asInt() > 1,
@@ -46,7 +48,7 @@ final class StoredScenarios {
                 kind,
                 first -> MetricRegistry.ofStored(scenario)
                         .with(CommonMetrics.OF_HISTORY)
-                        .with(ResourceMetrics.REGISTERED));
+                        .with(ResourceMetrics.REGISTERED).with(ProcessMetric.registered(processes)));
     }
 
     /** Returns the metrics of all scenarios, plus any that a run has reported. */

@@ -55,7 +55,7 @@ final class RealMetrics {
 
     /** Returns one row per metric: measured, predicted, and their ratio. */
     TextTable rows() {
-        TextTable table = new TextTable().text("").figures("real threads", "virtual time", "real / virtual");
+        TextTable table = new TextTable().text("").figures(real.hostName(), "virtual time", "real / virtual");
         add(table, "operations per second", real.operationsPerSecond(), virtual.operationsPerSecond());
         addLatency(table, "p50", LatencySummary::p50Millis);
         addLatency(table, "p90", LatencySummary::p90Millis);
@@ -63,7 +63,8 @@ final class RealMetrics {
         addLatency(table, "p99.9", LatencySummary::p999Millis);
         addLatency(table, "max", LatencySummary::maxMillis);
         add(table, "availability, %", availabilityPercent(real.measures()), availabilityPercent(virtual.measures()));
-        addMeasure(table, "lease expiries", LeaseMeasure.EXPIRIES);
+        if (real.ranOnProcesses()) { return withProcessRows(table); }
+addMeasure(table, "lease expiries", LeaseMeasure.EXPIRIES);
         addMeasure(table, "longest renewal, s", LeaseMeasure.LONGEST);
         add(table, "messages per operation", messagesPerOperation(real.asRunResult()), messagesPerOperation(virtual));
         add(table, "CPU of replicas per operation, us", realCpuMicros(), modeledCpuMicros());
@@ -78,7 +79,16 @@ final class RealMetrics {
         return table;
     }
 
-    /** Adds a row for a metric that only some workloads have. */
+    /** Adds the outages, and the costs, which a simulation of whole servers does not predict. */
+private TextTable withProcessRows(TextTable table) {
+addMeasure(table, "longest outage, s", "longestDowntimeSeconds");
+addMeasure(table, "total outage, s", "downtimeSeconds");
+add(table, "CPU of servers per operation, us", realCpuMicros(), null);
+add(table, "allocated by servers per operation, bytes", perOperation(replicas(ThreadUse::allocatedBytes), measured()), null);
+return table;
+}
+
+/** Adds a row for a metric that only some workloads have. */
     private void addMeasure(TextTable table, String label, String name) {
         Number measured = real.measures().get(name);
         Number predicted = virtual.measures().get(name);
@@ -125,8 +135,7 @@ final class RealMetrics {
                 || virtual.stopped().equals("STOPPED")) {
             sentences.add(String.format(
                     Locale.ROOT,
-                    "The runs cover different parts of the scenario: %.1f s on real threads, %.1f s in virtual time.",
-                    real.seconds(),
+                    "The runs cover different parts of the scenario: %.1f s on %s, %.1f s in virtual time.", real.seconds(), real.hostName(),
                     virtual.virtualSeconds()));
         }
         addCompiler(sentences);
@@ -137,7 +146,7 @@ final class RealMetrics {
     /** Adds sentences on changes during the run: what rises with latency, heap growth and falling throughput. */
     private void addDrift(List<String> sentences) {
         sentences.add(LatencyCorrelation.of(real).text());
-        sentences.add(leakVerdict());
+        sentences.add(real.ranOnProcesses() ? "No verdict on memory leaks: real processes are not probed." : leakVerdict());
         Degradation degradation = real.degradation();
         if (runQueueWaitSeconds == null && degradation != null && degradation.throughputShare() > MIN_THROUGHPUT_DROP) {
             sentences.add(String.format(
@@ -171,14 +180,14 @@ final class RealMetrics {
     private void addRatios(List<String> sentences) {
         sentences.add(String.format(
                 Locale.ROOT,
-                "Real threads reached %.2f times the throughput that virtual time predicts, at %.2f times its median"
-                        + " latency and %.2f times its 99th percentile.",
+                "Real %s reached %.2f times the throughput that virtual time predicts, at %.2f times its median"
+                        + " latency and %.2f times its 99th percentile.", real.ranOnProcesses() ? "processes" : "threads",
                 real.operationsPerSecond() / virtual.operationsPerSecond(),
                 real.latency().p50Millis() / virtual.latency().p50Millis(),
                 real.latency().p99Millis() / virtual.latency().p99Millis()));
         Double measuredMicros = realCpuMicros();
         Double modeledMicros = modeledCpuMicros();
-        if (measuredMicros != null && modeledMicros != null && modeledMicros > 0) {
+        if (!real.ranOnProcesses() && measuredMicros != null && modeledMicros != null && modeledMicros > 0) {
             sentences.add(String.format(
                     Locale.ROOT,
                     "The replicas used %.1f us of CPU per operation in total; the cost model predicts %.1f us.",
@@ -212,7 +221,7 @@ final class RealMetrics {
         if (processNanos != null && processNanos > BUSY_UTILIZATION * cores * use.measuredNanos()) {
             sentences.add("The machine was busy: " + cores + " cores were shared by "
                     + virtual.nodeCpuSeconds().size()
-                    + " replicas, their clients and the network. 'lockstep predict' takes that into account.");
+                    + " replicas, their clients and the network." + (real.ranOnProcesses() ? "" : " 'lockstep predict' takes that into account."));
         }
     }
 

@@ -24,9 +24,9 @@ public final class RealPage {
     }
 
     private static Page page(Report report, Scenario scenario, RealResult result, String command) {
-        return report.scenario(RealReport.NOT_REPRODUCIBLE, scenario)
+        return report.scenario(RealReport.NOT_REPRODUCIBLE.replace("real threads", result.hostName()), scenario)
                 .page(
-                        scenario.name() + " on real threads",
+                        scenario.name() + " on " + result.hostName(),
                         scenario.description() + "\nseed " + result.seed(),
                         command);
     }

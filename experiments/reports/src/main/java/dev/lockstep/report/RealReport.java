@@ -1,5 +1,6 @@
 package dev.lockstep.report;
 
+import dev.lockstep.metric.ProcessMetric;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
@@ -89,7 +90,7 @@ public final class RealReport {
     static Report content(RealResult real) {
         Report report = new Report(Report.RESULT).banner(Verdicts.of(real.checks()));
         report.findings(
-                real.violations().stream().map(Violation::textOnRealThreads).toList());
+                real.violations().stream().map(violation -> violation.textIn(real)).toList());
         report.findings(UndecidedText.lines(real.undecided()));
         report.notes(List.of(LatencyCorrelation.of(real).text()));
         report.notes(FaultNotes.of(real.faults())).section(Report.CHECKS).checks(CheckSummary.of(real.checks()));
@@ -121,8 +122,9 @@ public final class RealReport {
         report.section("Resources");
         if (use == null) {
             report.gap().prose("the run ended before the measurement started");
-        } else {
-            report.table(threads(use)).gap().add(machine(real, use.garbage(), virtual));
+        } else if (real.ranOnProcesses()) { report.table(processes(real, use)).gap().add(machine(real, use, virtual));
+} else {
+            report.table(threads(use)).gap().add(machine(real, use, virtual));
         }
     }
 
@@ -130,9 +132,9 @@ public final class RealReport {
         RealResult real = comparison.real();
         RunResult virtual = comparison.virtual().result();
         List<String> findings = new ArrayList<>();
-        real.violations().forEach(violation -> findings.add(violation.textOnRealThreads()));
+        real.violations().forEach(violation -> findings.add(violation.textIn(real)));
         virtual.violations().forEach(violation -> findings.add(violation.text()));
-        UndecidedText.lines(real.undecided()).forEach(line -> findings.add(line + " (real threads)"));
+        UndecidedText.lines(real.undecided()).forEach(line -> findings.add(line + " (" + real.hostName() + ")"));
         UndecidedText.lines(virtual.undecided()).forEach(line -> findings.add(line + " (virtual time)"));
         report.notes(FaultNotes.of(comparison))
                 .section(Report.CHECKS)
@@ -168,7 +170,21 @@ public final class RealReport {
         report.section("Resources").charts(() -> time.get().resources(real.samples(), real.measuredFromSeconds()));
     }
 
-    /** Returns the resource usage of each thread. */
+    /** Returns the resource usage of each process. */
+private static TextTable processes(RealResult real, ResourceUse use) {
+TextTable table = new TextTable().text("process").figures(Stream.of(ProcessMetric.values()).map(ProcessMetric::heading).toArray(String[]::new));
+for (int node = 0; real.measures().containsKey(ProcessMetric.PAUSES.of(node)); node++) {
+List<String> cells = new ArrayList<>(List.of((node < use.replicas().size() ? "server " : "client ") + node));
+for (ProcessMetric metric : ProcessMetric.values()) {
+Number value = real.measures().get(metric.of(node));
+cells.add(value == null ? "" : metric.format(value.doubleValue()));
+}
+table.row(cells.toArray(String[]::new));
+}
+return table;
+}
+
+/** Returns the resource usage of each thread. */
     private static TextTable threads(ResourceUse use) {
         double seconds = use.measuredNanos() / NANOS_PER_SECOND;
         TextTable table =
@@ -235,13 +251,13 @@ public final class RealReport {
      * Describes threads, heap and scheduling delays. A run without its simulation is a stored one, possibly from
      * another machine.
      */
-    private static Facts machine(RealResult real, GarbageUse garbage, @Nullable RunResult virtual) {
+    private static Facts machine(RealResult real, ResourceUse use, @Nullable RunResult virtual) {
         List<Fact> facts = new ArrayList<>();
         String cores = ", on " + Runtime.getRuntime().availableProcessors() + " cores";
-        facts.add(new Fact("threads", real.threads() + (virtual == null ? "" : cores)));
-        HeapUse heap = real.heap();
-        facts.add(new Fact("heap", collections(garbage) + (heap == null ? "" : "\n" + finalHeap(heap))));
-        facts.add(new Fact("deliveries", deliveries(real)));
+        facts.add(new Fact(real.ranOnProcesses() ? "processes" : "threads", real.threads() + (virtual == null ? "" : cores)));
+        if (real.ranOnProcesses()) { fact("Lockstep", Stream.of(mean(ResourceMeans.of(real), ResourceFigure.OBSERVERS_CPU, "%.2f cores for the proxy, the workload and the checks"))).forEach(facts::add); } else { HeapUse heap = real.heap();
+        facts.add(new Fact("heap", collections(use.garbage()) + (heap == null ? "" : "\n" + finalHeap(heap))));
+        facts.add(new Fact("deliveries", deliveries(real))); }
         facts.addAll(inputAndOutput(ResourceMeans.of(real)));
         String time = String.format(
                 Locale.ROOT,
@@ -340,7 +356,7 @@ public final class RealReport {
     /** Returns charts that overlay both latency distributions. */
     private static List<Chart> latencyCharts(RealResult real, @Nullable RunResult virtual) {
         Map<String, LatencyHistogram> both = new LinkedHashMap<>();
-        both.put("real threads", LatencyHistogram.parse(real.latencyHistogram()));
+        both.put(real.hostName(), LatencyHistogram.parse(real.latencyHistogram()));
         if (virtual != null && virtual.latency().count() > 0) {
             both.put("virtual time", LatencyHistogram.parse(virtual.latencyHistogram()));
         }

@@ -1,5 +1,6 @@
 package dev.lockstep.metric;
 
+import java.util.Locale;
 import java.util.ArrayList;
 import dev.lockstep.node.Internal;
 import java.util.List;
@@ -37,13 +38,16 @@ public enum ProcessMetric {
         return "process.max." + suffix;
     }
 
-    public String heading() {
+    public String format(double value) { return String.format(Locale.ROOT, this == CPU || this == CORES || this == ALLOCATED ? "%,.2f" : "%,.0f", value); }
+
+public String heading() {
         return heading;
     }
 
-    /** Returns all metrics of a run with this many servers and clients. */
+    /** Returns all metrics of a run with this many processes. */
     public static List<Metric> registered(int nodes) {
-        List<Metric> metrics = new ArrayList<>();
+        if (nodes == 0) { return List.of(); }
+List<Metric> metrics = new ArrayList<>();
         for (ProcessMetric metric : values()) {
             metrics.add(metric.described(metric.max(), "the highest among the servers"));
             for (int node = 0; node < nodes; node++) {

@@ -185,7 +185,10 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
                 : protocol.defaultOptions();
     }
 
-    private Protocol<O> ungrouped() {
+    /** Returns whether the nodes can run as real processes. */
+public boolean hasProcesses() { return ungrouped() instanceof ProcessCluster.Source; }
+
+private Protocol<O> ungrouped() {
         return protocol instanceof GroupedProtocol<O> grouped ? grouped.ofEachGroup() : protocol;
     }
 

@@ -391,4 +391,12 @@ public record RealResult(
     public RunResult asRunResult() {
         return RunResultBuilder.from(this);
     }
+
+/** Returns whether the nodes were processes of their own. */
+@Internal
+public boolean ranOnProcesses() { return threads.equals(Processes.DESCRIPTION); }
+
+/** Returns what reports call the host of this run. */
+@Internal
+public String hostName() { return ranOnProcesses() ? "real processes" : "real threads"; }
 }

@@ -58,6 +58,19 @@ public final class RealRun {
         engine = new RealTimeRun(scenario, seed, machinery, warmUp, instruments);
     }
 
+private RealRun(RealTimeRun engine) { this.engine = engine; }
+
+    /**
+     * Sets up a run of the protocol {@code server} in which each server and client is a JVM process on the loopback
+     * interface. {@link #execute} starts them, and the scenario's clock once they serve. It throws
+     * {@link dev.lockstep.hosting.UnsupportedGuestException} if they do not start. No process outlives it.
+     *
+     * @param warmUp the initial period that is excluded from the metrics
+     * @throws IllegalArgumentException if the scenario has another protocol, or a fault or setting that real processes
+     *     do not support
+     */
+public static RealRun onProcesses(Scenario scenario, long seed, Processes processes, Duration warmUp) { return new RealRun(new RealTimeRun(scenario, seed, processes, warmUp)); }
+
     /**
      * Returns the GC pauses of the measured period as a value for {@link ScenarioBuilder#pauses}, or empty if none were
      * recorded.

@@ -34,7 +34,8 @@ final class MachineryOptions {
             names = "--storage",
             paramLabel = "DIR",
             description = "Store replica state in this directory. A later run with a different seed recovers from"
-                    + " it. Default: in-memory storage with the scenario's latencies.")
+                    + " it. Default: in-memory storage with the scenario's latencies."
++ " Real processes save their files and logs there, and need an empty directory.")
     private @Nullable Path storage;
 
     @Option(
@@ -50,7 +51,9 @@ final class MachineryOptions {
             description = "The message that a full inbox drops: ${COMPLETION-CANDIDATES}. Default: the newest.")
     private @Nullable FullInbox whenFull;
 
-    /** Returns whether replicas store their state in files. */
+    @Nullable Path storage() { return storage; }
+
+/** Returns whether replicas store their state in files. */
     boolean hasFiles() {
         return storage != null;
     }

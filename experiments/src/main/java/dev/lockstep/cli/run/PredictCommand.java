@@ -60,7 +60,7 @@ public final class PredictCommand extends Subcommand implements RealSession.Rend
         Scenario scenario = options.scenario(session);
         Scenario unchecked =
                 scenario.toBuilder().checks(scenario.checks().withoutAny()).build();
-        return RealSession.run(session, options, unchecked, calibrated(scenario), this);
+        return RealSession.run(session, options, unchecked, calibrated(scenario), null, this);
     }
 
     private Scenario calibrated(Scenario scenario) {

@@ -17,7 +17,8 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "real",
         description = "Run a scenario on real threads in wall-clock time, with the same nodes, network model"
-                + " and disk model, and compare the results with the simulation.%n",
+                + " and disk model, and compare the results with the simulation. With protocol server, each"
++ " server and client is a JVM process on the loopback interface.%n",
         footer = {
             "",
             "Checks run on a separate thread; the exit code is 1 if one has failed by the end. Real-thread runs",
@@ -29,6 +30,9 @@ public final class RealCommand extends Subcommand implements RealSession.Rendere
     @Mixin
     private final RealOptions options = new RealOptions();
 
+@Mixin
+private final ProcessOptions processes = new ProcessOptions();
+
     public RealCommand(Terminal terminal) {
         super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);
     }
@@ -36,7 +40,7 @@ public final class RealCommand extends Subcommand implements RealSession.Rendere
     @Override
     protected int execute() {
         Scenario scenario = options.scenario(session);
-        return RealSession.run(session, options, scenario, scenario, this);
+        return RealSession.run(session, options, scenario, scenario, processes.settings(scenario, options), this);
     }
 
     @Override

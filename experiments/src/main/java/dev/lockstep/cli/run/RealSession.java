@@ -1,5 +1,7 @@
 package dev.lockstep.cli.run;
 
+import dev.lockstep.metric.ProcessMetric;
+import dev.lockstep.scenario.Processes;
 import com.google.common.base.Throwables;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
@@ -58,6 +60,7 @@ final class RealSession {
     private final Scenario onThreads;
     private final Scenario simulated;
     private final long seed;
+private final boolean hasProcesses;
 
     private final Thresholds bounds;
     private final Duration unmeasured;
@@ -80,35 +83,36 @@ final class RealSession {
     /**
      * Runs the scenario in both modes and returns the exit code.
      *
+     * @param processes null to run on threads
      * @throws InvalidInputException if the scenario or the options are invalid
      */
     static int run(
-            CommandSession session, RealOptions options, Scenario onThreads, Scenario simulated, Renderer renderer) {
+            CommandSession session, RealOptions options, Scenario onThreads, Scenario simulated, @Nullable Processes processes, Renderer renderer) {
         // bind the port first, so that no directory is created if it is in use
         try (MetricsServer metrics = options.watch.serve()) {
-            return new RealSession(session, options, onThreads, simulated).run(metrics, renderer);
+            return new RealSession(session, options, onThreads, simulated, processes).run(metrics, renderer);
         }
     }
 
-    private RealSession(CommandSession session, RealOptions options, Scenario onThreads, Scenario simulated) {
+    private RealSession(CommandSession session, RealOptions options, Scenario onThreads, Scenario simulated, @Nullable Processes processes) {
         this.session = session;
         this.options = options;
         this.onThreads = onThreads;
         this.simulated = simulated;
-        seed = options.seed.value();
+        seed = options.seed.value(); hasProcesses = processes != null;
 
         bounds = Thresholds.parse(
-                options.thresholds.texts(), MetricRegistry.of(onThreads).with(ResourceMetrics.REGISTERED));
+                options.thresholds.texts(), MetricRegistry.of(onThreads).with(ResourceMetrics.REGISTERED).with(ProcessMetric.registered(hasProcesses ? onThreads.cluster().size() : 0)));
         unmeasured = options.times.unmeasured(onThreads);
         instruments = options.watch.instruments();
         session.claimOutput(options.out);
         try {
-            run = new RealRun(
+            run = processes != null ? RealRun.onProcesses(onThreads, seed, processes, unmeasured) : new RealRun(
                     onThreads, seed, options.machinery.forRun(onThreads, seed, session.err()), unmeasured, instruments);
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         }
-        pendingWarmUp = options.times.warmsUpBefore()
+        pendingWarmUp = options.times.warmsUpBefore() && !hasProcesses
                 ? new WarmUp(
                         onThreads,
                         seed,
@@ -121,7 +125,7 @@ final class RealSession {
     private int run(@Nullable MetricsServer metrics, Renderer renderer) {
         session.onInterrupt(this::stop);
         Recorder recorder = session.startRecording(onThreads.name(), 2);
-        session.status("seed " + seed + "   scenario " + onThreads.name() + "   real threads for "
+        session.status("seed " + seed + "   scenario " + onThreads.name() + (hasProcesses ? "   real processes for " : "   real threads for ")
                 + DurationText.format(onThreads.duration()));
         if (metrics != null) {
             session.messages().println("metrics at " + metrics.url());
@@ -133,7 +137,7 @@ final class RealSession {
                             "note: machines share cores and disks only in the simulation; on real threads, all replicas"
                                     + " use this computer's cores, and each has its own disk");
         }
-        if (Runner.dependsOnJdk(simulated)) {
+        if (hasProcesses) { session.messages().println("note: the clock starts once the servers serve. Only the simulation uses costs, disk, shuffleTies, network.ordering, network.retransmission" + " and the options preemption, socketBufferBytes, shortTransfers and durableNewFiles"); } else if (Runner.dependsOnJdk(simulated)) {
             session.messages()
                     .println(
                             "note: the library's own threads stay simulated, so this does not measure the library as it runs in production");

@@ -1,5 +1,6 @@
 package dev.lockstep.server.guest;
 
+import java.util.Collections;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.ClientEvent;
@@ -24,17 +25,22 @@ public final class ClientProcess implements ThreadedGuest {
     private final ClientPlan plan;
     private final Constructor<? extends ServerClient> constructor;
     private final ConnectionPool pool;
-    private final Set<String> writtenKeys = new LinkedHashSet<>();
+    private final Set<String> writtenKeys;
     private @Nullable GuestServices services;
 
     /** Creates the process of one boot. */
-    public ClientProcess(ClientPlan plan) {
+    public ClientProcess(ClientPlan plan) { this(plan, new LinkedHashSet<>()); }
+
+private ClientProcess(ClientPlan plan, Set<String> writtenKeys) { this.writtenKeys = writtenKeys;
         this.plan = plan;
         constructor = constructorOf(plan.className());
         pool = new ConnectionPool(constructor, plan.config(), plan.connections());
     }
 
-    private static Constructor<? extends ServerClient> constructorOf(String className) {
+    /** Creates a process for real threads, which unlike simulated ones run in parallel. */
+public static ClientProcess threadSafe(ClientPlan plan) { return new ClientProcess(plan, Collections.synchronizedSet(new LinkedHashSet<>())); }
+
+private static Constructor<? extends ServerClient> constructorOf(String className) {
         String option = "options.client.className=" + className;
         try {
             Constructor<? extends ServerClient> constructor = Class.forName(

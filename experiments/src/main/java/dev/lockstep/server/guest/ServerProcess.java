@@ -110,7 +110,8 @@ public final class ServerProcess implements ThreadedGuest {
             Thread[] threads = new Thread[2 * all.activeCount()];
             int count = all.enumerate(threads);
             for (int i = 0; i < count; i++) {
-                if (!threads[i].isDaemon() && !threads[i].equals(Thread.currentThread())) {
+                // in a real JVM, the launcher's thread waits for this one
+if (!threads[i].isDaemon() && !threads[i].getName().equals("DestroyJavaVM") && !threads[i].equals(Thread.currentThread())) {
                     threads[i].join();
                     hasWaited = true;
                 }

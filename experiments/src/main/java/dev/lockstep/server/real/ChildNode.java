@@ -1,5 +1,6 @@
 package dev.lockstep.server.real;
 
+import dev.lockstep.server.child.Frame;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.server.child.Frames;

@@ -1,5 +1,6 @@
 package dev.lockstep.server.real;
 
+import dev.lockstep.server.child.Frame;
 import dev.lockstep.scenario.ProcessCluster;
 import java.util.ArrayList;
 import dev.lockstep.server.child.ChildMain;

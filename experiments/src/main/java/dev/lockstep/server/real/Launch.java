@@ -1,5 +1,6 @@
 package dev.lockstep.server.real;
 
+import dev.lockstep.server.child.Frame;
 import java.util.List;
 import java.util.Map;
 import java.nio.file.Path;

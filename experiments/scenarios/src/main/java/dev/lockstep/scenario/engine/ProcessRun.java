@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.engine;
 
+import dev.lockstep.machine.Traffic;
 import java.util.function.BooleanSupplier;
 import java.time.Duration;
 import dev.lockstep.fault.Fault;
@@ -56,7 +57,10 @@ final class ProcessRun implements Observer, AutoCloseable {
         resources().beginRun();
     }
 
-    ProcessResources resources() {
+    /** Returns the reads of the proxy, as messages. */
+Traffic traffic() { return Objects.requireNonNull(links).traffic().snapshot(); }
+
+ProcessResources resources() {
         return Objects.requireNonNull(resources);
     }
 

@@ -1,5 +1,8 @@
 package dev.lockstep.scenario.engine;
 
+import dev.lockstep.scenario.Processes;
+import dev.lockstep.scenario.results.ResultCollector;
+import java.util.TreeMap;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.data.DurationText;
@@ -48,17 +51,25 @@ public final class RealTimeRun {
     private final List<Invariant> invariants;
     private final EventStreamChecker checker;
     private final RealTimeHost host;
+private final @Nullable ProcessRun processes;
     private final OperationCounter counter;
     private final RunWindows windows = new RunWindows();
     private volatile boolean isStopped;
     private volatile Consumer<ResourceSample> sampleListener = sample -> {};
 
-    public RealTimeRun(Scenario scenario, long seed, Machinery machinery, Duration warmUp, Instruments instruments) {
+    public RealTimeRun(Scenario scenario, long seed, Machinery machinery, Duration warmUp, Instruments instruments) { this(scenario, seed, machinery, warmUp, instruments, null); }
+
+/** Sets up a run whose nodes stand for real processes. */
+public RealTimeRun(Scenario scenario, long seed, Processes settings, Duration warmUp) {
+this(scenario, seed, Machinery.inMemory(Threads.perReplica()), warmUp, new Instruments(true, null), settings); }
+
+private RealTimeRun(Scenario scenario, long seed, Machinery machinery, Duration warmUp, Instruments instruments, @Nullable Processes settings) {
         requireShorter(warmUp, scenario.duration());
-        requireSupportedFaults(scenario);
         Disks disks = machinery.disks();
         this.components = RunComponents.inRealTime(scenario, seed, warmUp);
-        this.checks = new RunChecks(components, disks != null && !disks.areFresh());
+        this.processes = settings == null ? null : new ProcessRun(components, settings);
+requireSupportedFaults(scenario);
+this.checks = new RunChecks(components, disks != null && !disks.areFresh());
         this.machinery = machinery;
         this.warmUp = warmUp;
         this.counter = new OperationCounter(instruments.isSampled());
@@ -67,7 +78,7 @@ public final class RealTimeRun {
         RealTimeHostBuilder builder = hostBuilder(machinery)
                 .seed(seed)
                 .network(components.network())
-                .watchGarbage(instruments.isSampled())
+                .watchGarbage(instruments.isSampled() && processes == null)
                 .stacks(instruments.stacks())
                 .probes(instruments.probes())
                 .operations(() -> counter.counts().succeeded())
@@ -76,7 +87,7 @@ public final class RealTimeRun {
             builder.streamRecordTo(checker);
         }
         if (instruments.isSampled()) {
-            builder.sample(sample -> sampleListener.accept(sample)).latency(counter::takeLatency);
+            builder.sample(this::sampled).latency(counter::takeLatency);
         }
         if (instruments.probesHeap()) {
             builder.probeHeap(KeyValueStore.class::isInstance);
@@ -88,10 +99,12 @@ public final class RealTimeRun {
         }
         components.observers(builder::observer, builder::observerUnderTest);
         builder.observer(counter);
-        this.host = builder.build();
+        if (processes == null) { this.host = builder.build();
         components.addNodes(false, (factory, costs, disk) -> host.addReplica(factory, disk), host::addClient);
         components.installOn(host);
-    }
+    } else { this.host = builder.observer(processes).build(); processes.installOn(host, warmUp); } }
+
+private void sampled(ResourceSample own) { sampleListener.accept(processes == null ? own : processes.resources().sample(own)); }
 
     private static RealTimeHostBuilder hostBuilder(Machinery machinery) {
         RealTimeHostBuilder builder = RealTimeHost.builder()
@@ -113,12 +126,12 @@ public final class RealTimeRun {
 
     /** Returns the resources used during the measurement, or null if it never began. */
     public @Nullable ResourceUse resources() {
-        return host.resources();
+        return processes == null ? host.resources() : processes.resources().use();
     }
 
     /** Returns the length of each GC pause during the measurement by its end time, in nanoseconds. */
     public SortedMap<Long, Long> gcPauses() {
-        return host.pauses();
+        return processes == null ? host.pauses() : processes.resources().worstPauses();
     }
 
     public Supplier<LatencySummary> followLatency() {
@@ -143,10 +156,10 @@ public final class RealTimeRun {
     }
 
     public RealResult execute(ProgressListener progress) {
-        Duration duration = components.scenario().duration();
+        Duration duration = components.scenario().duration().plus(processes == null ? Duration.ZERO : components.deployment().finalPhase());
         reportProgress(progress, PROGRESS_EVERY_NANOS, duration.toNanos());
         InvariantViolation failure = null;
-        try (host) {
+        try (processes; host) { if (processes != null) { processes.start(() -> isStopped); }
             host.run(duration);
         } catch (InvariantViolation e) {
             failure = e;
@@ -155,7 +168,7 @@ public final class RealTimeRun {
                     components.scenario().name(), components.seed(), host.nowNanos(), checkedEvents(), e);
         }
         windows.finish(host.nowNanos());
-        HeapUse heap = invariants.isEmpty() ? null : new HeapUse(HeapUse.collected(), 0);
+        ResultCollector.Usage usage = usage();
         InvariantViolation violation = checker.finish(host.nowNanos(), failure == null);
         violation = violation == null ? failure : violation;
         CheckLedger ledger =
@@ -165,10 +178,18 @@ public final class RealTimeRun {
             ledger = ledger.failing(atEnd(measured.failure()));
         }
         String stopped = ledger.violation() != null ? "VIOLATION" : isStopped ? "STOPPED" : "TIME_LIMIT";
-        return components
-                .resultCollector(host.traffic(), host.nowNanos())
-                .real(host, machinery.toString(), warmUp, checkedEvents(), stopped, ledger, measured.values(), heap);
-    }
+        SortedMap<String, Number> metrics = new TreeMap<>(measured.values());
+if (processes != null) { metrics.putAll(processes.resources().metrics()); }
+String description = processes == null ? machinery.toString() : Processes.DESCRIPTION;
+return components.resultCollector(processes == null ? host.traffic() : processes.traffic(), host.nowNanos())
+.real(host, description, warmUp, checkedEvents(), stopped, ledger, metrics, usage);
+}
+
+private ResultCollector.Usage usage() {
+if (processes != null) { return new ResultCollector.Usage(resources(), null, processes.resources().samples()); }
+HeapUse heap = invariants.isEmpty() ? null : new HeapUse(HeapUse.collected(), 0);
+return new ResultCollector.Usage(resources(), heap, host.samples());
+}
 
     private InvariantViolation atEnd(InvariantViolation violation) {
         return violation.at(components.seed(), host.nowNanos(), checkedEvents(), -1);

@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.engine;
 
+import dev.lockstep.node.NodeContext;
 import dev.lockstep.data.HeapLimit;
 import dev.lockstep.fault.Adversary;
 import dev.lockstep.fault.CommonRoles;
@@ -387,7 +388,16 @@ final class RunComponents implements CheckedRun {
         controlLoops.forEach(loop -> loop.start(host));
     }
 
-    FaultInjector injector() {
+    /** Records the start of a node that the protocol's factory does not create, and returns its options. */
+Record optionsOfStart(NodeContext context) {
+if (liveOptions.overriddenSettings(context.id()) != null) { unappliedOverrides.started(context.id(), context.monotonicNanos()); }
+return liveOptions.optionsAt(context.id(), context.monotonicNanos());
+}
+
+/** Makes a stop fault ask the replica to exit, whatever the protocol declares. */
+void stopGracefully() { interceptors.setGracefulReplicas(cluster.replicas()); }
+
+FaultInjector injector() {
         return Objects.requireNonNull(injector);
     }
 

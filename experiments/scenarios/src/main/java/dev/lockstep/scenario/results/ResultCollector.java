@@ -1,5 +1,7 @@
 package dev.lockstep.scenario.results;
 
+import dev.lockstep.realtime.ResourceSample;
+import dev.lockstep.realtime.ResourceUse;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import com.google.common.base.Suppliers;
@@ -189,7 +191,7 @@ public final class ResultCollector {
             String stopped,
             CheckLedger ledger,
             SortedMap<String, Number> measures,
-            @Nullable HeapUse heap) {
+            Usage usage) {
         ClientMeasure clients = measurements.clientMeasure();
         CheckLedger explained = excessFaults.explain(ledger);
         return new RealResult(
@@ -215,10 +217,7 @@ public final class ResultCollector {
                 traffic.damaged(),
                 work(host),
                 measures,
-                host.resources(),
-                host.lateness(),
-                heap,
-                host.samples(),
+                usage.resources(), host.lateness(), usage.heap(), usage.samples(),
                 clients.histogram().text(),
                 clients.latencyOverTime(),
                 hasSteadyLoad() ? clients.degradation(fromNanos(), untilNanos()) : null,
@@ -317,4 +316,7 @@ public final class ResultCollector {
         }
         return List.copyOf(use);
     }
+
+/** The resources of a real run: those of this JVM, or those of its child processes. */
+public record Usage(@Nullable ResourceUse resources, @Nullable HeapUse heap, List<ResourceSample> samples) {}
 }

@@ -24,7 +24,10 @@ public final class Logging {
     private static final int MAX_LENGTH = 2_000;
     private static final int MAX_CAUSES = 5;
 
-    private Logging() {}
+    /** Receives log lines. A real process has its own. */
+public interface Sink { void log(LogLine.Level level, String logger, String message, @Nullable Throwable thrown); }
+
+private Logging() {}
 
     /** Replaces the field {@code System.out}. */
     public static PrintStream out() {
@@ -57,7 +60,14 @@ public final class Logging {
     }
 
     static void log(LogLine.Level level, String logger, String message, @Nullable Throwable thrown) {
-        StringBuilder text = new StringBuilder(message);
+        String line = text(level, message, thrown);
+Incarnation.current().emit(new LogLine(level, logger, GuestThread.currentThread().getName(), line));
+if (thrown != null) { List.copyOf(console().exceptionListeners).forEach(listener -> listener.accept(thrown)); }
+}
+
+/** Returns a message followed by its exception, as the checks see it. */
+public static String text(LogLine.Level level, String message, @Nullable Throwable thrown) {
+StringBuilder text = new StringBuilder(message);
         Throwable cause = thrown;
         for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
             text.append(depth > 0 ? ", caused by " : message.isEmpty() ? "" : ": ")
@@ -69,12 +79,12 @@ public final class Logging {
             }
             cause = cause.getCause();
         }
-        String line = text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "..." : text.toString();
-        Incarnation.current()
-                .emit(new LogLine(level, logger, GuestThread.currentThread().getName(), line));
-        if (thrown != null) {
-            List.copyOf(console().exceptionListeners).forEach(listener -> listener.accept(thrown));
-        }
+        return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "..." : text.toString();
+}
+
+/** Returns a stream that logs each of its lines. */
+public static PrintStream stream(LogLine.Level level, String name, Sink sink) {
+return new PrintStream(new Lines(level, name, sink), true, StandardCharsets.UTF_8);
     }
 
     private static Console console() {
@@ -84,17 +94,18 @@ public final class Logging {
     private static final class Console {
         private final List<Consumer<Throwable>> exceptionListeners = new ArrayList<>();
         private PrintStream out =
-                new PrintStream(new Lines(LogLine.Level.INFO, "stdout"), true, StandardCharsets.UTF_8);
+                stream(LogLine.Level.INFO, "stdout", Logging::log);
         private PrintStream err =
-                new PrintStream(new Lines(LogLine.Level.WARN, "stderr"), true, StandardCharsets.UTF_8);
+                stream(LogLine.Level.WARN, "stderr", Logging::log);
     }
 
     private static final class Lines extends OutputStream {
         private final ByteArrayOutputStream line = new ByteArrayOutputStream();
         private final LogLine.Level level;
         private final String name;
+private final Sink sink;
 
-        Lines(LogLine.Level level, String name) {
+        Lines(LogLine.Level level, String name, Sink sink) { this.sink = sink;
             this.level = level;
             this.name = name;
         }
@@ -102,7 +113,7 @@ public final class Logging {
         @Override
         public void write(int next) {
             if (next == '\n') {
-                log(level, name, line.toString(StandardCharsets.UTF_8).stripTrailing(), null);
+                sink.log(level, name, line.toString(StandardCharsets.UTF_8).stripTrailing(), null);
                 line.reset();
             } else if (line.size() <= MAX_LENGTH) {
                 line.write(next);

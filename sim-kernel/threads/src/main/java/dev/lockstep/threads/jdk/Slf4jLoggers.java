@@ -17,29 +17,33 @@ public final class Slf4jLoggers implements InvocationHandler {
     private static final String FACTORY = "org/slf4j/LoggerFactory";
 
     private final String name;
+private final Logging.Sink sink;
 
-    private Slf4jLoggers(String name) {
+    private Slf4jLoggers(String name, Logging.Sink sink) { this.sink = sink;
         this.name = name;
     }
 
     @ReplacesInternal(FACTORY)
     public static Object getLogger(Object nameOrClass) throws ClassNotFoundException {
         return proxy(
-                "org.slf4j.Logger",
-                new Slf4jLoggers(nameOrClass instanceof Class<?> type ? type.getName() : (String) nameOrClass));
+                Incarnation.current().loader(), "org.slf4j.Logger",
+                new Slf4jLoggers(nameOrClass instanceof Class<?> type ? type.getName() : (String) nameOrClass, Logging::log));
     }
 
     @ReplacesInternal(FACTORY)
     public static Object getILoggerFactory() throws ClassNotFoundException {
-        return proxy(
-                "org.slf4j.ILoggerFactory",
+        return factory(Incarnation.current().loader(), Logging::log);
+}
+
+/** Returns an {@code ILoggerFactory} of a class loader's SLF4J, whose loggers write to a sink. */
+public static Object factory(ClassLoader loader, Logging.Sink sink) throws ClassNotFoundException {
+return proxy(loader, "org.slf4j.ILoggerFactory",
                 (proxy, method, arguments) -> method.getName().equals("getLogger")
-                        ? getLogger(arguments[0])
-                        : new Slf4jLoggers("factory").invoke(proxy, method, arguments));
+                        ? proxy(loader, "org.slf4j.Logger", new Slf4jLoggers((String) arguments[0], sink))
+                        : new Slf4jLoggers("factory", sink).invoke(proxy, method, arguments));
     }
 
-    private static Object proxy(String type, InvocationHandler handler) throws ClassNotFoundException {
-        ClassLoader loader = Incarnation.current().loader();
+    private static Object proxy(ClassLoader loader, String type, InvocationHandler handler) throws ClassNotFoundException {
         return Proxy.newProxyInstance(loader, new Class<?>[] {loader.loadClass(type)}, handler);
     }
 
@@ -69,7 +73,7 @@ public final class Slf4jLoggers implements InvocationHandler {
                 ? (Object[]) arguments[types.length - 1]
                 : Arrays.copyOfRange(arguments, first + 1, arguments.length);
         Throwable thrown = values.length > 0 && values[values.length - 1] instanceof Throwable last ? last : null;
-        Logging.log(
+        sink.log(
                 level,
                 name,
                 format(String.valueOf(arguments[first]), values, values.length - (thrown == null ? 0 : 1)),
