@@ -1,0 +1,181 @@
+package dev.lockstep.server;
+
+import java.io.ByteArrayOutputStream;
+import dev.lockstep.scenario.CheckResult;
+import dev.lockstep.scenario.CheckStatus;
+import java.time.Duration;
+import java.io.File;
+import java.nio.file.Files;
+import java.io.IOException;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import dev.lockstep.cli.Lockstep;
+import java.nio.file.Path;
+import java.io.PrintStream;
+import dev.lockstep.metric.ProcessMetric;
+import dev.lockstep.scenario.Processes;
+import dev.lockstep.scenario.ProgressListener;
+import dev.lockstep.scenario.RealResult;
+import dev.lockstep.scenario.RealRun;
+import dev.lockstep.scenario.ScenarioTree;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.TimeUnit;
+import java.io.UncheckedIOException;
+import dev.lockstep.hosting.UnsupportedGuestException;
+import dev.lockstep.scenario.Violation;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+@EnabledOnOs(OS.LINUX)
+@Timeout(120)
+final class RealProcessesTest {
+    private static final List<String> CHEAP_JVM = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC");
+
+    @TempDir
+    private Path directory;
+
+    private String toy() {
+        return """
+            protocol: server
+            nodes: 1
+            clients: 1
+            options:
+              mainClass: org.example.toyserver.InspectingServer
+              arguments: [toy.cfg, "${id}", "%s"]
+              files: {toy.cfg: "server=${each.host}"}
+              client: {className: org.example.toyserver.ToyClient, settings: {port: "7000"}}
+              log: {leader: leading, forbidden: [checksum mismatch]}
+              finalReads: 0s
+            workload:
+              closedLoop: {start: 0s, thinkTime: 20ms, operations: {keys: {count: 1}, writes: {put: 0, append: 1}}}
+            duration: 1500ms
+            """.formatted(directory.resolve("data"));
+    }
+
+    private RealRun prepare(String... assignments) {
+        return RealRun.onProcesses(ScenarioTree.parse(toy()).with(List.of(assignments)).bind(), 1, new Processes(CHEAP_JVM, directory.resolve("nodes")), Duration.ZERO);
+    }
+
+    private RealResult run(String... assignments) {
+        return prepare(assignments).execute(ProgressListener.NONE);
+    }
+
+    private String file() throws IOException {
+        return Files.writeString(directory.resolve("toy.yaml"), toy()).toString();
+    }
+
+    private String log() {
+        try {
+            return Files.readString(directory.resolve("nodes/node-0.log"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            --set=faults=[{crash: {node: 0, at: 1s}}]     | use kill instead
+            --set=faults=[{degrade: {at: 1s, loss: 0.1}}] | faults[0]=degrade
+            --set=faults=[{diskFull: {node: 0, at: 1s}}]  | faults[0]=full disk
+            --set=network.loss=0.1                        | network.loss must not be set
+            --set=options.jars=[missing.jar]              | missing.jar
+            --transport=tcp                               | --transport does not apply
+            --jvm-option=-Djdk.net.hosts.file=hosts       | must not be set for real processes
+            --storage=.                                   | must be a new or empty directory
+            """)
+    @Tag("ci")
+    void whatProcessesCannotDoIsRejectedByName(String option, String message) throws IOException {
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
+
+        assertThat(Lockstep.execute(new String[] {"real", file(), "--history=none", option}, out, out)).isEqualTo(2);
+        assertThat(output.toString(StandardCharsets.UTF_8)).contains(message);
+    }
+
+    @Test
+    @Tag("slow")
+    void aCorrectServerIsConfinedMeasuredAndPasses() {
+        RealResult result = run("options.finalReads=2s", "faults=[{pause: {node: 0, at: 200ms, lasts: 100ms}}, {partition: {groups: [[0], [1]], at: 500ms, lasts: 300ms}}]");
+
+        assertThat(result.checks()).filteredOn(check -> check.status() == CheckStatus.PASSED).extracting(CheckResult::name)
+                .contains("linearizability", "final-reads", "forbidden-log-lines", "leader-logged");
+        assertThat(List.of(ProcessMetric.HEAP, ProcessMetric.RESIDENT, ProcessMetric.THREADS))
+                .allSatisfy(metric -> assertThat(result.measures().get(metric.max()).doubleValue()).isPositive());
+        assertThat(log()).contains("toy: node-0 listens on its address: true", "binds only to its own loopback address");
+        assertThat(directory.resolve("data")).doesNotExist();
+        assertThat(new File(directory + "/nodes/node-0" + directory + "/data").list()).containsExactlyInAnyOrder("nio", "stream", "random");
+    }
+
+    @Test
+    @Tag("slow")
+    void aLostWriteIsFound() {
+        assertThat(run("options.properties.bug=primary-drops").violations()).extracting(Violation::invariant).containsExactly("linearizability");
+    }
+
+    @Test
+    @Tag("slow")
+    void aStoppedLeaderRunsItsHooksAndRestartsWithItsOverridesAndItsExitFails() {
+        RealResult result = run("duration=100s", "faults=[{stop: {node: leader, at: 200ms, restartAfter: 1500ms}}]",
+                "overrides=[{nodes: [0], from: 1s, options: {properties: {release: two, bug: returns}}}]");
+
+        assertThat(log()).containsSubsequence("release null", "stopping", "release two");
+        assertThat(result.violations().get(0).text()).contains("node-failed", "exits with status 0", "usage: toy");
+    }
+
+    @Test
+    @Tag("slow")
+    void aServerThatDoesNotStartIsReportedWithItsLog() {
+        assertThatThrownBy(() -> run("options.properties.bug=binds-twice")).isInstanceOf(UnsupportedGuestException.class)
+                .hasMessageContainingAll("server 0 did not start", "Address already in use");
+        assertThat(ProcessHandle.current().children().map(child -> Path.of("/proc/" + child.pid(), "cwd", "toy.cfg"))).noneMatch(Files::exists);
+    }
+
+    @Test
+    @Tag("slow")
+    void datagramsCannotBypassALinkFault() {
+        assertThatThrownBy(() -> run("options.properties.udp=true", "faults=[{partition: {groups: [[0], [1]], at: 1s}}]")).hasMessageContainingAll("UDP", "partition");
+    }
+
+    @Test
+    @Tag("slow")
+    void aPausedServerDoesNotSurviveTheKillingOfLockstep() throws Exception {
+        ProcessBuilder builder = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow());
+        builder.command().addAll(CHEAP_JVM);
+        builder.command().addAll(List.of("-cp", System.getProperty("java.class.path"), Lockstep.class.getName(), "real", file(), "--history=none", "--duration=100s", "--set=faults=[{pause: {node: 0, at: 100ms}}]"));
+        Process lockstep = builder.start();
+        List<ProcessHandle> children;
+        try {
+            while (lockstep.children().noneMatch(child -> state(child) == 'T')) {
+                assertThat(lockstep.waitFor(50, TimeUnit.MILLISECONDS)).isFalse();
+            }
+            children = lockstep.children().toList();
+        } finally {
+            lockstep.destroyForcibly();
+        }
+
+        assertThat(children).as("the server, the client and the reaper").hasSize(3);
+        // onExit would wait forever where no init process collects zombies
+        while (!children.stream().allMatch(child -> state(child) == 'Z')) {
+            assertThat(Thread.interrupted()).as("the test has timed out").isFalse();
+            LockSupport.parkNanos(10_000_000);
+        }
+    }
+
+    private static char state(ProcessHandle process) {
+        try {
+            String stat = Files.readString(Path.of("/proc/" + process.pid(), "stat"));
+            return stat.charAt(stat.lastIndexOf(')') + 2);
+        } catch (IOException gone) {
+            return 'Z';
+        }
+    }
+}
