@@ -92,7 +92,7 @@ final class Parent implements GuestServices {
     @Override
     public void abort(Throwable cause) {
         try {
-            String thread = "thread " + Thread.currentThread().getName() + " died";
+            String thread = "thread " + Thread.currentThread().getName();
             write(cause instanceof UnsupportedGuestException
                     ? Frame.of(Kind.UNSUPPORTED, String.valueOf(cause.getMessage()))
                     : Frame.of(Kind.UNCAUGHT, Logging.text(LogLine.Level.ERROR, thread, cause)));

@@ -222,7 +222,7 @@ final class Child {
 
         @Override
         public String toString() {
-            return "an uncaught exception, of which " + getMessage();
+            return "an uncaught exception in " + getMessage();
         }
     }
 }
