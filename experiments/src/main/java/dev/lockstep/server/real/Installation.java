@@ -57,6 +57,8 @@ final class Installation {
             InetAddress address = subnet.address(node);
             hosts.add(address.getHostAddress() + " " + address.getHostName());
             Files.createDirectories(root(node).resolve("tmp"));
+// a process can see the real name of its working directory, and may sync the parents in that name
+Files.createDirectories(Path.of(root(node).toString(), nodes.toString()));
         }
         Files.write(shared.resolve("hosts"), hosts);
     }

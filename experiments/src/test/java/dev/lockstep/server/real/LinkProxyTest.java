@@ -14,6 +14,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.net.ConnectException;
+import java.net.StandardProtocolFamily;
+import java.nio.channels.ServerSocketChannel;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -30,7 +32,7 @@ final class LinkProxyTest {
 
     @Test
     void aCutLinkStallsOneDirectionAndLosesNothing() throws Exception {
-        try (LinkProxy proxy = proxy(); ServerSocket server = new ServerSocket(0, 1, SUBNET.address(1)); Socket caller = connect(proxy, server.getLocalPort()); Socket callee = server.accept()) {
+        try (LinkProxy proxy = proxy(); ServerSocket server = listen(); Socket caller = connect(proxy, server.getLocalPort()); Socket callee = server.accept()) {
             assertThat(callee.getInetAddress()).isEqualTo(SUBNET.address(0));
             isCut = true;
             caller.getOutputStream().write(new byte[] {1, 2});
@@ -47,7 +49,7 @@ final class LinkProxyTest {
 
     @Test
     void aResetIsForwardedAndAClosedPortRefuses() throws Exception {
-        try (LinkProxy proxy = proxy(); ServerSocket server = new ServerSocket(0, 1, SUBNET.address(1)); Socket caller = connect(proxy, server.getLocalPort())) {
+        try (LinkProxy proxy = proxy(); ServerSocket server = listen(); Socket caller = connect(proxy, server.getLocalPort())) {
             try (server; Socket callee = server.accept()) {
                 callee.setSoLinger(true, 0);
             }
@@ -83,4 +85,7 @@ final class LinkProxyTest {
         InetSocketAddress entrance = proxy.entrance(new LinkProxy.Route(0, 1, port));
         return new Socket(entrance.getAddress(), entrance.getPort());
     }
+
+/** Listens with IPv4 only, as a child does. */
+private static ServerSocket listen() throws IOException { return ServerSocketChannel.open(StandardProtocolFamily.INET).bind(new InetSocketAddress(SUBNET.address(1), 0)).socket(); }
 }
