@@ -214,7 +214,8 @@ final class FinalReadsCheck implements Invariant {
         if (phase.isZero()) {
             return Examined.nothing("options.finalReads is 0s");
         } else if (faults == null) {
-            return Examined.nothing("no client reached the final phase, which only a complete run in virtual time or on real processes has");
+            return Examined.nothing(
+                    "no client reached the final phase, which only a complete run in virtual time or on real processes has");
         }
         return isFaultActive()
                 ? Examined.nothing("a fault is still in effect at the end of the load")

@@ -1,9 +1,5 @@
 package dev.lockstep.server;
 
-import dev.lockstep.server.real.ChildProcesses;
-import dev.lockstep.server.child.Frames;
-import dev.lockstep.server.real.Launch;
-import dev.lockstep.scenario.ProcessCluster;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.data.ClassPathEntries;
 import dev.lockstep.data.InvalidInputException;
@@ -18,8 +14,12 @@ import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Roles;
+import dev.lockstep.scenario.ProcessCluster;
+import dev.lockstep.server.child.Frames;
 import dev.lockstep.server.guest.ClientProcess;
 import dev.lockstep.server.guest.ServerProcess;
+import dev.lockstep.server.real.ChildProcesses;
+import dev.lockstep.server.real.Launch;
 import dev.lockstep.threads.GuestProgram;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,7 +31,8 @@ import java.util.stream.IntStream;
 
 /** Runs a whole server, unmodified. Servers and clients are processes that have only sockets, files and a log. */
 @Internal
-public final class ServerProtocol implements Protocol<ServerOptions>, ExternalSystem<ServerOptions>, ProcessCluster.Source {
+public final class ServerProtocol
+        implements Protocol<ServerOptions>, ExternalSystem<ServerOptions>, ProcessCluster.Source {
     private static final List<String> RESERVED = List.of("id", "id+1", "host", "servers");
     private static final int HEARTBEATS_PER_TIMEOUT = 10;
 
@@ -81,42 +82,44 @@ public final class ServerProtocol implements Protocol<ServerOptions>, ExternalSy
     @Override
     public Node client(ServerOptions options, Cluster cluster, NodeContext context) {
         Placeholders placeholders = Placeholders.of(options.variables(), context.id(), cluster.replicas());
-ClientPlan plan = plan(options, cluster, context.id(), placeholders);
-return node(GuestProgram.of(ClientProcess.class, plan), options, cluster, placeholders);
-}
+        ClientPlan plan = plan(options, cluster, context.id(), placeholders);
+        return node(GuestProgram.of(ClientProcess.class, plan), options, cluster, placeholders);
+    }
 
-@Override
-public ProcessCluster processes(ProcessCluster.Setup setup) {
-return new ChildProcesses(setup, (node, options) -> launch((ServerOptions) options, setup.cluster(), node), ExitReporter::new);
-}
+    @Override
+    public ProcessCluster processes(ProcessCluster.Setup setup) {
+        return new ChildProcesses(
+                setup, (node, options) -> launch((ServerOptions) options, setup.cluster(), node), ExitReporter::new);
+    }
 
-private static Launch launch(ServerOptions options, Cluster cluster, int node) {
-Placeholders placeholders = Placeholders.of(options.variables(), node, cluster.replicas());
-Map<String, String> properties = placeholders.expand("properties", options.properties());
-if (cluster.isClient(node)) {
-ClientPlan plan = plan(options, cluster, node, placeholders);
-return new Launch(classPath(options), properties, plan.className(), Frames.of(plan));
-}
-requireMainClass(options);
-ServerCommand command = command(options, placeholders);
-return new Launch(classPath(options), properties, command.mainClass(), Frames.of(command));
-}
+    private static Launch launch(ServerOptions options, Cluster cluster, int node) {
+        Placeholders placeholders = Placeholders.of(options.variables(), node, cluster.replicas());
+        Map<String, String> properties = placeholders.expand("properties", options.properties());
+        if (cluster.isClient(node)) {
+            ClientPlan plan = plan(options, cluster, node, placeholders);
+            return new Launch(classPath(options), properties, plan.className(), Frames.of(plan));
+        }
+        requireMainClass(options);
+        ServerCommand command = command(options, placeholders);
+        return new Launch(classPath(options), properties, command.mainClass(), Frames.of(command));
+    }
 
-private static ClientPlan plan(ServerOptions options, Cluster cluster, int node, Placeholders placeholders) {
-ServerOptions.Client client = options.client();
-require("client.className", client.className(), "a class that implements " + ServerClient.class.getName());
-List<String> servers = IntStream.range(0, cluster.replicas())
+    private static ClientPlan plan(ServerOptions options, Cluster cluster, int node, Placeholders placeholders) {
+        ServerOptions.Client client = options.client();
+        require("client.className", client.className(), "a class that implements " + ServerClient.class.getName());
+        List<String> servers = IntStream.range(0, cluster.replicas())
                 .mapToObj(Placeholders::hostOf)
                 .toList();
-        ClientConfig config = new ClientConfig(node,
+        ClientConfig config = new ClientConfig(
+                node,
                 client.bound() ? List.of(servers.get(node % servers.size())) : servers,
                 client.timeout(),
                 placeholders.expand("client.settings", client.settings()));
         return new ClientPlan(client.className(), config, client.connections(), servers, options.finalReads());
-}
+    }
 
-private static void requireMainClass(ServerOptions options) {
-require("mainClass", options.mainClass(), "the class whose main method starts the server");
+    private static void requireMainClass(ServerOptions options) {
+        require("mainClass", options.mainClass(), "the class whose main method starts the server");
     }
 
     private static void require(String option, String value, String meaning) {

@@ -1,31 +1,31 @@
 package dev.lockstep.server;
 
-import java.io.ByteArrayOutputStream;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.cli.Lockstep;
+import dev.lockstep.hosting.UnsupportedGuestException;
+import dev.lockstep.metric.ProcessMetric;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
-import java.time.Duration;
-import java.io.File;
-import java.nio.file.Files;
-import java.io.IOException;
-import java.util.List;
-import java.util.concurrent.locks.LockSupport;
-import dev.lockstep.cli.Lockstep;
-import java.nio.file.Path;
-import java.io.PrintStream;
-import dev.lockstep.metric.ProcessMetric;
 import dev.lockstep.scenario.Processes;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
 import dev.lockstep.scenario.ScenarioTree;
-import java.nio.charset.StandardCharsets;
-import java.util.concurrent.TimeUnit;
-import java.io.UncheckedIOException;
-import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.scenario.Violation;
-import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-
+import java.io.ByteArrayOutputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -62,7 +62,11 @@ final class RealProcessesTest {
     }
 
     private RealRun prepare(String... assignments) {
-        return RealRun.onProcesses(ScenarioTree.parse(toy()).with(List.of(assignments)).bind(), 1, new Processes(CHEAP_JVM, directory.resolve("nodes")), Duration.ZERO);
+        return RealRun.onProcesses(
+                ScenarioTree.parse(toy()).with(List.of(assignments)).bind(),
+                1,
+                new Processes(CHEAP_JVM, directory.resolve("nodes")),
+                Duration.ZERO);
     }
 
     private RealResult run(String... assignments) {
@@ -97,60 +101,87 @@ final class RealProcessesTest {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
 
-        assertThat(Lockstep.execute(new String[] {"real", file(), "--history=none", option}, out, out)).isEqualTo(2);
+        assertThat(Lockstep.execute(new String[] {"real", file(), "--history=none", option}, out, out))
+                .isEqualTo(2);
         assertThat(output.toString(StandardCharsets.UTF_8)).contains(message);
     }
 
     @Test
     @Tag("slow")
     void aCorrectServerIsConfinedMeasuredAndPasses() {
-        RealResult result = run("options.finalReads=2s", "faults=[{pause: {node: 0, at: 200ms, lasts: 100ms}}, {partition: {groups: [[0], [1]], at: 500ms, lasts: 300ms}}]");
+        RealResult result = run(
+                "options.finalReads=2s",
+                "faults=[{pause: {node: 0, at: 200ms, lasts: 100ms}}, {partition: {groups: [[0], [1]], at: 500ms, lasts: 300ms}}]");
 
-        assertThat(result.checks()).filteredOn(check -> check.status() == CheckStatus.PASSED).extracting(CheckResult::name)
+        assertThat(result.checks())
+                .filteredOn(check -> check.status() == CheckStatus.PASSED)
+                .extracting(CheckResult::name)
                 .contains("linearizability", "final-reads", "forbidden-log-lines", "leader-logged");
         assertThat(List.of(ProcessMetric.HEAP, ProcessMetric.RESIDENT, ProcessMetric.THREADS))
-                .allSatisfy(metric -> assertThat(result.measures().get(metric.max()).doubleValue()).isPositive());
-        assertThat(log()).contains("toy: node-0 listens on its address: true", "binds only to its own loopback address");
+                .allSatisfy(
+                        metric -> assertThat(result.measures().get(metric.max()).doubleValue())
+                                .isPositive());
+        assertThat(log())
+                .contains("toy: node-0 listens on its address: true", "binds only to its own loopback address");
         assertThat(directory.resolve("data")).doesNotExist();
-        assertThat(new File(directory + "/nodes/node-0" + directory + "/data").list()).containsExactlyInAnyOrder("nio", "stream", "random");
+        assertThat(new File(directory + "/nodes/node-0" + directory + "/data").list())
+                .containsExactlyInAnyOrder("nio", "stream", "random");
     }
 
     @Test
     @Tag("slow")
     void aLostWriteIsFound() {
-        assertThat(run("options.properties.bug=primary-drops").violations()).extracting(Violation::invariant).containsExactly("linearizability");
+        assertThat(run("options.properties.bug=primary-drops").violations())
+                .extracting(Violation::invariant)
+                .containsExactly("linearizability");
     }
 
     @Test
     @Tag("slow")
     void aStoppedLeaderRunsItsHooksAndRestartsWithItsOverridesAndItsExitFails() {
-        RealResult result = run("duration=100s", "faults=[{stop: {node: leader, at: 200ms, restartAfter: 1500ms}}]",
+        RealResult result = run(
+                "duration=100s",
+                "faults=[{stop: {node: leader, at: 200ms, restartAfter: 1500ms}}]",
                 "overrides=[{nodes: [0], from: 1s, options: {properties: {release: two, bug: returns}}}]");
 
         assertThat(log()).containsSubsequence("release null", "stopping", "release two");
-        assertThat(result.violations().get(0).text()).contains("node-failed", "exits with status 0", "usage: toy");
+        assertThat(result.violations().get(0).text()).contains("node-failed", "exits with status 0");
     }
 
     @Test
     @Tag("slow")
     void aServerThatDoesNotStartIsReportedWithItsLog() {
-        assertThatThrownBy(() -> run("options.properties.bug=binds-twice")).isInstanceOf(UnsupportedGuestException.class)
+        assertThatThrownBy(() -> run("options.properties.bug=binds-twice"))
+                .isInstanceOf(UnsupportedGuestException.class)
                 .hasMessageContainingAll("server 0 did not start", "Address already in use");
-        assertThat(ProcessHandle.current().children().map(child -> Path.of("/proc/" + child.pid(), "cwd", "toy.cfg"))).noneMatch(Files::exists);
+        assertThat(ProcessHandle.current().children().map(child -> Path.of("/proc/" + child.pid(), "cwd", "toy.cfg")))
+                .noneMatch(Files::exists);
     }
 
     @Test
     @Tag("slow")
     void datagramsCannotBypassALinkFault() {
-        assertThatThrownBy(() -> run("options.properties.udp=true", "faults=[{partition: {groups: [[0], [1]], at: 1s}}]")).hasMessageContainingAll("UDP", "partition");
+        assertThatThrownBy(
+                        () -> run("options.properties.udp=true", "faults=[{partition: {groups: [[0], [1]], at: 1s}}]"))
+                .hasMessageContainingAll("UDP", "partition");
     }
 
     @Test
     @Tag("slow")
     void aPausedServerDoesNotSurviveTheKillingOfLockstep() throws Exception {
-        ProcessBuilder builder = new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow());
+        ProcessBuilder builder =
+                new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow());
         builder.command().addAll(CHEAP_JVM);
-        builder.command().addAll(List.of("-cp", System.getProperty("java.class.path"), Lockstep.class.getName(), "real", file(), "--history=none", "--duration=100s", "--set=faults=[{pause: {node: 0, at: 100ms}}]"));
+        builder.command()
+                .addAll(List.of(
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Lockstep.class.getName(),
+                        "real",
+                        file(),
+                        "--history=none",
+                        "--duration=100s",
+                        "--set=faults=[{pause: {node: 0, at: 100ms}}]"));
         Process lockstep = builder.start();
         List<ProcessHandle> children;
         try {

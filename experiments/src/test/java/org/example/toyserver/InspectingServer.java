@@ -1,17 +1,17 @@
 package org.example.toyserver;
 
+import java.io.File;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.net.BindException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
-import java.io.File;
-import java.io.FileOutputStream;
-import java.nio.file.Files;
-import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.file.Path;
-import java.io.RandomAccessFile;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.slf4j.LoggerFactory;
 
 /** Logs what it sees of its machine, and then runs a {@link ToyServer}. The third argument is a data directory. */
@@ -26,9 +26,15 @@ public final class InspectingServer {
         if (!new File(data + "/partial").renameTo(new File(data + "/stream"))) {
             throw new IOException("cannot rename");
         }
-        try (ServerSocket wildcard = new ServerSocket(0); Socket self = new Socket("localhost", wildcard.getLocalPort()); Socket accepted = wildcard.accept()) {
+        try (ServerSocket wildcard = new ServerSocket(0);
+                Socket self = new Socket("localhost", wildcard.getLocalPort());
+                Socket accepted = wildcard.accept()) {
             InetAddress own = InetAddress.getLocalHost();
-            LoggerFactory.getLogger("toy").info("{} listens on its address: {}", own.getHostName(), own.isLoopbackAddress() && own.equals(accepted.getLocalAddress()));
+            LoggerFactory.getLogger("toy")
+                    .info(
+                            "{} listens on its address: {}",
+                            own.getHostName(),
+                            own.isLoopbackAddress() && own.equals(accepted.getLocalAddress()));
         }
         InetAddress peer = InetAddress.getByName("node-1");
         try {

@@ -1,13 +1,14 @@
 package dev.lockstep.realtime;
 
-import java.util.EnumMap;
-import dev.lockstep.node.Internal;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.SortedMap;
-import java.util.concurrent.TimeUnit;
-import java.util.TreeMap;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
+
+import dev.lockstep.node.Internal;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** Measures the successive JVM processes of one node, from {@code /proc} and from their own reports. Thread-safe. */
 @Internal
@@ -68,7 +69,9 @@ public final class ProcessMeter {
     /** Reads the CPU time, which is lost when the process ends. */
     public synchronized void update() {
         if (process != null) {
-            process.info().totalCpuDuration().ifPresent(cpu -> count(ResourceFigure.PROCESS_CPU, cpu.toNanos(), NANOS_PER_SECOND));
+            process.info()
+                    .totalCpuDuration()
+                    .ifPresent(cpu -> count(ResourceFigure.PROCESS_CPU, cpu.toNanos(), NANOS_PER_SECOND));
         }
     }
 

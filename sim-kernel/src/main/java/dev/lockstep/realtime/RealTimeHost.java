@@ -271,10 +271,12 @@ public final class RealTimeHost implements Host, AutoCloseable {
     }
 
     /** Delivers an input to a node unless it is down. Unlike {@link #input}, any thread may call it during the run. */
-@Internal
-public void post(int node, Message message) { handle(node).receive(NodeContext.ENVIRONMENT, message); }
+    @Internal
+    public void post(int node, Message message) {
+        handle(node).receive(NodeContext.ENVIRONMENT, message);
+    }
 
-@Override
+    @Override
     public void publish(int node, ProtocolEvent event) {
         confinement.requireAccess();
         coordinator.publish(coordinator.nowNanos(), node, event);

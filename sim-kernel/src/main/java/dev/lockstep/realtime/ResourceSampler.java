@@ -215,10 +215,12 @@ final class ResourceSampler implements Runnable {
         if (load >= 0) {
             figures.put(ResourceFigure.LOAD, load);
         }
-        addPerOperation(figures); return figures; }
+        addPerOperation(figures);
+        return figures;
+    }
 
-static void addPerOperation(Map<ResourceFigure, Double> figures) {
-perOperation(figures, ResourceFigure.OPERATION_CPU, ResourceFigure.PROCESS_CPU, MICROS_PER_SECOND);
+    static void addPerOperation(Map<ResourceFigure, Double> figures) {
+        perOperation(figures, ResourceFigure.OPERATION_CPU, ResourceFigure.PROCESS_CPU, MICROS_PER_SECOND);
         perOperation(figures, ResourceFigure.OPERATION_REPLICAS_CPU, ResourceFigure.REPLICAS_CPU, MICROS_PER_SECOND);
         perOperation(figures, ResourceFigure.OPERATION_ALLOCATED, ResourceFigure.ALLOCATED, MEBIBYTE);
         perOperation(figures, ResourceFigure.OPERATION_SOCKETS, ResourceFigure.SOCKETS, MEBIBYTE);
@@ -255,9 +257,11 @@ perOperation(figures, ResourceFigure.OPERATION_CPU, ResourceFigure.PROCESS_CPU, 
     }
 
     /** Reads a numeric field from a file in {@code /proc/self}, or returns null if it is unavailable. */
-    private static @Nullable Long procNumber(String file, String name) { return procNumber("self", file, name); }
+    private static @Nullable Long procNumber(String file, String name) {
+        return procNumber("self", file, name);
+    }
 
-static @Nullable Long procNumber(String process, String file, String name) {
+    static @Nullable Long procNumber(String process, String file, String name) {
         try {
             for (String line : Files.readAllLines(Path.of("/proc", process, file), StandardCharsets.UTF_8)) {
                 if (line.startsWith(name)) {

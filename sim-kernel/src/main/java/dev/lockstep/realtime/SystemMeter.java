@@ -31,7 +31,7 @@ final class SystemMeter {
     private static final int STEAL = 8;
 
     private final Path proc;
-private final String process;
+    private final String process;
     private final int cores;
     private final Map<String, Task> tasks = new HashMap<>();
 
@@ -75,12 +75,17 @@ private final String process;
      * @param proc the directory to read
      * @param cores the number of cores that the JVM may use
      */
-    SystemMeter(Path proc, int cores) { this(proc, "self", cores); }
+    SystemMeter(Path proc, int cores) {
+        this(proc, "self", cores);
+    }
 
-/** Creates a meter for the threads of another JVM. */
-SystemMeter(long pid) { this(Path.of("/proc"), Long.toString(pid), Runtime.getRuntime().availableProcessors()); }
+    /** Creates a meter for the threads of another JVM. */
+    SystemMeter(long pid) {
+        this(Path.of("/proc"), Long.toString(pid), Runtime.getRuntime().availableProcessors());
+    }
 
-private SystemMeter(Path proc, String process, int cores) { this.process = process;
+    private SystemMeter(Path proc, String process, int cores) {
+        this.process = process;
         this.proc = proc;
         this.cores = cores;
     }

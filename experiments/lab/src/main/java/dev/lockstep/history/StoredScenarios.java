@@ -1,10 +1,10 @@
 package dev.lockstep.history;
 
-import dev.lockstep.metric.ProcessMetric;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.metric.CommonMetrics;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.ProcessMetric;
 import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.recording.RunLine;
 import dev.lockstep.store.ScenarioIdentity;
@@ -38,8 +38,11 @@ final class StoredScenarios {
     /** Returns the registered metrics of a scenario's runs. */
     MetricRegistry metrics(String hash) {
         JsonNode scenario = content(hash);
-        int processes = scenario.path("protocol").asText().equals("server") ? scenario.path("nodes").asInt() + scenario.path("clients").asInt() : 0;
-List<Object> kind = List.of(processes, 
+        int processes = scenario.path("protocol").asText().equals("server")
+                ? scenario.path("nodes").asInt() + scenario.path("clients").asInt()
+                : 0;
+        List<Object> kind = List.of(
+                processes,
                 scenario.path("protocol"),
                 scenario.path("clients").asInt() > 0,
                 scenario.path("groups").asInt() > 1,
@@ -48,7 +51,8 @@ List<Object> kind = List.of(processes,
                 kind,
                 first -> MetricRegistry.ofStored(scenario)
                         .with(CommonMetrics.OF_HISTORY)
-                        .with(ResourceMetrics.REGISTERED).with(ProcessMetric.registered(processes)));
+                        .with(ResourceMetrics.REGISTERED)
+                        .with(ProcessMetric.registered(processes)));
     }
 
     /** Returns the metrics of all scenarios, plus any that a run has reported. */

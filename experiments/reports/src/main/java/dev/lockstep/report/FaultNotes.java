@@ -61,7 +61,10 @@ public final class FaultNotes {
         List<String> real = of(comparison.real().faults());
         List<String> virtual = of(comparison.virtual().result().faults());
         return Stream.concat(
-                        real.stream().map(note -> virtual.contains(note) ? note : note + " (" + comparison.real().hostName() + ")"),
+                        real.stream()
+                                .map(note -> virtual.contains(note)
+                                        ? note
+                                        : note + " (" + comparison.real().hostName() + ")"),
                         virtual.stream().filter(note -> !real.contains(note)).map(note -> note + " (virtual time)"))
                 .toList();
     }

@@ -63,8 +63,10 @@ final class RealMetrics {
         addLatency(table, "p99.9", LatencySummary::p999Millis);
         addLatency(table, "max", LatencySummary::maxMillis);
         add(table, "availability, %", availabilityPercent(real.measures()), availabilityPercent(virtual.measures()));
-        if (real.ranOnProcesses()) { return withProcessRows(table); }
-addMeasure(table, "lease expiries", LeaseMeasure.EXPIRIES);
+        if (real.ranOnProcesses()) {
+            return withProcessRows(table);
+        }
+        addMeasure(table, "lease expiries", LeaseMeasure.EXPIRIES);
         addMeasure(table, "longest renewal, s", LeaseMeasure.LONGEST);
         add(table, "messages per operation", messagesPerOperation(real.asRunResult()), messagesPerOperation(virtual));
         add(table, "CPU of replicas per operation, us", realCpuMicros(), modeledCpuMicros());
@@ -80,15 +82,19 @@ addMeasure(table, "lease expiries", LeaseMeasure.EXPIRIES);
     }
 
     /** Adds the outages, and the costs, which a simulation of whole servers does not predict. */
-private TextTable withProcessRows(TextTable table) {
-addMeasure(table, "longest outage, s", "longestDowntimeSeconds");
-addMeasure(table, "total outage, s", "downtimeSeconds");
-add(table, "CPU of servers per operation, us", realCpuMicros(), null);
-add(table, "allocated by servers per operation, bytes", perOperation(replicas(ThreadUse::allocatedBytes), measured()), null);
-return table;
-}
+    private TextTable withProcessRows(TextTable table) {
+        addMeasure(table, "longest outage, s", "longestDowntimeSeconds");
+        addMeasure(table, "total outage, s", "downtimeSeconds");
+        add(table, "CPU of servers per operation, us", realCpuMicros(), null);
+        add(
+                table,
+                "allocated by servers per operation, bytes",
+                perOperation(replicas(ThreadUse::allocatedBytes), measured()),
+                null);
+        return table;
+    }
 
-/** Adds a row for a metric that only some workloads have. */
+    /** Adds a row for a metric that only some workloads have. */
     private void addMeasure(TextTable table, String label, String name) {
         Number measured = real.measures().get(name);
         Number predicted = virtual.measures().get(name);
@@ -135,7 +141,9 @@ return table;
                 || virtual.stopped().equals("STOPPED")) {
             sentences.add(String.format(
                     Locale.ROOT,
-                    "The runs cover different parts of the scenario: %.1f s on %s, %.1f s in virtual time.", real.seconds(), real.hostName(),
+                    "The runs cover different parts of the scenario: %.1f s on %s, %.1f s in virtual time.",
+                    real.seconds(),
+                    real.hostName(),
                     virtual.virtualSeconds()));
         }
         addCompiler(sentences);
@@ -146,7 +154,8 @@ return table;
     /** Adds sentences on changes during the run: what rises with latency, heap growth and falling throughput. */
     private void addDrift(List<String> sentences) {
         sentences.add(LatencyCorrelation.of(real).text());
-        sentences.add(real.ranOnProcesses() ? "No verdict on memory leaks: real processes are not probed." : leakVerdict());
+        sentences.add(
+                real.ranOnProcesses() ? "No verdict on memory leaks: real processes are not probed." : leakVerdict());
         Degradation degradation = real.degradation();
         if (runQueueWaitSeconds == null && degradation != null && degradation.throughputShare() > MIN_THROUGHPUT_DROP) {
             sentences.add(String.format(
@@ -181,7 +190,8 @@ return table;
         sentences.add(String.format(
                 Locale.ROOT,
                 "Real %s reached %.2f times the throughput that virtual time predicts, at %.2f times its median"
-                        + " latency and %.2f times its 99th percentile.", real.ranOnProcesses() ? "processes" : "threads",
+                        + " latency and %.2f times its 99th percentile.",
+                real.ranOnProcesses() ? "processes" : "threads",
                 real.operationsPerSecond() / virtual.operationsPerSecond(),
                 real.latency().p50Millis() / virtual.latency().p50Millis(),
                 real.latency().p99Millis() / virtual.latency().p99Millis()));
@@ -221,7 +231,8 @@ return table;
         if (processNanos != null && processNanos > BUSY_UTILIZATION * cores * use.measuredNanos()) {
             sentences.add("The machine was busy: " + cores + " cores were shared by "
                     + virtual.nodeCpuSeconds().size()
-                    + " replicas, their clients and the network." + (real.ranOnProcesses() ? "" : " 'lockstep predict' takes that into account."));
+                    + " replicas, their clients and the network."
+                    + (real.ranOnProcesses() ? "" : " 'lockstep predict' takes that into account."));
         }
     }
 

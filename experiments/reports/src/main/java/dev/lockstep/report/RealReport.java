@@ -1,6 +1,5 @@
 package dev.lockstep.report;
 
-import dev.lockstep.metric.ProcessMetric;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
@@ -8,6 +7,7 @@ import dev.lockstep.host.DropReason;
 import dev.lockstep.measure.LatencyHistogram;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.MetricValues;
+import dev.lockstep.metric.ProcessMetric;
 import dev.lockstep.page.Chart;
 import dev.lockstep.page.Fact;
 import dev.lockstep.page.Facts;
@@ -24,7 +24,6 @@ import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.ResourceMeans;
 import dev.lockstep.scenario.RunResult;
-import dev.lockstep.scenario.Violation;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -89,8 +88,9 @@ public final class RealReport {
     /** Returns the report on a run without its simulation, as the run database stores it. */
     static Report content(RealResult real) {
         Report report = new Report(Report.RESULT).banner(Verdicts.of(real.checks()));
-        report.findings(
-                real.violations().stream().map(violation -> violation.textIn(real)).toList());
+        report.findings(real.violations().stream()
+                .map(violation -> violation.textIn(real))
+                .toList());
         report.findings(UndecidedText.lines(real.undecided()));
         report.notes(List.of(LatencyCorrelation.of(real).text()));
         report.notes(FaultNotes.of(real.faults())).section(Report.CHECKS).checks(CheckSummary.of(real.checks()));
@@ -122,8 +122,9 @@ public final class RealReport {
         report.section("Resources");
         if (use == null) {
             report.gap().prose("the run ended before the measurement started");
-        } else if (real.ranOnProcesses()) { report.table(processes(real, use)).gap().add(machine(real, use, virtual));
-} else {
+        } else if (real.ranOnProcesses()) {
+            report.table(processes(real, use)).gap().add(machine(real, use, virtual));
+        } else {
             report.table(threads(use)).gap().add(machine(real, use, virtual));
         }
     }
@@ -171,20 +172,25 @@ public final class RealReport {
     }
 
     /** Returns the resource usage of each process. */
-private static TextTable processes(RealResult real, ResourceUse use) {
-TextTable table = new TextTable().text("process").figures(Stream.of(ProcessMetric.values()).map(ProcessMetric::heading).toArray(String[]::new));
-for (int node = 0; real.measures().containsKey(ProcessMetric.PAUSES.of(node)); node++) {
-List<String> cells = new ArrayList<>(List.of((node < use.replicas().size() ? "server " : "client ") + node));
-for (ProcessMetric metric : ProcessMetric.values()) {
-Number value = real.measures().get(metric.of(node));
-cells.add(value == null ? "" : metric.format(value.doubleValue()));
-}
-table.row(cells.toArray(String[]::new));
-}
-return table;
-}
+    private static TextTable processes(RealResult real, ResourceUse use) {
+        TextTable table = new TextTable()
+                .text("process")
+                .figures(Stream.of(ProcessMetric.values())
+                        .map(ProcessMetric::heading)
+                        .toArray(String[]::new));
+        for (int node = 0; real.measures().containsKey(ProcessMetric.PAUSES.of(node)); node++) {
+            List<String> cells =
+                    new ArrayList<>(List.of((node < use.replicas().size() ? "server " : "client ") + node));
+            for (ProcessMetric metric : ProcessMetric.values()) {
+                Number value = real.measures().get(metric.of(node));
+                cells.add(value == null ? "" : metric.format(value.doubleValue()));
+            }
+            table.row(cells.toArray(String[]::new));
+        }
+        return table;
+    }
 
-/** Returns the resource usage of each thread. */
+    /** Returns the resource usage of each thread. */
     private static TextTable threads(ResourceUse use) {
         double seconds = use.measuredNanos() / NANOS_PER_SECOND;
         TextTable table =
@@ -254,10 +260,21 @@ return table;
     private static Facts machine(RealResult real, ResourceUse use, @Nullable RunResult virtual) {
         List<Fact> facts = new ArrayList<>();
         String cores = ", on " + Runtime.getRuntime().availableProcessors() + " cores";
-        facts.add(new Fact(real.ranOnProcesses() ? "processes" : "threads", real.threads() + (virtual == null ? "" : cores)));
-        if (real.ranOnProcesses()) { fact("Lockstep", Stream.of(mean(ResourceMeans.of(real), ResourceFigure.OBSERVERS_CPU, "%.2f cores for the proxy, the workload and the checks"))).forEach(facts::add); } else { HeapUse heap = real.heap();
-        facts.add(new Fact("heap", collections(use.garbage()) + (heap == null ? "" : "\n" + finalHeap(heap))));
-        facts.add(new Fact("deliveries", deliveries(real))); }
+        facts.add(new Fact(
+                real.ranOnProcesses() ? "processes" : "threads", real.threads() + (virtual == null ? "" : cores)));
+        if (real.ranOnProcesses()) {
+            fact(
+                            "Lockstep",
+                            Stream.of(mean(
+                                    ResourceMeans.of(real),
+                                    ResourceFigure.OBSERVERS_CPU,
+                                    "%.2f cores for the proxy, the workload and the checks")))
+                    .forEach(facts::add);
+        } else {
+            HeapUse heap = real.heap();
+            facts.add(new Fact("heap", collections(use.garbage()) + (heap == null ? "" : "\n" + finalHeap(heap))));
+            facts.add(new Fact("deliveries", deliveries(real)));
+        }
         facts.addAll(inputAndOutput(ResourceMeans.of(real)));
         String time = String.format(
                 Locale.ROOT,

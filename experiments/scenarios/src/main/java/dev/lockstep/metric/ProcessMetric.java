@@ -1,10 +1,11 @@
 package dev.lockstep.metric;
 
-import java.util.Locale;
-import java.util.ArrayList;
 import dev.lockstep.node.Internal;
-import java.util.List;
 import dev.lockstep.protocol.Metric;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+
 /** What is measured for each process of a run on real processes. The values are among the result's metrics. */
 @Internal
 public enum ProcessMetric {
@@ -38,16 +39,20 @@ public enum ProcessMetric {
         return "process.max." + suffix;
     }
 
-    public String format(double value) { return String.format(Locale.ROOT, this == CPU || this == CORES || this == ALLOCATED ? "%,.2f" : "%,.0f", value); }
+    public String format(double value) {
+        return String.format(Locale.ROOT, this == CPU || this == CORES || this == ALLOCATED ? "%,.2f" : "%,.0f", value);
+    }
 
-public String heading() {
+    public String heading() {
         return heading;
     }
 
     /** Returns all metrics of a run with this many processes. */
     public static List<Metric> registered(int nodes) {
-        if (nodes == 0) { return List.of(); }
-List<Metric> metrics = new ArrayList<>();
+        if (nodes == 0) {
+            return List.of();
+        }
+        List<Metric> metrics = new ArrayList<>();
         for (ProcessMetric metric : values()) {
             metrics.add(metric.described(metric.max(), "the highest among the servers"));
             for (int node = 0; node < nodes; node++) {
@@ -58,6 +63,8 @@ List<Metric> metrics = new ArrayList<>();
     }
 
     private Metric described(String name, String subject) {
-        return Metric.number(name, meaning + ", " + subject + ".").lowerIsBetter().absentWhen("no real process was measured");
+        return Metric.number(name, meaning + ", " + subject + ".")
+                .lowerIsBetter()
+                .absentWhen("no real process was measured");
     }
 }

@@ -186,9 +186,11 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
     }
 
     /** Returns whether the nodes can run as real processes. */
-public boolean hasProcesses() { return ungrouped() instanceof ProcessCluster.Source; }
+    public boolean hasProcesses() {
+        return ungrouped() instanceof ProcessCluster.Source;
+    }
 
-private Protocol<O> ungrouped() {
+    private Protocol<O> ungrouped() {
         return protocol instanceof GroupedProtocol<O> grouped ? grouped.ofEachGroup() : protocol;
     }
 

@@ -175,12 +175,20 @@ public final class LiveOptions {
     }
 
     /** Returns the options of a node that starts at this time on its clock. */
-public Record optionsAt(int node, long nanos) { return (node < scenario.nodes() ? settings(node) : plain).deploymentAt(nanos).options(); }
+    public Record optionsAt(int node, long nanos) {
+        return (node < scenario.nodes() ? settings(node) : plain)
+                .deploymentAt(nanos)
+                .options();
+    }
 
-/** Returns all options that a node can start with, in the order in which they take effect. */
-public List<Record> optionsOfStarts(int node) { return overridden.getOrDefault(node, plain).deployments().values().stream().<Record>map(Deployment::options).toList(); }
+    /** Returns all options that a node can start with, in the order in which they take effect. */
+    public List<Record> optionsOfStarts(int node) {
+        return overridden.getOrDefault(node, plain).deployments().values().stream()
+                .<Record>map(Deployment::options)
+                .toList();
+    }
 
-private void change(Host host, List<Integer> replicas, ObjectNode changes) {
+    private void change(Host host, List<Integer> replicas, ObjectNode changes) {
         retain(replicas, changes);
         send(host, replicas);
     }

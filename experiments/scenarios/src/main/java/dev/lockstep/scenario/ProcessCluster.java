@@ -1,19 +1,20 @@
 package dev.lockstep.scenario;
 
-import java.util.function.BooleanSupplier;
-import dev.lockstep.protocol.Cluster;
-import java.util.function.Consumer;
-import java.util.function.IntFunction;
 import dev.lockstep.node.Internal;
-import java.util.List;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
-import org.jspecify.annotations.Nullable;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.realtime.ProcessMeter;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.nio.file.Path;
-import dev.lockstep.realtime.ProcessMeter;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import org.jspecify.annotations.Nullable;
+
 /** The operating system processes of one run. On the real-time host, a node stands for each of them. */
 @Internal
 public interface ProcessCluster extends AutoCloseable {
@@ -30,7 +31,12 @@ public interface ProcessCluster extends AutoCloseable {
      * @param options all options of the protocol that a node may start with, beginning with those of its first start
      * @param needsProxy a fault or setting that traffic would miss if it bypassed the {@link Links}
      */
-    record Setup(Cluster cluster, IntFunction<List<Record>> options, List<String> jvmOptions, @Nullable Path directory, Optional<String> needsProxy) {}
+    record Setup(
+            Cluster cluster,
+            IntFunction<List<Record>> options,
+            List<String> jvmOptions,
+            @Nullable Path directory,
+            Optional<String> needsProxy) {}
 
     /** The scenario's network. Thread-safe. */
     interface Links {

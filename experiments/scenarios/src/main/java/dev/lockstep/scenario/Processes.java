@@ -1,9 +1,10 @@
 package dev.lockstep.scenario;
 
 import dev.lockstep.node.Internal;
+import java.nio.file.Path;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import java.nio.file.Path;
+
 /**
  * The settings of a run in which each server and client of the protocol {@code server} is a JVM process.
  *

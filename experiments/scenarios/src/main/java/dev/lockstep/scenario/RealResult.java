@@ -392,11 +392,15 @@ public record RealResult(
         return RunResultBuilder.from(this);
     }
 
-/** Returns whether the nodes were processes of their own. */
-@Internal
-public boolean ranOnProcesses() { return threads.equals(Processes.DESCRIPTION); }
+    /** Returns whether the nodes were processes of their own. */
+    @Internal
+    public boolean ranOnProcesses() {
+        return threads.equals(Processes.DESCRIPTION);
+    }
 
-/** Returns what reports call the host of this run. */
-@Internal
-public String hostName() { return ranOnProcesses() ? "real processes" : "real threads"; }
+    /** Returns what reports call the host of this run. */
+    @Internal
+    public String hostName() {
+        return ranOnProcesses() ? "real processes" : "real threads";
+    }
 }

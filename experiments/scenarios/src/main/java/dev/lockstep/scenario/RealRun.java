@@ -58,7 +58,9 @@ public final class RealRun {
         engine = new RealTimeRun(scenario, seed, machinery, warmUp, instruments);
     }
 
-private RealRun(RealTimeRun engine) { this.engine = engine; }
+    private RealRun(RealTimeRun engine) {
+        this.engine = engine;
+    }
 
     /**
      * Sets up a run of the protocol {@code server} in which each server and client is a JVM process on the loopback
@@ -69,7 +71,9 @@ private RealRun(RealTimeRun engine) { this.engine = engine; }
      * @throws IllegalArgumentException if the scenario has another protocol, or a fault or setting that real processes
      *     do not support
      */
-public static RealRun onProcesses(Scenario scenario, long seed, Processes processes, Duration warmUp) { return new RealRun(new RealTimeRun(scenario, seed, processes, warmUp)); }
+    public static RealRun onProcesses(Scenario scenario, long seed, Processes processes, Duration warmUp) {
+        return new RealRun(new RealTimeRun(scenario, seed, processes, warmUp));
+    }
 
     /**
      * Returns the GC pauses of the measured period as a value for {@link ScenarioBuilder#pauses}, or empty if none were

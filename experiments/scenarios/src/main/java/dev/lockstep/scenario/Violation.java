@@ -41,9 +41,11 @@ public record Violation(
         return text("into the run on real threads");
     }
 
-/** Returns the text for a violation in a run on real threads or real processes. */
-@Internal
-public String textIn(RealResult run) { return text("into the run on " + run.hostName()); }
+    /** Returns the text for a violation in a run on real threads or real processes. */
+    @Internal
+    public String textIn(RealResult run) {
+        return text("into the run on " + run.hostName());
+    }
 
     private String text(String whichTime) {
         return String.format(

@@ -35,7 +35,7 @@ final class MachineryOptions {
             paramLabel = "DIR",
             description = "Store replica state in this directory. A later run with a different seed recovers from"
                     + " it. Default: in-memory storage with the scenario's latencies."
-+ " Real processes save their files and logs there, and need an empty directory.")
+                    + " Real processes save their files and logs there, and need an empty directory.")
     private @Nullable Path storage;
 
     @Option(
@@ -51,9 +51,12 @@ final class MachineryOptions {
             description = "The message that a full inbox drops: ${COMPLETION-CANDIDATES}. Default: the newest.")
     private @Nullable FullInbox whenFull;
 
-    @Nullable Path storage() { return storage; }
+    @Nullable
+    Path storage() {
+        return storage;
+    }
 
-/** Returns whether replicas store their state in files. */
+    /** Returns whether replicas store their state in files. */
     boolean hasFiles() {
         return storage != null;
     }

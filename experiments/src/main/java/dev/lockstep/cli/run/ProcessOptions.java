@@ -1,40 +1,58 @@
 package dev.lockstep.cli.run;
 
-import java.util.ArrayList;
 import dev.lockstep.data.InvalidInputException;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import dev.lockstep.scenario.Processes;
 import dev.lockstep.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
 /** The options of {@code real} for whole servers. */
 final class ProcessOptions {
-    private static final List<String> OF_THREADS = List.of("--pool", "--virtual-threads", "--transport", "--inbox", "--when-full", "--flame-graph", "--no-sampling", "--no-leak-check");
+    private static final List<String> OF_THREADS = List.of(
+            "--pool",
+            "--virtual-threads",
+            "--transport",
+            "--inbox",
+            "--when-full",
+            "--flame-graph",
+            "--no-sampling",
+            "--no-leak-check");
 
-    @Option(names = "--jvm-option", paramLabel = "OPTION", description = "With protocol server: an option for the JVM of each server and client, as in" + " --jvm-option=-Xmx512m. Repeatable.")
+    @Option(
+            names = "--jvm-option",
+            paramLabel = "OPTION",
+            description = "With protocol server: an option for the JVM of each server and client, as in"
+                    + " --jvm-option=-Xmx512m. Repeatable.")
     private List<String> jvmOptions = new ArrayList<>();
 
-    @Option(names = "--in-process", description = "With protocol server: run the rewritten servers on threads of this JVM, with simulated" + " sockets and disks, instead of as processes.")
+    @Option(
+            names = "--in-process",
+            description = "With protocol server: run the rewritten servers on threads of this JVM, with simulated"
+                    + " sockets and disks, instead of as processes.")
     private boolean isInProcess;
 
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec command;
 
     /** Returns the settings of the processes, or null if the scenario runs on threads. */
-    @Nullable Processes settings(Scenario scenario, RealOptions options) {
+    @Nullable
+    Processes settings(Scenario scenario, RealOptions options) {
         if (isInProcess || !scenario.deployment().hasProcesses()) {
             if (!jvmOptions.isEmpty()) {
-                throw new InvalidInputException("--jvm-option requires real processes: protocol server, without --in-process");
+                throw new InvalidInputException(
+                        "--jvm-option requires real processes: protocol server, without --in-process");
             }
             return null;
         }
         for (String name : OF_THREADS) {
             if (Objects.requireNonNull(command).commandLine().getParseResult().hasMatchedOption(name)) {
-                throw new InvalidInputException(name + " does not apply to the real processes of protocol server; remove it, or add --in-process");
+                throw new InvalidInputException(name
+                        + " does not apply to the real processes of protocol server; remove it, or add --in-process");
             }
         }
         return new Processes(jvmOptions, options.machinery.storage());

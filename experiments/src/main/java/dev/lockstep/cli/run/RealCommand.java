@@ -18,7 +18,7 @@ import picocli.CommandLine.Mixin;
         name = "real",
         description = "Run a scenario on real threads in wall-clock time, with the same nodes, network model"
                 + " and disk model, and compare the results with the simulation. With protocol server, each"
-+ " server and client is a JVM process on the loopback interface.%n",
+                + " server and client is a JVM process on the loopback interface.%n",
         footer = {
             "",
             "Checks run on a separate thread; the exit code is 1 if one has failed by the end. Real-thread runs",
@@ -30,8 +30,8 @@ public final class RealCommand extends Subcommand implements RealSession.Rendere
     @Mixin
     private final RealOptions options = new RealOptions();
 
-@Mixin
-private final ProcessOptions processes = new ProcessOptions();
+    @Mixin
+    private final ProcessOptions processes = new ProcessOptions();
 
     public RealCommand(Terminal terminal) {
         super(terminal, SharedOption.JSON, SharedOption.HISTORY, SharedOption.REPORT);

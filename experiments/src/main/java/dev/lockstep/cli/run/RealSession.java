@@ -1,7 +1,5 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.metric.ProcessMetric;
-import dev.lockstep.scenario.Processes;
 import com.google.common.base.Throwables;
 import dev.lockstep.cli.CommandSession;
 import dev.lockstep.cli.ExitCode;
@@ -12,6 +10,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.metric.ProcessMetric;
 import dev.lockstep.metric.ResourceMetrics;
 import dev.lockstep.page.Page;
 import dev.lockstep.realtime.HeapUse;
@@ -22,6 +21,7 @@ import dev.lockstep.report.ResourceLines;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.Instruments;
 import dev.lockstep.scenario.Prediction;
+import dev.lockstep.scenario.Processes;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
@@ -60,7 +60,7 @@ final class RealSession {
     private final Scenario onThreads;
     private final Scenario simulated;
     private final long seed;
-private final boolean hasProcesses;
+    private final boolean hasProcesses;
 
     private final Thresholds bounds;
     private final Duration unmeasured;
@@ -87,28 +87,49 @@ private final boolean hasProcesses;
      * @throws InvalidInputException if the scenario or the options are invalid
      */
     static int run(
-            CommandSession session, RealOptions options, Scenario onThreads, Scenario simulated, @Nullable Processes processes, Renderer renderer) {
+            CommandSession session,
+            RealOptions options,
+            Scenario onThreads,
+            Scenario simulated,
+            @Nullable Processes processes,
+            Renderer renderer) {
         // bind the port first, so that no directory is created if it is in use
         try (MetricsServer metrics = options.watch.serve()) {
             return new RealSession(session, options, onThreads, simulated, processes).run(metrics, renderer);
         }
     }
 
-    private RealSession(CommandSession session, RealOptions options, Scenario onThreads, Scenario simulated, @Nullable Processes processes) {
+    private RealSession(
+            CommandSession session,
+            RealOptions options,
+            Scenario onThreads,
+            Scenario simulated,
+            @Nullable Processes processes) {
         this.session = session;
         this.options = options;
         this.onThreads = onThreads;
         this.simulated = simulated;
-        seed = options.seed.value(); hasProcesses = processes != null;
+        seed = options.seed.value();
+        hasProcesses = processes != null;
 
         bounds = Thresholds.parse(
-                options.thresholds.texts(), MetricRegistry.of(onThreads).with(ResourceMetrics.REGISTERED).with(ProcessMetric.registered(hasProcesses ? onThreads.cluster().size() : 0)));
+                options.thresholds.texts(),
+                MetricRegistry.of(onThreads)
+                        .with(ResourceMetrics.REGISTERED)
+                        .with(ProcessMetric.registered(
+                                hasProcesses ? onThreads.cluster().size() : 0)));
         unmeasured = options.times.unmeasured(onThreads);
         instruments = options.watch.instruments();
         session.claimOutput(options.out);
         try {
-            run = processes != null ? RealRun.onProcesses(onThreads, seed, processes, unmeasured) : new RealRun(
-                    onThreads, seed, options.machinery.forRun(onThreads, seed, session.err()), unmeasured, instruments);
+            run = processes != null
+                    ? RealRun.onProcesses(onThreads, seed, processes, unmeasured)
+                    : new RealRun(
+                            onThreads,
+                            seed,
+                            options.machinery.forRun(onThreads, seed, session.err()),
+                            unmeasured,
+                            instruments);
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         }
@@ -125,7 +146,8 @@ private final boolean hasProcesses;
     private int run(@Nullable MetricsServer metrics, Renderer renderer) {
         session.onInterrupt(this::stop);
         Recorder recorder = session.startRecording(onThreads.name(), 2);
-        session.status("seed " + seed + "   scenario " + onThreads.name() + (hasProcesses ? "   real processes for " : "   real threads for ")
+        session.status("seed " + seed + "   scenario " + onThreads.name()
+                + (hasProcesses ? "   real processes for " : "   real threads for ")
                 + DurationText.format(onThreads.duration()));
         if (metrics != null) {
             session.messages().println("metrics at " + metrics.url());
@@ -137,7 +159,12 @@ private final boolean hasProcesses;
                             "note: machines share cores and disks only in the simulation; on real threads, all replicas"
                                     + " use this computer's cores, and each has its own disk");
         }
-        if (hasProcesses) { session.messages().println("note: the clock starts once the servers serve. Only the simulation uses costs, disk, shuffleTies, network.ordering, network.retransmission" + " and the options preemption, socketBufferBytes, shortTransfers and durableNewFiles"); } else if (Runner.dependsOnJdk(simulated)) {
+        if (hasProcesses) {
+            session.messages()
+                    .println(
+                            "note: the clock starts once the servers serve. Only the simulation uses costs, disk, shuffleTies, network.ordering, network.retransmission"
+                                    + " and the options preemption, socketBufferBytes, shortTransfers and durableNewFiles");
+        } else if (Runner.dependsOnJdk(simulated)) {
             session.messages()
                     .println(
                             "note: the library's own threads stay simulated, so this does not measure the library as it runs in production");

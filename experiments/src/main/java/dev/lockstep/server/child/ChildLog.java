@@ -1,14 +1,14 @@
 package dev.lockstep.server.child;
 
-import java.util.Arrays;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.threads.jdk.Logging;
-import org.jspecify.annotations.Nullable;
+import java.util.Arrays;
 import java.util.logging.Handler;
 import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 import java.util.logging.SimpleFormatter;
+import org.jspecify.annotations.Nullable;
 
 /** Reports the console and {@code java.util.logging} to Lockstep, with the same texts as in a simulation. */
 final class ChildLog extends Handler implements Logging.Sink {
@@ -37,8 +37,11 @@ final class ChildLog extends Handler implements Logging.Sink {
         int level = line.getLevel().intValue();
         if (level >= Level.INFO.intValue()) {
             LogLine.Level lower = level >= Level.WARNING.intValue() ? LogLine.Level.WARN : LogLine.Level.INFO;
-            log(level >= Level.SEVERE.intValue() ? LogLine.Level.ERROR : lower, String.valueOf(line.getLoggerName()),
-                    String.valueOf(getFormatter().formatMessage(line)), line.getThrown());
+            log(
+                    level >= Level.SEVERE.intValue() ? LogLine.Level.ERROR : lower,
+                    String.valueOf(line.getLoggerName()),
+                    String.valueOf(getFormatter().formatMessage(line)),
+                    line.getThrown());
         }
     }
 

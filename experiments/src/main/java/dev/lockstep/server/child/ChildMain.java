@@ -1,24 +1,24 @@
 package dev.lockstep.server.child;
 
-import java.util.ArrayList;
+import dev.lockstep.node.Message;
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.server.guest.ClientProcess;
+import dev.lockstep.server.guest.ServerProcess;
+import dev.lockstep.threads.ThreadedGuest;
+import dev.lockstep.threads.jdk.Slf4jLoggers;
+import java.io.File;
+import java.lang.instrument.ClassDefinition;
+import java.lang.instrument.Instrumentation;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
-import dev.lockstep.protocol.ExternalSystem;
-import java.io.File;
-import java.nio.file.Files;
-import java.util.List;
-import java.util.Map;
-import dev.lockstep.node.Message;
-import dev.lockstep.node.NodeContext;
-import java.util.Objects;
-import dev.lockstep.server.guest.ServerProcess;
-import java.util.Set;
-import dev.lockstep.threads.jdk.Slf4jLoggers;
-import dev.lockstep.threads.ThreadedGuest;
-import java.lang.instrument.ClassDefinition;
-import java.lang.instrument.Instrumentation;
 
 /** The Java agent and main class of a child. It runs the same programs as a simulated node, without rewriting them. */
 public final class ChildMain {
@@ -40,9 +40,11 @@ public final class ChildMain {
         var unused = JdkHooks.path("/..");
         List<ClassDefinition> classes = new ArrayList<>();
         for (File patch : Objects.requireNonNull(new File(patches).listFiles())) {
-            classes.add(new ClassDefinition(Class.forName(patch.getName(), false, null), Files.readAllBytes(patch.toPath())));
+            classes.add(new ClassDefinition(
+                    Class.forName(patch.getName(), false, null), Files.readAllBytes(patch.toPath())));
         }
-        jvm.redefineModule(Object.class.getModule(), Set.of(JdkHooks.class.getModule()), Map.of(), Map.of(), Set.of(), Map.of());
+        jvm.redefineModule(
+                Object.class.getModule(), Set.of(JdkHooks.class.getModule()), Map.of(), Map.of(), Set.of(), Map.of());
         jvm.redefineClasses(classes.toArray(new ClassDefinition[0]));
         startDaemon("lockstep-input", ChildMain::readInput);
     }
@@ -54,7 +56,8 @@ public final class ChildMain {
         startDaemon("lockstep-usage", new UsageReporter(PARENT));
         Frame program = PROGRAM.join();
         boolean isServer = program.kind() == Frame.Kind.SERVER;
-        ThreadedGuest guest = isServer ? new ServerProcess(Frames.command(program)) : ClientProcess.threadSafe(Frames.plan(program));
+        ThreadedGuest guest =
+                isServer ? new ServerProcess(Frames.command(program)) : ClientProcess.threadSafe(Frames.plan(program));
         guest.start(PARENT);
         GUEST.complete(guest);
         if (!isServer) {
@@ -76,7 +79,9 @@ public final class ChildMain {
                 case SERVER, CLIENT -> PROGRAM.complete(frame);
                 case ROUTE -> PARENT.routed(frame);
                 case INVOKE -> threads.execute(() -> deliver(Frames.invoke(frame)));
-                case LOAD_ENDED -> threads.execute(() -> deliver(new ExternalSystem.LoadEnded(ExternalSystem.Faults.valueOf(frame.text(0)))));
+                case LOAD_ENDED ->
+                    threads.execute(
+                            () -> deliver(new ExternalSystem.LoadEnded(ExternalSystem.Faults.valueOf(frame.text(0)))));
                 default -> throw new IllegalStateException("unexpected " + frame);
             }
         }

@@ -1,12 +1,13 @@
 package dev.lockstep.server.child;
 
-import java.util.ArrayList;
-import java.util.Collection;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
-import java.util.List;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+
 /** One message on the pipes between Lockstep and a child process. */
 public record Frame(Kind kind, List<String> fields) {
 

@@ -1,25 +1,25 @@
 package dev.lockstep.server.child;
 
-import dev.lockstep.server.ClientConfig;
-import dev.lockstep.protocol.ClientEvent;
-import dev.lockstep.server.ClientPlan;
-import java.time.Duration;
-import dev.lockstep.protocol.ExternalSystem;
-import dev.lockstep.server.FinalReadEvent;
-import dev.lockstep.protocol.Invoke;
-import java.util.Iterator;
-import dev.lockstep.protocol.KeyValueOperation;
-import java.util.List;
 import dev.lockstep.hosting.LogLine;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.protocol.Outcome;
 import dev.lockstep.node.ProtocolEvent;
-import dev.lockstep.server.ServerCommand;
-import java.util.stream.Stream;
-import java.util.TreeMap;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.ExternalSystem;
+import dev.lockstep.protocol.Invoke;
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.Outcome;
 import dev.lockstep.protocol.Value;
+import dev.lockstep.server.ClientConfig;
+import dev.lockstep.server.ClientPlan;
+import dev.lockstep.server.FinalReadEvent;
+import dev.lockstep.server.ServerCommand;
 import dev.lockstep.server.child.Frame.Kind;
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Converts programs, operations and events to frames and back. A child has no serialization library. */
 public final class Frames {
@@ -31,8 +31,16 @@ public final class Frames {
 
     public static Frame of(ClientPlan plan) {
         ClientConfig config = plan.config();
-        return Frame.of(Kind.CLIENT, plan.className(), config.id(), counted(config.hosts()), config.timeout(),
-                counted(config.settings()), plan.connections(), counted(plan.servers()), plan.finalReads());
+        return Frame.of(
+                Kind.CLIENT,
+                plan.className(),
+                config.id(),
+                counted(config.hosts()),
+                config.timeout(),
+                counted(config.settings()),
+                plan.connections(),
+                counted(plan.servers()),
+                plan.finalReads());
     }
 
     public static Frame of(long id, KeyValueOperation operation) {
@@ -76,9 +84,12 @@ public final class Frames {
 
     static ClientPlan plan(Frame frame) {
         Iterator<String> in = frame.fields().iterator();
-        return new ClientPlan(in.next(),
+        return new ClientPlan(
+                in.next(),
                 new ClientConfig(Integer.parseInt(in.next()), list(in), Duration.parse(in.next()), map(in)),
-                Integer.parseInt(in.next()), list(in), Duration.parse(in.next()));
+                Integer.parseInt(in.next()),
+                list(in),
+                Duration.parse(in.next()));
     }
 
     static Invoke invoke(Frame frame) {
@@ -96,8 +107,11 @@ public final class Frames {
 
     public static ProtocolEvent event(Frame frame) {
         return switch (frame.text(0)) {
-            case "log" -> new LogLine(LogLine.Level.valueOf(frame.text(1)), frame.text(2), frame.text(3), frame.text(4));
-            case "succeeded" -> new ClientEvent.Succeeded(frame.number(1), new Outcome(Boolean.parseBoolean(frame.text(2)), optional(frame.text(3))));
+            case "log" ->
+                new LogLine(LogLine.Level.valueOf(frame.text(1)), frame.text(2), frame.text(3), frame.text(4));
+            case "succeeded" ->
+                new ClientEvent.Succeeded(
+                        frame.number(1), new Outcome(Boolean.parseBoolean(frame.text(2)), optional(frame.text(3))));
             case "failed" -> new ClientEvent.Failed(frame.number(1), frame.text(2));
             case "abandoned" -> new ClientEvent.Abandoned(frame.number(1), frame.text(2));
             case "phase" -> new FinalReadEvent.FinalPhaseBegan(ExternalSystem.Faults.valueOf(frame.text(1)));
@@ -122,11 +136,14 @@ public final class Frames {
     }
 
     private static List<String> counted(List<String> list) {
-        return Stream.concat(Stream.of(Integer.toString(list.size())), list.stream()).toList();
+        return Stream.concat(Stream.of(Integer.toString(list.size())), list.stream())
+                .toList();
     }
 
     private static List<String> counted(Map<String, String> map) {
-        return counted(map.entrySet().stream().flatMap(entry -> Stream.of(entry.getKey(), entry.getValue())).toList());
+        return counted(map.entrySet().stream()
+                .flatMap(entry -> Stream.of(entry.getKey(), entry.getValue()))
+                .toList());
     }
 
     private static List<String> list(Iterator<String> in) {

@@ -1,13 +1,13 @@
 package dev.lockstep.server.child;
 
-import java.util.concurrent.atomic.AtomicReference;
 import java.io.File;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import java.nio.charset.Charset;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /** What the patched classes of the JDK call. It is on the boot class path, so it can use only the JDK. */
 public final class JdkHooks {

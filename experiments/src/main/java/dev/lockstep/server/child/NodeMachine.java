@@ -1,12 +1,12 @@
 package dev.lockstep.server.child;
 
-import java.net.BindException;
+import dev.lockstep.server.child.Frame.Kind;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NoRouteToHostException;
 import java.net.SocketException;
-import dev.lockstep.server.child.Frame.Kind;
 
 /** Confines a process to its directory and its loopback address, and routes its connections through Lockstep. */
 final class NodeMachine implements JdkHooks.Machine {
@@ -39,7 +39,8 @@ final class NodeMachine implements JdkHooks.Machine {
     @Override
     public InetSocketAddress bind(InetAddress address, int port) throws IOException {
         if (nodeOf(address) != parent.id()) {
-            throw new BindException("Cannot assign requested address " + address.getHostAddress() + ": a real server binds only to its own loopback address");
+            throw new BindException("Cannot assign requested address " + address.getHostAddress()
+                    + ": a real server binds only to its own loopback address");
         }
         parent.write(Frame.of(Kind.BIND, isDatagram() ? 0 : port));
         return new InetSocketAddress(localHost(), port);
@@ -70,7 +71,8 @@ final class NodeMachine implements JdkHooks.Machine {
     private int peer(InetAddress address) throws IOException {
         int node = nodeOf(address);
         if (node < 0) {
-            throw new NoRouteToHostException("No route to " + address.getHostAddress() + ": a real server reaches only the nodes of its scenario");
+            throw new NoRouteToHostException("No route to " + address.getHostAddress()
+                    + ": a real server reaches only the nodes of its scenario");
         }
         return node;
     }
@@ -88,7 +90,8 @@ final class NodeMachine implements JdkHooks.Machine {
     }
 
     private static boolean isDatagram() {
-        return StackWalker.getInstance().walk(frames -> frames.limit(CALLER_FRAMES)
-                .anyMatch(frame -> frame.getClassName().equals("sun.nio.ch.DatagramChannelImpl")));
+        return StackWalker.getInstance()
+                .walk(frames -> frames.limit(CALLER_FRAMES)
+                        .anyMatch(frame -> frame.getClassName().equals("sun.nio.ch.DatagramChannelImpl")));
     }
 }

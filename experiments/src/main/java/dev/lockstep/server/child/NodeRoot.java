@@ -3,6 +3,7 @@ package dev.lockstep.server.child;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+
 /**
  * Makes a node's directory its root directory. It works on strings, because the JDK's file classes call it.
  *
@@ -28,7 +29,8 @@ record NodeRoot(String root, List<String> shared) {
     }
 
     private static boolean isUnder(String directory, String path) {
-        return path.startsWith(directory) && (path.length() == directory.length() || path.charAt(directory.length()) == '/');
+        return path.startsWith(directory)
+                && (path.length() == directory.length() || path.charAt(directory.length()) == '/');
     }
 
     /** Returns an absolute path without dots. The root is its own parent. */

@@ -1,29 +1,29 @@
 package dev.lockstep.server.child;
 
-import java.util.concurrent.atomic.AtomicLong;
+import dev.lockstep.hosting.LogLine;
+import dev.lockstep.hosting.UnsupportedGuestException;
+import dev.lockstep.node.CpuWork;
+import dev.lockstep.node.Message;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.server.child.Frame.Kind;
+import dev.lockstep.threads.GuestServices;
+import dev.lockstep.threads.jdk.Logging;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import dev.lockstep.node.CpuWork;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
-import dev.lockstep.threads.GuestServices;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.util.List;
-import dev.lockstep.hosting.LogLine;
-import dev.lockstep.threads.jdk.Logging;
 import java.util.Map;
-import dev.lockstep.node.Message;
 import java.util.Objects;
-import dev.lockstep.node.ProtocolEvent;
-import java.io.UncheckedIOException;
-import dev.lockstep.hosting.UnsupportedGuestException;
-import dev.lockstep.server.child.Frame.Kind;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /** A child's pipes to Lockstep. The child halts when either of them closes. */
 final class Parent implements GuestServices {
@@ -46,7 +46,11 @@ final class Parent implements GuestServices {
 
     NodeMachine machine() {
         List<String> shared = machine.fields().subList(3, machine.fields().size());
-        return new NodeMachine(this, machine.integer(1), new Subnet(machine.integer(2)), new NodeRoot(System.getProperty("user.dir"), shared));
+        return new NodeMachine(
+                this,
+                machine.integer(1),
+                new Subnet(machine.integer(2)),
+                new NodeRoot(System.getProperty("user.dir"), shared));
     }
 
     Frame read() {
@@ -93,9 +97,10 @@ final class Parent implements GuestServices {
     public void abort(Throwable cause) {
         try {
             String thread = "thread " + Thread.currentThread().getName();
-            write(cause instanceof UnsupportedGuestException
-                    ? Frame.of(Kind.UNSUPPORTED, String.valueOf(cause.getMessage()))
-                    : Frame.of(Kind.UNCAUGHT, Logging.text(LogLine.Level.ERROR, thread, cause)));
+            write(
+                    cause instanceof UnsupportedGuestException
+                            ? Frame.of(Kind.UNSUPPORTED, String.valueOf(cause.getMessage()))
+                            : Frame.of(Kind.UNCAUGHT, Logging.text(LogLine.Level.ERROR, thread, cause)));
         } finally {
             // the heap may be too full for the report
             Runtime.getRuntime().halt(1);

@@ -2,6 +2,7 @@ package dev.lockstep.server.child;
 
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+
 /**
  * The loopback addresses of one run: node N has 127.x.y.(N+1).
  *
@@ -13,7 +14,8 @@ public record Subnet(int number) {
 
     public InetAddress address(int node) {
         try {
-            return InetAddress.getByAddress("node-" + node, new byte[] {127, (byte) (number >> 8), (byte) number, (byte) (node + 1)});
+            return InetAddress.getByAddress(
+                    "node-" + node, new byte[] {127, (byte) (number >> 8), (byte) number, (byte) (node + 1)});
         } catch (UnknownHostException e) {
             throw new IllegalStateException(e);
         }

@@ -1,6 +1,5 @@
 package dev.lockstep.server.guest;
 
-import java.util.Collections;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.ClientEvent;
@@ -14,6 +13,7 @@ import dev.lockstep.threads.GuestServices;
 import dev.lockstep.threads.ThreadedGuest;
 import java.lang.reflect.Constructor;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.Objects;
 import java.util.Set;
@@ -29,18 +29,23 @@ public final class ClientProcess implements ThreadedGuest {
     private @Nullable GuestServices services;
 
     /** Creates the process of one boot. */
-    public ClientProcess(ClientPlan plan) { this(plan, new LinkedHashSet<>()); }
+    public ClientProcess(ClientPlan plan) {
+        this(plan, new LinkedHashSet<>());
+    }
 
-private ClientProcess(ClientPlan plan, Set<String> writtenKeys) { this.writtenKeys = writtenKeys;
+    private ClientProcess(ClientPlan plan, Set<String> writtenKeys) {
+        this.writtenKeys = writtenKeys;
         this.plan = plan;
         constructor = constructorOf(plan.className());
         pool = new ConnectionPool(constructor, plan.config(), plan.connections());
     }
 
     /** Creates a process for real threads, which unlike simulated ones run in parallel. */
-public static ClientProcess threadSafe(ClientPlan plan) { return new ClientProcess(plan, Collections.synchronizedSet(new LinkedHashSet<>())); }
+    public static ClientProcess threadSafe(ClientPlan plan) {
+        return new ClientProcess(plan, Collections.synchronizedSet(new LinkedHashSet<>()));
+    }
 
-private static Constructor<? extends ServerClient> constructorOf(String className) {
+    private static Constructor<? extends ServerClient> constructorOf(String className) {
         String option = "options.client.className=" + className;
         try {
             Constructor<? extends ServerClient> constructor = Class.forName(

@@ -111,7 +111,9 @@ public final class ServerProcess implements ThreadedGuest {
             int count = all.enumerate(threads);
             for (int i = 0; i < count; i++) {
                 // in a real JVM, the launcher's thread waits for this one
-if (!threads[i].isDaemon() && !threads[i].getName().equals("DestroyJavaVM") && !threads[i].equals(Thread.currentThread())) {
+                if (!threads[i].isDaemon()
+                        && !threads[i].getName().equals("DestroyJavaVM")
+                        && !threads[i].equals(Thread.currentThread())) {
                     threads[i].join();
                     hasWaited = true;
                 }

@@ -2,6 +2,7 @@ package dev.lockstep.server.real;
 
 import java.io.Closeable;
 import java.io.IOException;
+
 /** Helpers for the threads that serve pipes and sockets. */
 final class Background {
     private Background() {}
@@ -12,13 +13,15 @@ final class Background {
     }
 
     static Thread start(String name, Task task) {
-        Thread thread = new Thread(() -> {
-            try {
-                task.run();
-            } catch (IOException | InterruptedException ended) {
-                // the normal end of a task
-            }
-        }, "lockstep-" + name);
+        Thread thread = new Thread(
+                () -> {
+                    try {
+                        task.run();
+                    } catch (IOException | InterruptedException ended) {
+                        // the normal end of a task
+                    }
+                },
+                "lockstep-" + name);
         thread.setDaemon(true);
         thread.start();
         return thread;

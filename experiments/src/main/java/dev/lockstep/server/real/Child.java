@@ -1,29 +1,29 @@
 package dev.lockstep.server.real;
 
-import dev.lockstep.server.child.Frame;
-import dev.lockstep.scenario.ProcessCluster;
-import dev.lockstep.realtime.ProcessMeter;
-import java.util.concurrent.BlockingQueue;
-import java.io.BufferedReader;
-import dev.lockstep.protocol.ClientEvent;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import dev.lockstep.server.child.Frames;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import dev.lockstep.protocol.KeyValueOperation;
-import java.util.concurrent.LinkedBlockingQueue;
+import com.google.common.util.concurrent.Uninterruptibles;
 import dev.lockstep.hosting.LogLine;
-import org.jspecify.annotations.Nullable;
+import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.ProcessExit;
 import dev.lockstep.node.ProtocolEvent;
-import java.util.Queue;
-import dev.lockstep.hosting.UnsupportedGuestException;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.realtime.ProcessMeter;
+import dev.lockstep.scenario.ProcessCluster;
+import dev.lockstep.server.child.Frame;
+import dev.lockstep.server.child.Frames;
+import java.io.BufferedReader;
+import java.io.DataInputStream;
+import java.io.DataOutputStream;
+import java.io.IOException;
 import java.io.Writer;
-import com.google.common.util.concurrent.Uninterruptibles;
+import java.net.InetSocketAddress;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
+import java.util.Queue;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.jspecify.annotations.Nullable;
 
 /** One JVM, from its start to its exit. Its output is queued until the node that stands for it takes it. */
 final class Child {
@@ -76,7 +76,8 @@ final class Child {
     }
 
     /** Returns the exit of the process, the reason why the run cannot continue, or null. */
-    @Nullable RuntimeException end() {
+    @Nullable
+    RuntimeException end() {
         return end;
     }
 
@@ -129,7 +130,8 @@ final class Child {
     private void supervise() throws InterruptedException {
         Thread console = Background.start("console-" + node, this::readConsole);
         Thread writer = Background.start("input-" + node, this::writeInput);
-        try (log; DataInputStream in = new DataInputStream(process.getInputStream())) {
+        try (log;
+                DataInputStream in = new DataInputStream(process.getInputStream())) {
             run.reaper.watch(process);
             for (Frame frame = next(in); frame != null; frame = next(in)) {
                 handle(frame);
@@ -137,7 +139,10 @@ final class Child {
             int status = process.waitFor();
             run.reaper.forget(process);
             console.join();
-            finish(uncaught == null ? new ProcessExit("it exits with status " + status) : new ProcessExit(new UncaughtException(uncaught)));
+            finish(
+                    uncaught == null
+                            ? new ProcessExit("it exits with status " + status)
+                            : new ProcessExit(new UncaughtException(uncaught)));
         } catch (IOException | RuntimeException e) {
             fail(e);
             process.destroyForcibly().waitFor();
@@ -163,10 +168,17 @@ final class Child {
             case COLLECTION -> meter.collected(frame.number(0), frame.number(1));
             case BIND -> binds(frame.integer(0));
             case CONNECT -> {
-                InetSocketAddress entrance = run.proxy.entrance(new LinkProxy.Route(node, frame.integer(1), frame.integer(2)));
-                send(Frame.of(Frame.Kind.ROUTE, frame.text(0), entrance.getAddress().getHostAddress(), entrance.getPort()));
+                InetSocketAddress entrance =
+                        run.proxy.entrance(new LinkProxy.Route(node, frame.integer(1), frame.integer(2)));
+                send(Frame.of(
+                        Frame.Kind.ROUTE, frame.text(0), entrance.getAddress().getHostAddress(), entrance.getPort()));
             }
-            case DATAGRAM -> run.setup.needsProxy().ifPresent(setting -> reject("node " + node + " sends UDP datagrams, which bypass the TCP proxy of real processes, so " + setting + " would not apply to them; remove it, or configure the server for TCP"));
+            case DATAGRAM ->
+                run.setup
+                        .needsProxy()
+                        .ifPresent(setting -> reject("node " + node
+                                + " sends UDP datagrams, which bypass the TCP proxy of real processes, so " + setting
+                                + " would not apply to them; remove it, or configure the server for TCP"));
             case UNCAUGHT -> uncaught = frame.text(0);
             case UNSUPPORTED -> reject(frame.text(0));
             default -> throw new IllegalStateException("unexpected " + frame);
@@ -175,7 +187,9 @@ final class Child {
 
     private void binds(int port) throws IOException {
         if (port > 0 && Listeners.SYSTEM.hasWildcard(port)) {
-            reject("node " + node + " needs port " + port + ", which another program on this computer uses on all addresses; stop that program, or change the port in the scenario");
+            reject(
+                    "node " + node + " needs port " + port
+                            + ", which another program on this computer uses on all addresses; stop that program, or change the port in the scenario");
         } else if (run.setup.cluster().isReplica(node)) {
             isReady = true;
         }
@@ -190,7 +204,8 @@ final class Child {
         events.add(event);
         listener.run();
         if (event instanceof LogLine line) {
-            log.write(LocalTime.now(ZoneOffset.UTC) + " " + line.level() + " [" + line.thread() + "] " + line.logger() + ": " + line.text() + "\n");
+            log.write(LocalTime.now(ZoneOffset.UTC) + " " + line.level() + " [" + line.thread() + "] " + line.logger()
+                    + ": " + line.text() + "\n");
             log.flush();
         }
     }

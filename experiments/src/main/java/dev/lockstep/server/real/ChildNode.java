@@ -1,19 +1,19 @@
 package dev.lockstep.server.real;
 
-import dev.lockstep.server.child.Frame;
-import dev.lockstep.protocol.ClientEvent;
-import dev.lockstep.protocol.ExternalSystem;
-import dev.lockstep.server.child.Frames;
-import dev.lockstep.protocol.Invoke;
-import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.hosting.LogLine;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.ProtocolEvent;
-import dev.lockstep.protocol.RecordMessage;
 import dev.lockstep.node.Timer;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.ExternalSystem;
+import dev.lockstep.protocol.Invoke;
+import dev.lockstep.protocol.KeyValueOperation;
+import dev.lockstep.protocol.RecordMessage;
 import dev.lockstep.protocol.Shutdown;
+import dev.lockstep.server.child.Frame;
+import dev.lockstep.server.child.Frames;
 
 /** The node that stands for a child on the real-time host: it passes on the inputs, and emits the child's events. */
 final class ChildNode implements Node {
@@ -61,7 +61,9 @@ final class ChildNode implements Node {
     private void emitOutput(NodeContext context) {
         // read first, so that all events before the end are emitted
         RuntimeException end = child.end();
-        for (ProtocolEvent event = child.events().poll(); event != null; event = child.events().poll()) {
+        for (ProtocolEvent event = child.events().poll();
+                event != null;
+                event = child.events().poll()) {
             context.emit(event);
         }
         if (end != null) {

@@ -1,29 +1,29 @@
 package dev.lockstep.server.real;
 
-import dev.lockstep.scenario.ProcessCluster;
-import dev.lockstep.realtime.ProcessMeter;
-import java.util.ArrayList;
-import java.util.function.BooleanSupplier;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
+import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
-import org.jspecify.annotations.Nullable;
+import dev.lockstep.realtime.ProcessMeter;
+import dev.lockstep.scenario.ProcessCluster;
+import dev.lockstep.server.child.Subnet;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.nio.file.Path;
-import dev.lockstep.server.child.Subnet;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.UnaryOperator;
-import dev.lockstep.hosting.UnsupportedGuestException;
 import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The JVMs of one run. */
 public final class ChildProcesses implements ProcessCluster {
@@ -43,9 +43,12 @@ public final class ChildProcesses implements ProcessCluster {
      */
     public ChildProcesses(Setup setup, BiFunction<Integer, Record, Launch> launcher, UnaryOperator<Node> decorator) {
         if (!System.getProperty("os.name").equals("Linux")) {
-            throw new IllegalArgumentException("real processes require Linux, where each node can have a loopback address");
+            throw new IllegalArgumentException(
+                    "real processes require Linux, where each node can have a loopback address");
         } else if (setup.cluster().size() > Subnet.MAX_NODES) {
-            throw new IllegalArgumentException("nodes + clients=" + setup.cluster().size() + " must be at most " + Subnet.MAX_NODES + " on real processes, because each is a JVM");
+            throw new IllegalArgumentException(
+                    "nodes + clients=" + setup.cluster().size() + " must be at most " + Subnet.MAX_NODES
+                            + " on real processes, because each is a JVM");
         }
         this.setup = setup;
         this.decorator = decorator;
@@ -68,12 +71,17 @@ public final class ChildProcesses implements ProcessCluster {
         try {
             Path temporary = Files.createTempDirectory("lockstep-real-");
             reaper = new Reaper(temporary);
-            run = new Child.Surroundings(new Installation(temporary, subnet, setup), reaper,
-                    new LinkProxy(subnet, links, failure -> children.values().forEach(child -> child.fail(failure))), setup);
+            run = new Child.Surroundings(
+                    new Installation(temporary, subnet, setup),
+                    reaper,
+                    new LinkProxy(subnet, links, failure -> children.values().forEach(child -> child.fail(failure))),
+                    setup);
         } catch (IOException e) {
             throw new UnsupportedGuestException("cannot prepare the real processes: " + e);
         }
-        List<Child> started = IntStream.range(0, launches.size()).mapToObj(node -> launch(node, setup.options().apply(node).get(0))).toList();
+        List<Child> started = IntStream.range(0, launches.size())
+                .mapToObj(node -> launch(node, setup.options().apply(node).get(0)))
+                .toList();
         new StartUp(started, setup.cluster()).await(isStopped);
     }
 

@@ -1,18 +1,18 @@
 package dev.lockstep.server.real;
 
-import dev.lockstep.server.child.ChildMain;
-import java.io.File;
-import java.nio.file.Files;
-import dev.lockstep.threads.GuestServices;
-import java.io.IOException;
-import java.util.LinkedHashSet;
-import java.util.List;
 import dev.lockstep.hosting.LogLine;
-import java.nio.file.Path;
-import java.util.Set;
+import dev.lockstep.server.child.ChildMain;
+import dev.lockstep.threads.GuestServices;
+import java.io.File;
+import java.io.IOException;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
@@ -50,7 +50,9 @@ final class ClassPaths {
     }
 
     private static void addHost(Set<Path> entries) throws IOException {
-        for (ClassLoader loader = Thread.currentThread().getContextClassLoader(); loader != null; loader = loader.getParent()) {
+        for (ClassLoader loader = Thread.currentThread().getContextClassLoader();
+                loader != null;
+                loader = loader.getParent()) {
             if (loader instanceof URLClassLoader plugIns) {
                 for (URL url : plugIns.getURLs()) {
                     add(path(url), entries);
@@ -66,12 +68,15 @@ final class ClassPaths {
 
     /** Adds an entry, and those that its manifest names. */
     private static void add(Path entry, Set<Path> entries) throws IOException {
-        if (!Files.exists(entry) || !entries.add(entry.toRealPath()) || !entry.toString().endsWith(".jar")) {
+        if (!Files.exists(entry)
+                || !entries.add(entry.toRealPath())
+                || !entry.toString().endsWith(".jar")) {
             return;
         }
         try (JarFile jar = new JarFile(entry.toFile())) {
             Manifest manifest = jar.getManifest();
-            String others = manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
+            String others =
+                    manifest == null ? null : manifest.getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
             for (String other : others == null ? new String[0] : others.split(" ", -1)) {
                 if (other.matches("(file:)?[\\w/.%+~-]+")) {
                     add(Path.of(entry.toRealPath().toUri().resolve(other)), entries);

@@ -1,38 +1,40 @@
 package dev.lockstep.server.real;
 
-import dev.lockstep.server.child.Frame;
 import dev.lockstep.scenario.ProcessCluster;
-import java.util.ArrayList;
 import dev.lockstep.server.child.ChildMain;
-import java.util.stream.Collectors;
-import java.io.File;
-import java.nio.file.Files;
-import java.util.HashMap;
-import java.io.IOException;
-import java.net.InetAddress;
-import java.io.InputStream;
+import dev.lockstep.server.child.Frame;
 import dev.lockstep.server.child.JdkHooks;
+import dev.lockstep.server.child.Subnet;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.Writer;
+import java.net.InetAddress;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.nio.file.Path;
-import java.util.regex.Pattern;
-import java.nio.file.StandardOpenOption;
-import java.util.stream.Stream;
-import dev.lockstep.server.child.Subnet;
-import java.net.URLClassLoader;
-import java.io.Writer;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
 import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The files of a run: the agent, the hosts file and the directory of each node. Also builds the command lines. */
 final class Installation {
     /** Moves Lockstep's pipes to the descriptors 3 and 4. The new session keeps Ctrl-C away from the child. */
-    private static final List<String> LAUNCHER = List.of("setsid", "sh", "-c", "exec \"$@\" 3>&1 4<&0 1>&2 </dev/null", "lockstep-child");
+    private static final List<String> LAUNCHER =
+            List.of("setsid", "sh", "-c", "exec \"$@\" 3>&1 4<&0 1>&2 </dev/null", "lockstep-child");
 
-    private static final List<String> SYSTEM_FILES = List.of("/proc", "/sys", "/dev/null", "/dev/zero", "/dev/random", "/dev/urandom", "/dev/stdout", "/dev/stderr");
+    private static final List<String> SYSTEM_FILES = List.of(
+            "/proc", "/sys", "/dev/null", "/dev/zero", "/dev/random", "/dev/urandom", "/dev/stdout", "/dev/stderr");
     private static final String LOGGER_FACTORY = "org/slf4j/LoggerFactory.class";
 
     /** The options that would let a child escape from its address or directory. */
@@ -49,7 +51,8 @@ final class Installation {
         this.subnet = subnet;
         this.setup = setup;
         shared = Files.createDirectory(temporary.resolve("shared")).toRealPath();
-        nodes = Files.createDirectories(Objects.requireNonNullElse(setup.directory(), temporary)).toRealPath();
+        nodes = Files.createDirectories(Objects.requireNonNullElse(setup.directory(), temporary))
+                .toRealPath();
         Patches.writeJdk(Files.createDirectory(shared.resolve("jdk")));
         writeAgent();
         List<String> hosts = new ArrayList<>(List.of("127.0.0.1 localhost"));
@@ -57,8 +60,8 @@ final class Installation {
             InetAddress address = subnet.address(node);
             hosts.add(address.getHostAddress() + " " + address.getHostName());
             Files.createDirectories(root(node).resolve("tmp"));
-// a process can see the real name of its working directory, and may sync the parents in that name
-Files.createDirectories(Path.of(root(node).toString(), nodes.toString()));
+            // a process can see the real name of its working directory, and may sync the parents in that name
+            Files.createDirectories(Path.of(root(node).toString(), nodes.toString()));
         }
         Files.write(shared.resolve("hosts"), hosts);
     }
@@ -70,9 +73,11 @@ Files.createDirectories(Path.of(root(node).toString(), nodes.toString()));
         options.addAll(jvmOptions);
         for (String option : options) {
             if (!option.startsWith("-") || option.matches("-(cp|classpath|jar|-class-path.*)")) {
-                throw new IllegalArgumentException("the JVM option '" + option + "' must be one argument such as -Xmx512m; the class path is options.jars");
+                throw new IllegalArgumentException("the JVM option '" + option
+                        + "' must be one argument such as -Xmx512m; the class path is options.jars");
             } else if (RESERVED.matcher(option).lookingAt()) {
-                throw new IllegalArgumentException(option + " must not be set for real processes, which are confined to their own address and directory");
+                throw new IllegalArgumentException(option
+                        + " must not be set for real processes, which are confined to their own address and directory");
             }
         }
         return options;
@@ -92,7 +97,8 @@ Files.createDirectories(Path.of(root(node).toString(), nodes.toString()));
         command.add(ChildMain.class.getName());
         // only for ps
         command.add("node-" + node);
-        ProcessBuilder builder = new ProcessBuilder(command).directory(root(node).toFile());
+        ProcessBuilder builder =
+                new ProcessBuilder(command).directory(root(node).toFile());
         List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS").forEach(builder.environment()::remove);
         return builder;
     }
@@ -101,14 +107,26 @@ Files.createDirectories(Path.of(root(node).toString(), nodes.toString()));
     Frame machine(int node, Launch launch) throws IOException {
         Path jdk = Path.of(System.getProperty("java.home"));
         // some distributions link the JDK's configuration to /etc
-        Path security = Objects.requireNonNull(jdk.resolve("conf/security/java.security").toRealPath().getParent());
-        return Frame.of(Frame.Kind.MACHINE, node, setup.cluster().size(), subnet.number(), shared, jdk, security, SYSTEM_FILES, classPath(launch));
+        Path security = Objects.requireNonNull(
+                jdk.resolve("conf/security/java.security").toRealPath().getParent());
+        return Frame.of(
+                Frame.Kind.MACHINE,
+                node,
+                setup.cluster().size(),
+                subnet.number(),
+                shared,
+                jdk,
+                security,
+                SYSTEM_FILES,
+                classPath(launch));
     }
 
     /** Opens the log of a node, which is saved only with its directory. */
     Writer log(int node) throws IOException {
-        return setup.directory() == null ? Writer.nullWriter()
-                : Files.newBufferedWriter(nodes.resolve("node-" + node + ".log"), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        return setup.directory() == null
+                ? Writer.nullWriter()
+                : Files.newBufferedWriter(
+                        nodes.resolve("node-" + node + ".log"), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
     }
 
     private Path root(int node) {
@@ -137,7 +155,8 @@ Files.createDirectories(Path.of(root(node).toString(), nodes.toString()));
             return known;
         }
         List<Path> entries = ClassPaths.of(launch.jars(), fileOf(launch.className()));
-        try (URLClassLoader loader = ClassPaths.loader(entries); InputStream original = loader.getResourceAsStream(LOGGER_FACTORY)) {
+        try (URLClassLoader loader = ClassPaths.loader(entries);
+                InputStream original = loader.getResourceAsStream(LOGGER_FACTORY)) {
             if (original != null) {
                 Path patched = shared.resolve("slf4j-" + classPaths.size());
                 Files.createDirectories(patched.resolve("org/slf4j"));

@@ -1,9 +1,10 @@
 package dev.lockstep.server.real;
 
 import dev.lockstep.server.child.Frame;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
+
 /**
  * How one process is started, with all placeholders replaced.
  *

@@ -1,16 +1,17 @@
 package dev.lockstep.server.real;
 
 import dev.lockstep.scenario.ProcessCluster;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
-import java.util.HashMap;
+import dev.lockstep.server.child.Subnet;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.Map;
 import java.net.ServerSocket;
-import java.util.Set;
 import java.net.Socket;
-import dev.lockstep.server.child.Subnet;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+
 /** The TCP proxy between the nodes. It has a port for each pair of a node and a listener that the node connects to. */
 final class LinkProxy implements AutoCloseable {
     private static final int BACKLOG = 1_024;

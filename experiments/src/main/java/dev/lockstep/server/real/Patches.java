@@ -1,19 +1,19 @@
 package dev.lockstep.server.real;
 
+import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.server.child.ChildMain;
-import java.util.function.Consumer;
+import dev.lockstep.server.child.JdkHooks;
 import java.io.File;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.io.InputStream;
-import dev.lockstep.server.child.JdkHooks;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.nio.file.Path;
 import java.util.TreeMap;
-import dev.lockstep.hosting.UnsupportedGuestException;
+import java.util.function.Consumer;
 import org.objectweb.asm.ClassReader;
 import org.objectweb.asm.ClassWriter;
 import org.objectweb.asm.Opcodes;
@@ -31,7 +31,28 @@ final class Patches {
     private static final String HOOKS = Type.getInternalName(JdkHooks.class);
     private static final String NET = "sun.nio.ch.Net";
     private static final String ENDPOINT = "(Ljava/net/ProtocolFamily;Ljava/io/FileDescriptor;Ljava/net/InetAddress;I)";
-    private static final List<String> FILE_METHODS = List.of("canRead", "canWrite", "canExecute", "exists", "isDirectory", "isFile", "lastModified", "length", "createNewFile", "delete", "normalizedList", "mkdir", "renameTo", "setLastModified", "setReadOnly", "setWritable", "setReadable", "setExecutable", "getTotalSpace", "getFreeSpace", "getUsableSpace");
+    private static final List<String> FILE_METHODS = List.of(
+            "canRead",
+            "canWrite",
+            "canExecute",
+            "exists",
+            "isDirectory",
+            "isFile",
+            "lastModified",
+            "length",
+            "createNewFile",
+            "delete",
+            "normalizedList",
+            "mkdir",
+            "renameTo",
+            "setLastModified",
+            "setReadOnly",
+            "setWritable",
+            "setReadable",
+            "setExecutable",
+            "getTotalSpace",
+            "getFreeSpace",
+            "getUsableSpace");
 
     private final Map<String, ClassNode> classes = new TreeMap<>();
 
@@ -53,7 +74,10 @@ final class Patches {
     /** Returns a copy of SLF4J's {@code LoggerFactory} whose loggers report to Lockstep. */
     static byte[] loggerFactory(InputStream original) throws IOException {
         ClassNode type = parse(new ClassReader(original));
-        patch(type, "getILoggerFactory(", returning(Type.getInternalName(ChildMain.class), "loggerFactory", Object.class));
+        patch(
+                type,
+                "getILoggerFactory(",
+                returning(Type.getInternalName(ChildMain.class), "loggerFactory", Object.class));
         return bytes(type);
     }
 
@@ -62,7 +86,10 @@ final class Patches {
             patch("java.io.File", method + "(", filter(0, File.class, "path"));
         }
         patch("java.io.File", "renameTo(", filter(1, File.class, "path"));
-        patch("java.io.File", "createTempFile(Ljava/lang/String;Ljava/lang/String;Ljava/io/File;", filter(2, File.class, "path"));
+        patch(
+                "java.io.File",
+                "createTempFile(Ljava/lang/String;Ljava/lang/String;Ljava/io/File;",
+                filter(2, File.class, "path"));
         for (String stream : List.of("FileInputStream", "FileOutputStream", "RandomAccessFile")) {
             patch("java.io." + stream, "open(", filter(1, String.class, "path"));
         }
@@ -70,7 +97,8 @@ final class Patches {
         patch("sun.nio.fs.UnixPath", "getByteArrayForSysCalls(", method -> {
             for (AbstractInsnNode instruction : method.instructions.toArray()) {
                 if (instruction.getOpcode() == Opcodes.ARETURN) {
-                    method.instructions.insertBefore(instruction, new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, "path", "([B)[B"));
+                    method.instructions.insertBefore(
+                            instruction, new MethodInsnNode(Opcodes.INVOKESTATIC, HOOKS, "path", "([B)[B"));
                 }
             }
         });
@@ -80,7 +108,10 @@ final class Patches {
         patch(NET, "bind" + ENDPOINT, filterEndpoint("bind"));
         patch(NET, "connect" + ENDPOINT, filterEndpoint("connect"));
         patch(NET, "join4(", call("join"));
-        patch("sun.nio.ch.DatagramChannelImpl", "send(Ljava/io/FileDescriptor;Ljava/nio/ByteBuffer;Ljava/net/InetSocketAddress;", filter(3, InetSocketAddress.class, "send"));
+        patch(
+                "sun.nio.ch.DatagramChannelImpl",
+                "send(Ljava/io/FileDescriptor;Ljava/nio/ByteBuffer;Ljava/net/InetSocketAddress;",
+                filter(3, InetSocketAddress.class, "send"));
         patch("java.net.InetAddress", "getLocalHost(", returning(HOOKS, "localHost", InetAddress.class));
     }
 
@@ -96,9 +127,11 @@ final class Patches {
     /** Changes the methods whose name and descriptor begin with a text. Without them, a server would not be confined. */
     private static void patch(ClassNode type, String signature, Consumer<MethodNode> change) {
         List<MethodNode> methods = type.methods.stream()
-                .filter(method -> (method.name + method.desc).startsWith(signature) && method.instructions.size() > 0).toList();
+                .filter(method -> (method.name + method.desc).startsWith(signature) && method.instructions.size() > 0)
+                .toList();
         if (methods.isEmpty()) {
-            throw new UnsupportedGuestException("real processes cannot run on JDK " + Runtime.version() + ": " + type.name + " has no method " + signature);
+            throw new UnsupportedGuestException("real processes cannot run on JDK " + Runtime.version() + ": "
+                    + type.name + " has no method " + signature);
         }
         methods.forEach(change);
     }
@@ -107,7 +140,12 @@ final class Patches {
     private static Consumer<MethodNode> filter(int slot, Class<?> type, String hook) {
         return prologue(code -> {
             code.visitVarInsn(Opcodes.ALOAD, slot);
-            code.visitMethodInsn(Opcodes.INVOKESTATIC, HOOKS, hook, Type.getMethodDescriptor(Type.getType(type), Type.getType(type)), false);
+            code.visitMethodInsn(
+                    Opcodes.INVOKESTATIC,
+                    HOOKS,
+                    hook,
+                    Type.getMethodDescriptor(Type.getType(type), Type.getType(type)),
+                    false);
             code.visitVarInsn(Opcodes.ASTORE, slot);
         });
     }
@@ -146,7 +184,8 @@ final class Patches {
             method.tryCatchBlocks.clear();
             method.localVariables.clear();
             method.visitMethodInsn(Opcodes.INVOKESTATIC, owner, name, "()" + Type.getDescriptor(result), false);
-            method.visitTypeInsn(Opcodes.CHECKCAST, Type.getReturnType(method.desc).getInternalName());
+            method.visitTypeInsn(
+                    Opcodes.CHECKCAST, Type.getReturnType(method.desc).getInternalName());
             method.visitInsn(Opcodes.ARETURN);
         };
     }

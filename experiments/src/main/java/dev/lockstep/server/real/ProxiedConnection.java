@@ -1,21 +1,22 @@
 package dev.lockstep.server.real;
 
 import dev.lockstep.scenario.ProcessCluster;
+import dev.lockstep.server.child.Subnet;
+import java.io.IOException;
+import java.io.InputStream;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.BlockingQueue;
-import java.util.function.Consumer;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.io.InputStream;
-import java.util.concurrent.LinkedBlockingQueue;
 import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import java.util.OptionalLong;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
-import java.net.Socket;
-import dev.lockstep.server.child.Subnet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
+
 /** Forwards one connection. Its handshake, data, close and reset all take the link's delay, and wait while it is cut. */
 final class ProxiedConnection {
     private static final int CHUNK_BYTES = 64 << 10;
@@ -36,7 +37,8 @@ final class ProxiedConnection {
     private final List<Thread> threads = new ArrayList<>();
     private final AtomicInteger openDirections = new AtomicInteger(2);
 
-    ProxiedConnection(LinkProxy.Route route, Socket caller, ProcessCluster.Links links, Consumer<ProxiedConnection> onClose) {
+    ProxiedConnection(
+            LinkProxy.Route route, Socket caller, ProcessCluster.Links links, Consumer<ProxiedConnection> onClose) {
         this.route = route;
         this.caller = caller;
         this.links = links;

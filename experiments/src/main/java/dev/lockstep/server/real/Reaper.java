@@ -1,13 +1,14 @@
 package dev.lockstep.server.real;
 
-import java.util.Collection;
-import java.util.stream.Collectors;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.nio.file.Path;
 import java.util.Set;
-import java.nio.charset.StandardCharsets;
+import java.util.stream.Collectors;
+
 /**
  * A shell that signals the children, and cleans up when its input closes. The kernel closes that pipe however Lockstep
  * ends, and a paused child could not notice that by itself. The shell has its own session, so that a signal to Lockstep's
@@ -29,7 +30,9 @@ final class Reaper implements AutoCloseable {
     /** Starts the shell, which finally deletes the given directory. */
     Reaper(Path temporary) throws IOException {
         shell = new ProcessBuilder("setsid", "sh", "-c", SCRIPT, "lockstep-reaper", temporary.toString())
-                .redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.DISCARD).start();
+                .redirectErrorStream(true)
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start();
     }
 
     synchronized void watch(Process child) throws IOException {

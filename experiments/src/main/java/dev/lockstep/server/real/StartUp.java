@@ -1,17 +1,18 @@
 package dev.lockstep.server.real;
 
-import java.util.function.BooleanSupplier;
-import dev.lockstep.protocol.Cluster;
-import java.util.stream.Collectors;
-import java.time.Duration;
 import dev.lockstep.data.DurationText;
-import java.util.stream.IntStream;
+import dev.lockstep.hosting.LogLine;
+import dev.lockstep.hosting.UnsupportedGuestException;
+import dev.lockstep.node.ProcessExit;
+import dev.lockstep.protocol.Cluster;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
-import dev.lockstep.hosting.LogLine;
-import dev.lockstep.node.ProcessExit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import dev.lockstep.hosting.UnsupportedGuestException;
+
 /** Waits until a new cluster serves, and explains why it does not. */
 record StartUp(List<Child> children, Cluster cluster) {
     private static final Duration LIMIT = Duration.ofMinutes(2);
@@ -32,7 +33,8 @@ record StartUp(List<Child> children, Cluster cluster) {
             if (clients.stream().noneMatch(Child::isReady)) {
                 unservedNanos = System.nanoTime();
             }
-            if (children.stream().allMatch(Child::isReady) || System.nanoTime() - unservedNanos > OTHER_CLIENTS.toNanos()) {
+            if (children.stream().allMatch(Child::isReady)
+                    || System.nanoTime() - unservedNanos > OTHER_CLIENTS.toNanos()) {
                 return;
             } else if (unservedNanos - startNanos > LIMIT.toNanos()) {
                 throw timedOut();
@@ -53,9 +55,15 @@ record StartUp(List<Child> children, Cluster cluster) {
     }
 
     private UnsupportedGuestException timedOut() {
-        int node = IntStream.range(0, children.size()).filter(id -> !children.get(id).isReady()).findFirst().orElse(0);
-        String problem = cluster.isReplica(node) ? " has bound no socket" + log(node) : " could not read a key" + log(node) + "\n" + name(0) + " is running" + log(0);
-        return new UnsupportedGuestException("the servers did not start within " + DurationText.format(LIMIT) + ": " + name(node) + problem);
+        int node = IntStream.range(0, children.size())
+                .filter(id -> !children.get(id).isReady())
+                .findFirst()
+                .orElse(0);
+        String problem = cluster.isReplica(node)
+                ? " has bound no socket" + log(node)
+                : " could not read a key" + log(node) + "\n" + name(0) + " is running" + log(0);
+        return new UnsupportedGuestException(
+                "the servers did not start within " + DurationText.format(LIMIT) + ": " + name(node) + problem);
     }
 
     private String name(int node) {
@@ -64,10 +72,17 @@ record StartUp(List<Child> children, Cluster cluster) {
 
     /** Returns the last lines, after the first error if a long shutdown has followed it. */
     private String log(int node) {
-        List<LogLine> lines = children.get(node).events().stream().filter(LogLine.class::isInstance).map(LogLine.class::cast).toList();
+        List<LogLine> lines = children.get(node).events().stream()
+                .filter(LogLine.class::isInstance)
+                .map(LogLine.class::cast)
+                .toList();
         int omitted = Math.max(0, lines.size() - SHOWN_LINES);
-        Stream<LogLine> error = lines.stream().limit(omitted).filter(line -> line.level() == LogLine.Level.ERROR).limit(1);
-        return Stream.concat(error, lines.stream().skip(omitted)).map(line -> "\n    " + line.level() + " " + line.text())
+        Stream<LogLine> error = lines.stream()
+                .limit(omitted)
+                .filter(line -> line.level() == LogLine.Level.ERROR)
+                .limit(1);
+        return Stream.concat(error, lines.stream().skip(omitted))
+                .map(line -> "\n    " + line.level() + " " + line.text())
                 .collect(Collectors.joining("", lines.isEmpty() ? "; it has logged nothing" : "; it has logged:", ""));
     }
 }

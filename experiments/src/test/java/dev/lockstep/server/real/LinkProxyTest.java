@@ -1,21 +1,21 @@
 package dev.lockstep.server.real;
 
-import java.nio.file.Files;
-import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.util.OptionalLong;
-import java.nio.file.Path;
-import java.util.concurrent.Semaphore;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.net.SocketException;
-import dev.lockstep.server.child.Subnet;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.lockstep.server.child.Subnet;
+import java.io.IOException;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketException;
 import java.net.StandardProtocolFamily;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.OptionalLong;
+import java.util.concurrent.Semaphore;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -32,7 +32,10 @@ final class LinkProxyTest {
 
     @Test
     void aCutLinkStallsOneDirectionAndLosesNothing() throws Exception {
-        try (LinkProxy proxy = proxy(); ServerSocket server = listen(); Socket caller = connect(proxy, server.getLocalPort()); Socket callee = server.accept()) {
+        try (LinkProxy proxy = proxy();
+                ServerSocket server = listen();
+                Socket caller = connect(proxy, server.getLocalPort());
+                Socket callee = server.accept()) {
             assertThat(callee.getInetAddress()).isEqualTo(SUBNET.address(0));
             isCut = true;
             caller.getOutputStream().write(new byte[] {1, 2});
@@ -49,8 +52,11 @@ final class LinkProxyTest {
 
     @Test
     void aResetIsForwardedAndAClosedPortRefuses() throws Exception {
-        try (LinkProxy proxy = proxy(); ServerSocket server = listen(); Socket caller = connect(proxy, server.getLocalPort())) {
-            try (server; Socket callee = server.accept()) {
+        try (LinkProxy proxy = proxy();
+                ServerSocket server = listen();
+                Socket caller = connect(proxy, server.getLocalPort())) {
+            try (server;
+                    Socket callee = server.accept()) {
                 callee.setSoLinger(true, 0);
             }
 
@@ -72,13 +78,16 @@ final class LinkProxyTest {
     }
 
     private LinkProxy proxy() throws IOException {
-        return new LinkProxy(SUBNET, (from, to, bytes) -> {
-            if (isCut && from == 0) {
-                blockedAttempts.release();
-                return OptionalLong.empty();
-            }
-            return OptionalLong.of(System.nanoTime());
-        }, failure -> {});
+        return new LinkProxy(
+                SUBNET,
+                (from, to, bytes) -> {
+                    if (isCut && from == 0) {
+                        blockedAttempts.release();
+                        return OptionalLong.empty();
+                    }
+                    return OptionalLong.of(System.nanoTime());
+                },
+                failure -> {});
     }
 
     private static Socket connect(LinkProxy proxy, int port) throws IOException {
@@ -86,6 +95,10 @@ final class LinkProxyTest {
         return new Socket(entrance.getAddress(), entrance.getPort());
     }
 
-/** Listens with IPv4 only, as a child does. */
-private static ServerSocket listen() throws IOException { return ServerSocketChannel.open(StandardProtocolFamily.INET).bind(new InetSocketAddress(SUBNET.address(1), 0)).socket(); }
+    /** Listens with IPv4 only, as a child does. */
+    private static ServerSocket listen() throws IOException {
+        return ServerSocketChannel.open(StandardProtocolFamily.INET)
+                .bind(new InetSocketAddress(SUBNET.address(1), 0))
+                .socket();
+    }
 }

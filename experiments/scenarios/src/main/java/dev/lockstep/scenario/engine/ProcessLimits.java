@@ -2,19 +2,21 @@ package dev.lockstep.scenario.engine;
 
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultType;
-import java.nio.file.Files;
 import dev.lockstep.fault.LinkFault;
-import java.util.List;
-import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.fault.NodeFault;
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.nio.file.Path;
-import dev.lockstep.scenario.Scenario;
 import dev.lockstep.fault.Trigger;
+import dev.lockstep.network.NetworkConfig;
+import dev.lockstep.scenario.Scenario;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
 /** Rejects the parts of a scenario that real processes cannot reproduce. */
 final class ProcessLimits {
-    private static final String SUPPORTED = "real processes support only kill, stop, restart, pause, partition, isolate, oneWay, heal and the delay of degrade";
+    private static final String SUPPORTED =
+            "real processes support only kill, stop, restart, pause, partition, isolate, oneWay, heal and the delay of degrade";
 
     private ProcessLimits() {}
 
@@ -42,8 +44,13 @@ final class ProcessLimits {
 
     /** Returns a fault or setting that only traffic through the proxy is subject to. */
     static Optional<String> needsProxy(Scenario scenario, List<Fault> faults) {
-        boolean isDefault = scenario.network().withDatagrams().equals(NetworkConfig.defaults().withDatagrams());
-        return faults.stream().filter(LinkFault.class::isInstance).map(fault -> "the fault '" + fault.text() + "'").findFirst()
+        boolean isDefault = scenario.network()
+                .withDatagrams()
+                .equals(NetworkConfig.defaults().withDatagrams());
+        return faults.stream()
+                .filter(LinkFault.class::isInstance)
+                .map(fault -> "the fault '" + fault.text() + "'")
+                .findFirst()
                 .or(() -> isDefault ? Optional.empty() : Optional.of("the scenario's network"));
     }
 
@@ -51,7 +58,9 @@ final class ProcessLimits {
         if (directory != null && Files.exists(directory)) {
             String[] files = directory.toFile().list();
             if (files == null || files.length > 0) {
-                throw new IllegalArgumentException(directory + " must be a new or empty directory, because the checks assume that servers start without data");
+                throw new IllegalArgumentException(
+                        directory
+                                + " must be a new or empty directory, because the checks assume that servers start without data");
             }
         }
     }
@@ -70,7 +79,8 @@ final class ProcessLimits {
 
     private static void reject(boolean isSet, String field) {
         if (isSet) {
-            throw new IllegalArgumentException(field + " must not be set for real processes, which cannot reproduce it");
+            throw new IllegalArgumentException(
+                    field + " must not be set for real processes, which cannot reproduce it");
         }
     }
 }

@@ -1,11 +1,12 @@
 package dev.lockstep.scenario.engine;
 
 import dev.lockstep.host.Host;
-import dev.lockstep.node.Message;
 import dev.lockstep.host.Network;
-import java.util.OptionalLong;
-import dev.lockstep.scenario.ProcessCluster;
 import dev.lockstep.machine.Sender;
+import dev.lockstep.node.Message;
+import dev.lockstep.scenario.ProcessCluster;
+import java.util.OptionalLong;
+
 /** Applies the scenario's network model, with its current faults, to the bytes that real processes exchange. */
 final class ProcessLinks extends Sender implements ProcessCluster.Links {
     private record TcpData(int sizeBytes) implements Message {}
@@ -31,7 +32,8 @@ final class ProcessLinks extends Sender implements ProcessCluster.Links {
             return OptionalLong.of(System.nanoTime());
         }
         arrivalNanos = OptionalLong.empty();
-        host.changeNetwork(() -> transmit(from, to, new TcpData(bytes), bytes, System.nanoTime() - originNanos.getAsLong()));
+        host.changeNetwork(
+                () -> transmit(from, to, new TcpData(bytes), bytes, System.nanoTime() - originNanos.getAsLong()));
         return arrivalNanos;
     }
 

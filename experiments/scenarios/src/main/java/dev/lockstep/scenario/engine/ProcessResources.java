@@ -1,34 +1,34 @@
 package dev.lockstep.scenario.engine;
 
-import java.util.ArrayList;
-import dev.lockstep.protocol.Cluster;
-import java.util.Collection;
-import java.util.Collections;
-import java.util.EnumMap;
-import java.util.EnumSet;
-import dev.lockstep.realtime.GarbageUse;
-import java.util.stream.IntStream;
-import java.util.List;
-import java.util.Map;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import java.util.Optional;
-import dev.lockstep.scenario.ProcessCluster;
-import dev.lockstep.realtime.ProcessMeter;
-import dev.lockstep.metric.ProcessMetric;
-import dev.lockstep.realtime.ResourceFigure;
-import dev.lockstep.realtime.ResourceSample;
-import dev.lockstep.realtime.ResourceUse;
-import java.util.Set;
-import java.util.SortedMap;
-import dev.lockstep.realtime.SystemUse;
-import dev.lockstep.realtime.ThreadUse;
-import java.util.TreeMap;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import dev.lockstep.metric.ProcessMetric;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.realtime.GarbageUse;
+import dev.lockstep.realtime.ProcessMeter;
 import dev.lockstep.realtime.ProcessMeter.Reading;
+import dev.lockstep.realtime.ResourceFigure;
+import dev.lockstep.realtime.ResourceSample;
+import dev.lockstep.realtime.ResourceUse;
+import dev.lockstep.realtime.SystemUse;
+import dev.lockstep.realtime.ThreadUse;
+import dev.lockstep.scenario.ProcessCluster;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Turns the readings of real processes into the samples, totals and metrics of a run. The sum of the servers takes the
@@ -36,7 +36,12 @@ import java.util.Comparator;
  */
 final class ProcessResources {
     private static final double MEBIBYTE = 1 << 20;
-    private static final Set<ResourceFigure> OF_THE_RUN = EnumSet.of(ResourceFigure.OPERATIONS, ResourceFigure.EVENTS, ResourceFigure.LOAD, ResourceFigure.LATENCY_MEAN, ResourceFigure.LATENCY_MAX);
+    private static final Set<ResourceFigure> OF_THE_RUN = EnumSet.of(
+            ResourceFigure.OPERATIONS,
+            ResourceFigure.EVENTS,
+            ResourceFigure.LOAD,
+            ResourceFigure.LATENCY_MEAN,
+            ResourceFigure.LATENCY_MAX);
 
     private record Snapshot(long nanos, List<Reading> nodes, long socketBytes) {}
 
@@ -82,14 +87,19 @@ final class ProcessResources {
         figures.putAll(own.figures());
         figures.keySet().retainAll(OF_THE_RUN);
         second.used(0, cluster.replicas()).forEach((figure, used) -> figures.put(figure, used / second.seconds()));
-        sampled.nodes.subList(0, cluster.replicas()).forEach(server -> server.levels().forEach((figure, level) -> figures.merge(figure, level, Double::sum)));
+        sampled.nodes
+                .subList(0, cluster.replicas())
+                .forEach(server ->
+                        server.levels().forEach((figure, level) -> figures.merge(figure, level, Double::sum)));
         double servers = figures.getOrDefault(ResourceFigure.PROCESS_CPU, 0.0);
-        double clients = second.used(cluster.replicas(), cluster.size()).getOrDefault(ResourceFigure.PROCESS_CPU, 0.0) / second.seconds();
+        double clients = second.used(cluster.replicas(), cluster.size()).getOrDefault(ResourceFigure.PROCESS_CPU, 0.0)
+                / second.seconds();
         double lockstep = own.figures().getOrDefault(ResourceFigure.PROCESS_CPU, 0.0);
         figures.put(ResourceFigure.REPLICAS_CPU, servers);
         figures.put(ResourceFigure.CLIENTS_CPU, clients);
         figures.put(ResourceFigure.OBSERVERS_CPU, lockstep);
-        Optional.ofNullable(own.figures().get(ResourceFigure.OTHERS_CPU)).ifPresent(all -> figures.put(ResourceFigure.OTHERS_CPU, Math.max(0, all - servers - clients)));
+        Optional.ofNullable(own.figures().get(ResourceFigure.OTHERS_CPU))
+                .ifPresent(all -> figures.put(ResourceFigure.OTHERS_CPU, Math.max(0, all - servers - clients)));
         double carried = (second.until.socketBytes - second.from.socketBytes) / MEBIBYTE / second.seconds();
         figures.put(ResourceFigure.SOCKETS, carried);
         figures.put(ResourceFigure.RECEIVED, carried);
@@ -119,16 +129,32 @@ final class ProcessResources {
         }
         Map<ResourceFigure, Double> total = all.used(0, cluster.size());
         Map<ResourceFigure, Double> servers = all.used(0, cluster.replicas());
-        List<Long> pauses = IntStream.range(0, cluster.replicas()).boxed().flatMap(node -> pauses(node).values().stream()).toList();
+        List<Long> pauses = IntStream.range(0, cluster.replicas())
+                .boxed()
+                .flatMap(node -> pauses(node).values().stream())
+                .toList();
         return new ResourceUse(
                 all.until.nanos - all.from.nanos,
                 scaled(total, ResourceFigure.PROCESS_CPU, NANOS_PER_SECOND),
-                IntStream.range(0, cluster.replicas()).mapToObj(node -> new ResourceUse.NodeUse(node, 0, threadUse(all.used(node, node + 1)))).toList(),
+                IntStream.range(0, cluster.replicas())
+                        .mapToObj(node -> new ResourceUse.NodeUse(node, 0, threadUse(all.used(node, node + 1))))
+                        .toList(),
                 cluster.clients() == 0 ? null : threadUse(all.used(cluster.replicas(), cluster.size())),
                 new ThreadUse(Math.round(ownSeconds * NANOS_PER_SECOND), null),
-                new GarbageUse(GarbageUse.Source.PLATFORM_BEANS, scaled(servers, ResourceFigure.COLLECTIONS, 1), scaled(servers, ResourceFigure.PAUSED, NANOS_PER_MILLI), longest(pauses), null, null, (long) pauses.size()),
+                new GarbageUse(
+                        GarbageUse.Source.PLATFORM_BEANS,
+                        scaled(servers, ResourceFigure.COLLECTIONS, 1),
+                        scaled(servers, ResourceFigure.PAUSED, NANOS_PER_MILLI),
+                        longest(pauses),
+                        null,
+                        null,
+                        (long) pauses.size()),
                 new ThreadUse(null, null),
-                new SystemUse(scaled(total, ResourceFigure.COMPILER_CPU, NANOS_PER_SECOND), scaled(total, ResourceFigure.COLLECTOR_CPU, NANOS_PER_SECOND), scaled(total, ResourceFigure.WAITING_THREADS, NANOS_PER_SECOND), Math.round(othersSeconds * NANOS_PER_SECOND)));
+                new SystemUse(
+                        scaled(total, ResourceFigure.COMPILER_CPU, NANOS_PER_SECOND),
+                        scaled(total, ResourceFigure.COLLECTOR_CPU, NANOS_PER_SECOND),
+                        scaled(total, ResourceFigure.WAITING_THREADS, NANOS_PER_SECOND),
+                        Math.round(othersSeconds * NANOS_PER_SECOND)));
     }
 
     /** Returns the value of each {@link ProcessMetric}. */
@@ -149,16 +175,24 @@ final class ProcessResources {
 
     /** Returns the GC pauses of the server that paused longest in total. */
     synchronized SortedMap<Long, Long> worstPauses() {
-        return IntStream.range(0, cluster.replicas()).mapToObj(this::pauses)
-                .max(Comparator.comparingLong(pauses -> pauses.values().stream().mapToLong(Long::longValue).sum())).orElseThrow();
+        return IntStream.range(0, cluster.replicas())
+                .mapToObj(this::pauses)
+                .max(Comparator.comparingLong(pauses ->
+                        pauses.values().stream().mapToLong(Long::longValue).sum()))
+                .orElseThrow();
     }
 
     private SortedMap<Long, Long> pauses(int node) {
-        return measured == null ? new TreeMap<>() : processes.meters().get(node).pauses(measured.from.nanos, measured.until.nanos);
+        return measured == null
+                ? new TreeMap<>()
+                : processes.meters().get(node).pauses(measured.from.nanos, measured.until.nanos);
     }
 
     private Snapshot read() {
-        return new Snapshot(System.nanoTime(), processes.meters().stream().map(ProcessMeter::read).toList(), links.carriedBytes());
+        return new Snapshot(
+                System.nanoTime(),
+                processes.meters().stream().map(ProcessMeter::read).toList(),
+                links.carriedBytes());
     }
 
     private void addPeaks(Snapshot snapshot) {
@@ -184,7 +218,9 @@ final class ProcessResources {
     }
 
     private static ThreadUse threadUse(Map<ResourceFigure, Double> used) {
-        return new ThreadUse(scaled(used, ResourceFigure.PROCESS_CPU, NANOS_PER_SECOND), scaled(used, ResourceFigure.ALLOCATED, MEBIBYTE));
+        return new ThreadUse(
+                scaled(used, ResourceFigure.PROCESS_CPU, NANOS_PER_SECOND),
+                scaled(used, ResourceFigure.ALLOCATED, MEBIBYTE));
     }
 
     private static @Nullable Long scaled(Map<ResourceFigure, Double> used, ResourceFigure figure, double factor) {
@@ -197,7 +233,8 @@ final class ProcessResources {
             return (until.nanos - from.nanos) / NANOS_PER_SECOND;
         }
 
-        @Nullable Double rate(@Nullable Double used) {
+        @Nullable
+        Double rate(@Nullable Double used) {
             return used == null ? null : used / seconds();
         }
 
@@ -206,7 +243,11 @@ final class ProcessResources {
             Map<ResourceFigure, Double> used = new EnumMap<>(ResourceFigure.class);
             for (int node = firstNode; node < endNode; node++) {
                 Map<ResourceFigure, Double> before = from.nodes.get(node).totals();
-                until.nodes.get(node).totals().forEach((figure, total) -> used.merge(figure, total - before.getOrDefault(figure, 0.0), Double::sum));
+                until.nodes
+                        .get(node)
+                        .totals()
+                        .forEach((figure, total) ->
+                                used.merge(figure, total - before.getOrDefault(figure, 0.0), Double::sum));
             }
             return used;
         }

@@ -1,19 +1,19 @@
 package dev.lockstep.scenario.engine;
 
-import dev.lockstep.machine.Traffic;
-import java.util.function.BooleanSupplier;
-import java.time.Duration;
 import dev.lockstep.fault.Fault;
-import java.util.List;
 import dev.lockstep.host.NodeLifecycle;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import dev.lockstep.scenario.ProcessCluster;
-import dev.lockstep.scenario.Processes;
+import dev.lockstep.host.Observer;
+import dev.lockstep.machine.Traffic;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.realtime.RealTimeHost;
+import dev.lockstep.scenario.ProcessCluster;
+import dev.lockstep.scenario.Processes;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.host.Observer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** What a {@link RealTimeRun} does in addition if its nodes stand for real processes. */
 final class ProcessRun implements Observer, AutoCloseable {
@@ -28,12 +28,18 @@ final class ProcessRun implements Observer, AutoCloseable {
         Scenario scenario = components.scenario();
         List<Fault> faults = components.plan().faults().faults();
         if (!components.deployment().hasProcesses()) {
-            throw new IllegalArgumentException("protocol=" + scenario.protocol() + " must be server to run on real processes");
+            throw new IllegalArgumentException(
+                    "protocol=" + scenario.protocol() + " must be server to run on real processes");
         }
         ProcessLimits.require(scenario, faults);
         ProcessLimits.requireEmpty(settings.directory());
-        processes = ((ProcessCluster.Source) components.deployment().protocol()).processes(new ProcessCluster.Setup(
-                components.cluster(), components.liveOptions()::optionsOfStarts, settings.jvmOptions(), settings.directory(), ProcessLimits.needsProxy(scenario, faults)));
+        processes = ((ProcessCluster.Source) components.deployment().protocol())
+                .processes(new ProcessCluster.Setup(
+                        components.cluster(),
+                        components.liveOptions()::optionsOfStarts,
+                        settings.jvmOptions(),
+                        settings.directory(),
+                        ProcessLimits.needsProxy(scenario, faults)));
     }
 
     /** Adds the nodes, faults, workload and final phase to a host. */
@@ -41,14 +47,18 @@ final class ProcessRun implements Observer, AutoCloseable {
         ProcessLinks network = new ProcessLinks(host, components.network());
         links = network;
         resources = new ProcessResources(processes, network, components.cluster());
-        components.addNodes(false,
-                (node, simulated) -> context -> processes.node(context, components.optionsOfStart(context), message -> host.post(node, message)),
-                (factory, costs, disk) -> host.addReplica(factory, disk), host::addClient);
+        components.addNodes(
+                false,
+                (node, simulated) -> context -> processes.node(
+                        context, components.optionsOfStart(context), message -> host.post(node, message)),
+                (factory, costs, disk) -> host.addReplica(factory, disk),
+                host::addClient);
         host.schedule(0, at -> network.begin());
         components.installOn(host);
         components.stopGracefully();
         host.schedule(warmUp.toNanos(), at -> resources().beginMeasuring());
-        host.schedule(components.scenario().duration().toNanos(), at -> resources().endMeasuring());
+        host.schedule(
+                components.scenario().duration().toNanos(), at -> resources().endMeasuring());
         FinalPhase.schedule(components, host);
     }
 
@@ -58,9 +68,11 @@ final class ProcessRun implements Observer, AutoCloseable {
     }
 
     /** Returns the reads of the proxy, as messages. */
-Traffic traffic() { return Objects.requireNonNull(links).traffic().snapshot(); }
+    Traffic traffic() {
+        return Objects.requireNonNull(links).traffic().snapshot();
+    }
 
-ProcessResources resources() {
+    ProcessResources resources() {
         return Objects.requireNonNull(resources);
     }
 

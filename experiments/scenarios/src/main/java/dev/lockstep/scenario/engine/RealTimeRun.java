@@ -1,8 +1,5 @@
 package dev.lockstep.scenario.engine;
 
-import dev.lockstep.scenario.Processes;
-import dev.lockstep.scenario.results.ResultCollector;
-import java.util.TreeMap;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.data.DurationText;
@@ -23,6 +20,7 @@ import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.realtime.Threads;
 import dev.lockstep.scenario.Instruments;
 import dev.lockstep.scenario.Machinery;
+import dev.lockstep.scenario.Processes;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
@@ -31,10 +29,12 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.checks.CheckLedger;
 import dev.lockstep.scenario.checks.EventStreamChecker;
 import dev.lockstep.scenario.checks.RunChecks;
+import dev.lockstep.scenario.results.ResultCollector;
 import dev.lockstep.statemachine.KeyValueStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -51,25 +51,34 @@ public final class RealTimeRun {
     private final List<Invariant> invariants;
     private final EventStreamChecker checker;
     private final RealTimeHost host;
-private final @Nullable ProcessRun processes;
+    private final @Nullable ProcessRun processes;
     private final OperationCounter counter;
     private final RunWindows windows = new RunWindows();
     private volatile boolean isStopped;
     private volatile Consumer<ResourceSample> sampleListener = sample -> {};
 
-    public RealTimeRun(Scenario scenario, long seed, Machinery machinery, Duration warmUp, Instruments instruments) { this(scenario, seed, machinery, warmUp, instruments, null); }
+    public RealTimeRun(Scenario scenario, long seed, Machinery machinery, Duration warmUp, Instruments instruments) {
+        this(scenario, seed, machinery, warmUp, instruments, null);
+    }
 
-/** Sets up a run whose nodes stand for real processes. */
-public RealTimeRun(Scenario scenario, long seed, Processes settings, Duration warmUp) {
-this(scenario, seed, Machinery.inMemory(Threads.perReplica()), warmUp, new Instruments(true, null), settings); }
+    /** Sets up a run whose nodes stand for real processes. */
+    public RealTimeRun(Scenario scenario, long seed, Processes settings, Duration warmUp) {
+        this(scenario, seed, Machinery.inMemory(Threads.perReplica()), warmUp, new Instruments(true, null), settings);
+    }
 
-private RealTimeRun(Scenario scenario, long seed, Machinery machinery, Duration warmUp, Instruments instruments, @Nullable Processes settings) {
+    private RealTimeRun(
+            Scenario scenario,
+            long seed,
+            Machinery machinery,
+            Duration warmUp,
+            Instruments instruments,
+            @Nullable Processes settings) {
         requireShorter(warmUp, scenario.duration());
         Disks disks = machinery.disks();
         this.components = RunComponents.inRealTime(scenario, seed, warmUp);
         this.processes = settings == null ? null : new ProcessRun(components, settings);
-requireSupportedFaults(scenario);
-this.checks = new RunChecks(components, disks != null && !disks.areFresh());
+        requireSupportedFaults(scenario);
+        this.checks = new RunChecks(components, disks != null && !disks.areFresh());
         this.machinery = machinery;
         this.warmUp = warmUp;
         this.counter = new OperationCounter(instruments.isSampled());
@@ -99,12 +108,19 @@ this.checks = new RunChecks(components, disks != null && !disks.areFresh());
         }
         components.observers(builder::observer, builder::observerUnderTest);
         builder.observer(counter);
-        if (processes == null) { this.host = builder.build();
-        components.addNodes(false, (factory, costs, disk) -> host.addReplica(factory, disk), host::addClient);
-        components.installOn(host);
-    } else { this.host = builder.observer(processes).build(); processes.installOn(host, warmUp); } }
+        if (processes == null) {
+            this.host = builder.build();
+            components.addNodes(false, (factory, costs, disk) -> host.addReplica(factory, disk), host::addClient);
+            components.installOn(host);
+        } else {
+            this.host = builder.observer(processes).build();
+            processes.installOn(host, warmUp);
+        }
+    }
 
-private void sampled(ResourceSample own) { sampleListener.accept(processes == null ? own : processes.resources().sample(own)); }
+    private void sampled(ResourceSample own) {
+        sampleListener.accept(processes == null ? own : processes.resources().sample(own));
+    }
 
     private static RealTimeHostBuilder hostBuilder(Machinery machinery) {
         RealTimeHostBuilder builder = RealTimeHost.builder()
@@ -156,10 +172,20 @@ private void sampled(ResourceSample own) { sampleListener.accept(processes == nu
     }
 
     public RealResult execute(ProgressListener progress) {
-        Duration duration = components.scenario().duration().plus(processes == null ? Duration.ZERO : components.deployment().finalPhase());
+        Duration duration = components
+                .scenario()
+                .duration()
+                .plus(
+                        processes == null
+                                ? Duration.ZERO
+                                : components.deployment().finalPhase());
         reportProgress(progress, PROGRESS_EVERY_NANOS, duration.toNanos());
         InvariantViolation failure = null;
-        try (processes; host) { if (processes != null) { processes.start(() -> isStopped); }
+        try (processes;
+                host) {
+            if (processes != null) {
+                processes.start(() -> isStopped);
+            }
             host.run(duration);
         } catch (InvariantViolation e) {
             failure = e;
@@ -179,17 +205,23 @@ private void sampled(ResourceSample own) { sampleListener.accept(processes == nu
         }
         String stopped = ledger.violation() != null ? "VIOLATION" : isStopped ? "STOPPED" : "TIME_LIMIT";
         SortedMap<String, Number> metrics = new TreeMap<>(measured.values());
-if (processes != null) { metrics.putAll(processes.resources().metrics()); }
-String description = processes == null ? machinery.toString() : Processes.DESCRIPTION;
-return components.resultCollector(processes == null ? host.traffic() : processes.traffic(), host.nowNanos())
-.real(host, description, warmUp, checkedEvents(), stopped, ledger, metrics, usage);
-}
+        if (processes != null) {
+            metrics.putAll(processes.resources().metrics());
+        }
+        String description = processes == null ? machinery.toString() : Processes.DESCRIPTION;
+        return components
+                .resultCollector(processes == null ? host.traffic() : processes.traffic(), host.nowNanos())
+                .real(host, description, warmUp, checkedEvents(), stopped, ledger, metrics, usage);
+    }
 
-private ResultCollector.Usage usage() {
-if (processes != null) { return new ResultCollector.Usage(resources(), null, processes.resources().samples()); }
-HeapUse heap = invariants.isEmpty() ? null : new HeapUse(HeapUse.collected(), 0);
-return new ResultCollector.Usage(resources(), heap, host.samples());
-}
+    private ResultCollector.Usage usage() {
+        if (processes != null) {
+            return new ResultCollector.Usage(
+                    resources(), null, processes.resources().samples());
+        }
+        HeapUse heap = invariants.isEmpty() ? null : new HeapUse(HeapUse.collected(), 0);
+        return new ResultCollector.Usage(resources(), heap, host.samples());
+    }
 
     private InvariantViolation atEnd(InvariantViolation violation) {
         return violation.at(components.seed(), host.nowNanos(), checkedEvents(), -1);

@@ -1,6 +1,5 @@
 package dev.lockstep.scenario.engine;
 
-import dev.lockstep.node.NodeContext;
 import dev.lockstep.data.HeapLimit;
 import dev.lockstep.fault.Adversary;
 import dev.lockstep.fault.CommonRoles;
@@ -17,6 +16,7 @@ import dev.lockstep.host.Observer;
 import dev.lockstep.machine.Traffic;
 import dev.lockstep.measure.StreamedLinearizability;
 import dev.lockstep.network.ModeledNetwork;
+import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Roles;
@@ -389,15 +389,19 @@ final class RunComponents implements CheckedRun {
     }
 
     /** Records the start of a node that the protocol's factory does not create, and returns its options. */
-Record optionsOfStart(NodeContext context) {
-if (liveOptions.overriddenSettings(context.id()) != null) { unappliedOverrides.started(context.id(), context.monotonicNanos()); }
-return liveOptions.optionsAt(context.id(), context.monotonicNanos());
-}
+    Record optionsOfStart(NodeContext context) {
+        if (liveOptions.overriddenSettings(context.id()) != null) {
+            unappliedOverrides.started(context.id(), context.monotonicNanos());
+        }
+        return liveOptions.optionsAt(context.id(), context.monotonicNanos());
+    }
 
-/** Makes a stop fault ask the replica to exit, whatever the protocol declares. */
-void stopGracefully() { interceptors.setGracefulReplicas(cluster.replicas()); }
+    /** Makes a stop fault ask the replica to exit, whatever the protocol declares. */
+    void stopGracefully() {
+        interceptors.setGracefulReplicas(cluster.replicas());
+    }
 
-FaultInjector injector() {
+    FaultInjector injector() {
         return Objects.requireNonNull(injector);
     }
 

@@ -1,7 +1,5 @@
 package dev.lockstep.scenario.results;
 
-import dev.lockstep.realtime.ResourceSample;
-import dev.lockstep.realtime.ResourceUse;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import com.google.common.base.Suppliers;
@@ -17,6 +15,8 @@ import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.RealTimeHost;
+import dev.lockstep.realtime.ResourceSample;
+import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.FaultImpact;
 import dev.lockstep.scenario.FaultWindow;
@@ -217,7 +217,10 @@ public final class ResultCollector {
                 traffic.damaged(),
                 work(host),
                 measures,
-                usage.resources(), host.lateness(), usage.heap(), usage.samples(),
+                usage.resources(),
+                host.lateness(),
+                usage.heap(),
+                usage.samples(),
                 clients.histogram().text(),
                 clients.latencyOverTime(),
                 hasSteadyLoad() ? clients.degradation(fromNanos(), untilNanos()) : null,
@@ -317,6 +320,7 @@ public final class ResultCollector {
         return List.copyOf(use);
     }
 
-/** The resources of a real run: those of this JVM, or those of its child processes. */
-public record Usage(@Nullable ResourceUse resources, @Nullable HeapUse heap, List<ResourceSample> samples) {}
+    /** The resources of a real run: those of this JVM, or those of its child processes. */
+    public record Usage(
+            @Nullable ResourceUse resources, @Nullable HeapUse heap, List<ResourceSample> samples) {}
 }

@@ -25,9 +25,11 @@ public final class Logging {
     private static final int MAX_CAUSES = 5;
 
     /** Receives log lines. A real process has its own. */
-public interface Sink { void log(LogLine.Level level, String logger, String message, @Nullable Throwable thrown); }
+    public interface Sink {
+        void log(LogLine.Level level, String logger, String message, @Nullable Throwable thrown);
+    }
 
-private Logging() {}
+    private Logging() {}
 
     /** Replaces the field {@code System.out}. */
     public static PrintStream out() {
@@ -61,13 +63,16 @@ private Logging() {}
 
     static void log(LogLine.Level level, String logger, String message, @Nullable Throwable thrown) {
         String line = text(level, message, thrown);
-Incarnation.current().emit(new LogLine(level, logger, GuestThread.currentThread().getName(), line));
-if (thrown != null) { List.copyOf(console().exceptionListeners).forEach(listener -> listener.accept(thrown)); }
-}
+        Incarnation.current()
+                .emit(new LogLine(level, logger, GuestThread.currentThread().getName(), line));
+        if (thrown != null) {
+            List.copyOf(console().exceptionListeners).forEach(listener -> listener.accept(thrown));
+        }
+    }
 
-/** Returns a message followed by its exception, as the checks see it. */
-public static String text(LogLine.Level level, String message, @Nullable Throwable thrown) {
-StringBuilder text = new StringBuilder(message);
+    /** Returns a message followed by its exception, as the checks see it. */
+    public static String text(LogLine.Level level, String message, @Nullable Throwable thrown) {
+        StringBuilder text = new StringBuilder(message);
         Throwable cause = thrown;
         for (int depth = 0; cause != null && depth < MAX_CAUSES; depth++) {
             text.append(depth > 0 ? ", caused by " : message.isEmpty() ? "" : ": ")
@@ -80,11 +85,11 @@ StringBuilder text = new StringBuilder(message);
             cause = cause.getCause();
         }
         return text.length() > MAX_LENGTH ? text.substring(0, MAX_LENGTH) + "..." : text.toString();
-}
+    }
 
-/** Returns a stream that logs each of its lines. */
-public static PrintStream stream(LogLine.Level level, String name, Sink sink) {
-return new PrintStream(new Lines(level, name, sink), true, StandardCharsets.UTF_8);
+    /** Returns a stream that logs each of its lines. */
+    public static PrintStream stream(LogLine.Level level, String name, Sink sink) {
+        return new PrintStream(new Lines(level, name, sink), true, StandardCharsets.UTF_8);
     }
 
     private static Console console() {
@@ -93,19 +98,18 @@ return new PrintStream(new Lines(level, name, sink), true, StandardCharsets.UTF_
 
     private static final class Console {
         private final List<Consumer<Throwable>> exceptionListeners = new ArrayList<>();
-        private PrintStream out =
-                stream(LogLine.Level.INFO, "stdout", Logging::log);
-        private PrintStream err =
-                stream(LogLine.Level.WARN, "stderr", Logging::log);
+        private PrintStream out = stream(LogLine.Level.INFO, "stdout", Logging::log);
+        private PrintStream err = stream(LogLine.Level.WARN, "stderr", Logging::log);
     }
 
     private static final class Lines extends OutputStream {
         private final ByteArrayOutputStream line = new ByteArrayOutputStream();
         private final LogLine.Level level;
         private final String name;
-private final Sink sink;
+        private final Sink sink;
 
-        Lines(LogLine.Level level, String name, Sink sink) { this.sink = sink;
+        Lines(LogLine.Level level, String name, Sink sink) {
+            this.sink = sink;
             this.level = level;
             this.name = name;
         }

@@ -17,33 +17,39 @@ public final class Slf4jLoggers implements InvocationHandler {
     private static final String FACTORY = "org/slf4j/LoggerFactory";
 
     private final String name;
-private final Logging.Sink sink;
+    private final Logging.Sink sink;
 
-    private Slf4jLoggers(String name, Logging.Sink sink) { this.sink = sink;
+    private Slf4jLoggers(String name, Logging.Sink sink) {
+        this.sink = sink;
         this.name = name;
     }
 
     @ReplacesInternal(FACTORY)
     public static Object getLogger(Object nameOrClass) throws ClassNotFoundException {
         return proxy(
-                Incarnation.current().loader(), "org.slf4j.Logger",
-                new Slf4jLoggers(nameOrClass instanceof Class<?> type ? type.getName() : (String) nameOrClass, Logging::log));
+                Incarnation.current().loader(),
+                "org.slf4j.Logger",
+                new Slf4jLoggers(
+                        nameOrClass instanceof Class<?> type ? type.getName() : (String) nameOrClass, Logging::log));
     }
 
     @ReplacesInternal(FACTORY)
     public static Object getILoggerFactory() throws ClassNotFoundException {
         return factory(Incarnation.current().loader(), Logging::log);
-}
+    }
 
-/** Returns an {@code ILoggerFactory} of a class loader's SLF4J, whose loggers write to a sink. */
-public static Object factory(ClassLoader loader, Logging.Sink sink) throws ClassNotFoundException {
-return proxy(loader, "org.slf4j.ILoggerFactory",
+    /** Returns an {@code ILoggerFactory} of a class loader's SLF4J, whose loggers write to a sink. */
+    public static Object factory(ClassLoader loader, Logging.Sink sink) throws ClassNotFoundException {
+        return proxy(
+                loader,
+                "org.slf4j.ILoggerFactory",
                 (proxy, method, arguments) -> method.getName().equals("getLogger")
                         ? proxy(loader, "org.slf4j.Logger", new Slf4jLoggers((String) arguments[0], sink))
                         : new Slf4jLoggers("factory", sink).invoke(proxy, method, arguments));
     }
 
-    private static Object proxy(ClassLoader loader, String type, InvocationHandler handler) throws ClassNotFoundException {
+    private static Object proxy(ClassLoader loader, String type, InvocationHandler handler)
+            throws ClassNotFoundException {
         return Proxy.newProxyInstance(loader, new Class<?>[] {loader.loadClass(type)}, handler);
     }
 
