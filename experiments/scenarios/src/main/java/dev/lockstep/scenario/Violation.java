@@ -44,7 +44,8 @@ public record Violation(
     /** Returns the text for a violation in a run on real threads or real processes. */
     @Internal
     public String textIn(RealResult run) {
-        return text("into the run on " + run.hostName());
+        String log = run.ranOnProcesses() ? detail.substring(summary().length()) : "";
+        return text("into the run on " + run.hostName()) + log;
     }
 
     private String text(String whichTime) {
