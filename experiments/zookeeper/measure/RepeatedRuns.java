@@ -2,6 +2,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import java.io.IOException;
 import java.lang.management.BufferPoolMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -58,8 +59,8 @@ public final class RepeatedRuns {
     }
 
     /** Prints the speed of each batch of runs, and what remains in use after a full collection. */
-    private static void printResources(Scenario scenario, int runs) {
-        System.out.println("runs  virtual s/CPU s  op/s  heap MiB  metaspace MiB  direct MiB (before GC)  threads");
+    private static void printResources(Scenario scenario, int runs) throws IOException {
+        System.out.println("runs  virtual s/CPU s  op/s  heap MiB  metaspace MiB  direct MiB (before GC)  threads  resident MiB");
         int batch = Math.max(1, runs / ROWS);
         for (int done = 0; done < runs; ) {
             long startNanos = processCpuNanos();
@@ -75,20 +76,31 @@ public final class RepeatedRuns {
             long directBytes = directBytes();
             System.gc();
             System.out.printf(
-                    "%4d  %15.0f  %4.1f  %8.1f  %13.1f  %22.1f  %7d%n",
+                    "%4d  %15.0f  %4.1f  %8.1f  %13.1f  %22.1f  %7d  %12s%n",
                     done,
                     speed,
                     rate,
                     ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed() / MIB,
                     metaspaceBytes() / MIB,
                     directBytes / MIB,
-                    ManagementFactory.getThreadMXBean().getThreadCount());
+                    ManagementFactory.getThreadMXBean().getThreadCount(),
+                    residentMebibytes());
         }
     }
 
     /** Includes the compilers and the garbage collector. */
     private static long processCpuNanos() {
         return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
+    }
+
+    private static String residentMebibytes() throws IOException {
+        Path status = Path.of("/proc/self/status");
+        for (String line : Files.exists(status) ? Files.readAllLines(status) : List.<String>of()) {
+            if (line.startsWith("VmRSS:")) {
+                return Long.toString(Long.parseLong(line.replaceAll("\\D", "")) / 1024);
+            }
+        }
+        return "unknown";
     }
 
     private static long metaspaceBytes() {
