@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.cli.Lockstep;
 import dev.lockstep.hosting.UnsupportedGuestException;
-import dev.lockstep.metric.ProcessMetric;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.scenario.ProcessMetric;
 import dev.lockstep.scenario.Processes;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
@@ -145,7 +145,8 @@ final class RealProcessesTest {
                 "overrides=[{nodes: [0], from: 1s, options: {properties: {release: two, bug: returns}}}]");
 
         assertThat(log()).containsSubsequence("release null", "stopping", "release two");
-        assertThat(result.violations().get(0).textIn(result)).contains("node-failed", "exits with status 0", "usage: toy");
+        assertThat(result.violations().get(0).textIn(result))
+                .contains("node-failed", "exits with status 0", "usage: toy");
     }
 
     @Test

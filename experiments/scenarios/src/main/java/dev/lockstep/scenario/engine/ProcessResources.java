@@ -3,7 +3,6 @@ package dev.lockstep.scenario.engine;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_MILLI;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
-import dev.lockstep.metric.ProcessMetric;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.realtime.GarbageUse;
 import dev.lockstep.realtime.ProcessMeter;
@@ -14,6 +13,7 @@ import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.realtime.SystemUse;
 import dev.lockstep.realtime.ThreadUse;
 import dev.lockstep.scenario.ProcessCluster;
+import dev.lockstep.scenario.ProcessMetric;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -1,4 +1,4 @@
-package dev.lockstep.metric;
+package dev.lockstep.scenario;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Metric;
