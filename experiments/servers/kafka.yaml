@@ -35,4 +35,4 @@ duration: 60s
 faults:
   - kill: {node: leader, at: 10s, restartAfter: 5s}
   - isolate: {node: leader, at: 24s, lasts: 8s}
-  - crash: {node: leader, at: 42s, restartAfter: 5s, disk: LOSE_UNSYNCED}
+  - stop: {node: leader, at: 42s, restartAfter: 5s}

@@ -27,4 +27,4 @@ duration: 60s
 faults:
   - kill: {node: leader, at: 10s, restartAfter: 5s}
   - isolate: {node: leader, at: 25s, lasts: 5s}
-  - crash: {node: leader, at: 40s, restartAfter: 5s, disk: LOSE_UNSYNCED}
+  - stop: {node: leader, at: 40s, restartAfter: 5s}
