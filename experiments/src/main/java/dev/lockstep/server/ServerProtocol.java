@@ -150,7 +150,13 @@ public final class ServerProtocol
                 client.bound() ? List.of(servers.get(node % servers.size())) : servers,
                 client.timeout(),
                 placeholders.expand("client.settings", client.settings()));
-        return new ClientPlan(client.className(), config, client.connections(), servers, options.finalReads(), placeholders.expand("resources", options.resources()));
+        return new ClientPlan(
+                client.className(),
+                config,
+                client.connections(),
+                servers,
+                options.finalReads(),
+                placeholders.expand("resources", options.resources()));
     }
 
     private static void requireMainClass(ServerOptions options) {

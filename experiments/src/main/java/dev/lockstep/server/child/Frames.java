@@ -26,7 +26,12 @@ public final class Frames {
     private Frames() {}
 
     public static Frame of(ServerCommand command) {
-        return Frame.of(Kind.SERVER, command.mainClass(), counted(command.arguments()), counted(command.files()), counted(command.resources()));
+        return Frame.of(
+                Kind.SERVER,
+                command.mainClass(),
+                counted(command.arguments()),
+                counted(command.files()),
+                counted(command.resources()));
     }
 
     public static Frame of(ClientPlan plan) {
@@ -40,7 +45,8 @@ public final class Frames {
                 counted(config.settings()),
                 plan.connections(),
                 counted(plan.servers()),
-                plan.finalReads(), counted(plan.resources()));
+                plan.finalReads(),
+                counted(plan.resources()));
     }
 
     public static Frame of(long id, KeyValueOperation operation) {
@@ -89,7 +95,8 @@ public final class Frames {
                 new ClientConfig(Integer.parseInt(in.next()), list(in), Duration.parse(in.next()), map(in)),
                 Integer.parseInt(in.next()),
                 list(in),
-                Duration.parse(in.next()), map(in));
+                Duration.parse(in.next()),
+                map(in));
     }
 
     static Invoke invoke(Frame frame) {

@@ -1,15 +1,15 @@
 package dev.lockstep.server.guest;
 
-import java.io.InputStream;
-import java.util.Arrays;
 import dev.lockstep.hosting.UnsupportedGuestException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
