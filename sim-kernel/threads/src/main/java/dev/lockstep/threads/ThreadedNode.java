@@ -12,6 +12,7 @@ import dev.lockstep.node.Timer;
 import dev.lockstep.threads.files.MappedFiles;
 import dev.lockstep.threads.files.NodeFiles;
 import dev.lockstep.threads.jdk.SystemProperties;
+import dev.lockstep.threads.net.Datagram;
 import dev.lockstep.threads.net.Segment;
 import dev.lockstep.threads.net.Tcp;
 import dev.lockstep.threads.scheduler.Hangs;
@@ -70,7 +71,9 @@ final class ThreadedNode implements NodeWrapper {
         if (process != null && !(message instanceof Damaged)) {
             if (message instanceof Segment segment) {
                 process.tcp.receive(segment, context.monotonicNanos());
-            } else if (message instanceof Tcp.ResetConnections request) {
+            } else if (message instanceof Datagram datagram) {
+process.tcp.receive(datagram);
+} else if (message instanceof Tcp.ResetConnections request) {
                 process.tcp.reset(request);
             } else {
                 process.accept(from, message);

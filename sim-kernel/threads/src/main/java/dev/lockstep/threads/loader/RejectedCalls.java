@@ -17,7 +17,7 @@ final class RejectedCalls {
                     "opens a socket that is not simulated",
                     "java/net/(DatagramSocket|MulticastSocket|URLConnection|HttpURLConnection)\\.<init>",
                     "java/net/(Inet[46]?Address\\.isReachable|URL\\.getContent)",
-                    "java/nio/channels/(Asynchronous\\w*SocketChannel|DatagramChannel|Pipe)\\.open",
+                    "java/nio/channels/(Asynchronous\\w*SocketChannel|Pipe)\\.open",
                     "java/nio/channels/(AsynchronousChannelGroup\\..*|spi/AsynchronousChannelProvider\\.(provider|open.*))",
                     "javax/net/ssl/SSL(Server)?Socket\\.<init>",
                     "(javax/net/ssl|javax/rmi/ssl|java/rmi/server)/\\w*SocketFactory\\.create.*",

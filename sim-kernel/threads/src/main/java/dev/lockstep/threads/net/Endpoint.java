@@ -1,5 +1,6 @@
 package dev.lockstep.threads.net;
 
+import java.net.InetAddress;
 import dev.lockstep.threads.scheduler.Scheduler;
 import dev.lockstep.threads.scheduler.WaitQueue;
 import java.io.IOException;
@@ -19,7 +20,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** What the file descriptor of a socket refers to. The JDK's sockets and channels are views of it. */
-abstract sealed class Endpoint permits Listener, Connection {
+abstract sealed class Endpoint permits Listener, Connection, DatagramEndpoint {
     final Tcp tcp;
     final SocketSettings options;
     final List<GuestSelectionKey> keys = new ArrayList<>(1);
@@ -42,6 +43,20 @@ abstract sealed class Endpoint permits Listener, Connection {
     /** Called once, when the program closes the socket. */
     abstract void closed();
 
+    /** Returns the ports of this socket's protocol. */
+    Ports ports() {
+        return tcp.ports;
+    }
+
+    boolean canBind(InetAddress address) {
+        return address.isAnyLocalAddress() || tcp.route(Hosts.toInt(address)) == tcp.node;
+    }
+
+    /** Two sockets can have the same address and port if this is true for both. */
+    boolean sharesPort() {
+        return false;
+    }
+
     static InetSocketAddress internetAddress(SocketAddress address) {
         if (address instanceof InetSocketAddress internet) {
             return internet;
@@ -60,17 +75,17 @@ abstract sealed class Endpoint permits Listener, Connection {
             throw new SocketException("Unresolved address");
         }
         int host = Hosts.toInt(wanted.getAddress());
-        if (host != Hosts.ANY && tcp.route(host) != tcp.node) {
+        if (!canBind(wanted.getAddress())) {
             throw new BindException("Cannot assign requested address");
         }
-        local = new InetSocketAddress(wanted.getAddress(), tcp.ports.bind(this, host, wanted.getPort()));
+        local = new InetSocketAddress(wanted.getAddress(), ports().bind(this, host, wanted.getPort()));
     }
 
     final void close() {
         if (!isClosed) {
             isClosed = true;
             if (local != null) {
-                tcp.ports.release(this, local.getPort());
+                ports().release(this, local.getPort());
             }
             closed();
             signal();
@@ -139,11 +154,11 @@ abstract sealed class Endpoint permits Listener, Connection {
         }
     }
 
-    private static String nameOf(int operation) {
+    private String nameOf(int operation) {
         return switch (operation) {
             case SelectionKey.OP_ACCEPT -> "Accept";
             case SelectionKey.OP_CONNECT -> "Connect";
-            default -> "Read";
+            default -> this instanceof DatagramEndpoint ? "Receive" : "Read";
         };
     }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.threads.net;
 
+import dev.lockstep.node.RuntimeRevision;
 import com.google.common.net.InetAddresses;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
@@ -86,7 +87,8 @@ public final class GuestNetworkInterface {
     }
 
     public boolean supportsMulticast() {
-        return false;
+// stored runs of earlier revisions saw no such interface
+return !isLoopback() && Incarnation.current().revision() >= RuntimeRevision.UPGRADES;
     }
 
     public byte @Nullable [] getHardwareAddress() {

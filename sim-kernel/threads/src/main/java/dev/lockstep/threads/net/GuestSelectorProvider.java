@@ -47,12 +47,13 @@ final class GuestSelectorProvider extends SelectorProvider {
 
     @Override
     public DatagramChannel openDatagramChannel() {
-        throw Incarnation.current().reject("it opens a UDP socket (SelectorProvider.openDatagramChannel)");
+        return new GuestDatagramChannel();
     }
 
     @Override
     public DatagramChannel openDatagramChannel(ProtocolFamily family) {
-        return openDatagramChannel();
+        requireInternet(family);
+return openDatagramChannel();
     }
 
     @Override

@@ -108,6 +108,15 @@ public final class Hosts {
         return address >>> 24 == LOOPBACK >>> 24;
     }
 
+    static boolean isMulticast(int address) {
+        return address >>> 28 == 0xe;
+    }
+
+    /** Returns true for 255.255.255.255 and for the broadcast address of {@code eth0}. */
+    static boolean isBroadcast(int address) {
+        return address == 0xffffffff || address == (FIRST_NODE | 0xffff);
+    }
+
     /** IPv6's wildcard and loopback addresses are aliases of IPv4's. */
     static int toInt(InetAddress address) {
         if (address instanceof Inet4Address) {

@@ -28,7 +28,8 @@ final class Ports {
         int chosen = port == 0 ? freePort() : port;
         List<Binding> existing = bindings.computeIfAbsent(chosen, key -> new ArrayList<>(1));
         for (Binding other : existing) {
-            if (other.address == address || other.address == Hosts.ANY || address == Hosts.ANY) {
+            boolean overlaps = other.address == address || other.address == Hosts.ANY || address == Hosts.ANY;
+if (overlaps && !(owner.sharesPort() && other.owner.sharesPort())) {
                 throw new BindException("Address already in use");
             }
         }
@@ -52,6 +53,11 @@ final class Ports {
             }
         }
         return null;
+    }
+
+    /** Returns the sockets on a port, in the order in which they were bound. */
+    List<Endpoint> ownersOf(int port) {
+        return bindings.getOrDefault(port, List.of()).stream().map(Binding::owner).toList();
     }
 
     List<Endpoint> owners() {

@@ -1,5 +1,9 @@
 package dev.lockstep.threads.net;
 
+import static java.net.StandardSocketOptions.SO_BROADCAST;
+import static java.net.StandardSocketOptions.IP_MULTICAST_IF;
+import static java.net.StandardSocketOptions.IP_MULTICAST_TTL;
+import static java.net.StandardSocketOptions.IP_MULTICAST_LOOP;
 import static java.net.StandardSocketOptions.IP_TOS;
 import static java.net.StandardSocketOptions.SO_KEEPALIVE;
 import static java.net.StandardSocketOptions.SO_LINGER;
@@ -17,10 +21,11 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** The options of one socket. Only the keep-alive options and an {@code SO_LINGER} of 0 change its behaviour. */
+/** The options of one socket. For TCP, only the keep-alive options and an {@code SO_LINGER} of 0 change its behaviour. */
 final class SocketSettings {
     private final Map<SocketOption<?>, Object> values = new LinkedHashMap<>();
 
@@ -43,6 +48,16 @@ final class SocketSettings {
         settings.values.put(TCP_KEEPIDLE, 7200); // tcp_keepalive_time
         settings.values.put(TCP_KEEPINTERVAL, 75); // tcp_keepalive_intvl
         settings.values.put(TCP_KEEPCOUNT, 9); // tcp_keepalive_probes
+        return settings;
+    }
+
+    static SocketSettings ofDatagrams(int bufferBytes) {
+        SocketSettings settings = new SocketSettings(bufferBytes, false);
+        settings.values.put(SO_SNDBUF, bufferBytes);
+        settings.values.put(SO_BROADCAST, false);
+        settings.values.put(IP_MULTICAST_TTL, 1);
+        settings.values.put(IP_MULTICAST_LOOP, true);
+        settings.values.put(IP_MULTICAST_IF, Optional.empty()); // only listed: the endpoint has the value
         return settings;
     }
 
@@ -75,6 +90,7 @@ final class SocketSettings {
         if (option.equals(TCP_KEEPIDLE) || option.equals(TCP_KEEPINTERVAL) || option.equals(TCP_KEEPCOUNT)) {
             return value >= 1 && value <= Short.MAX_VALUE;
         }
-        return option.equals(SO_LINGER) || (value >= 0 && (value <= 255 || !option.equals(IP_TOS)));
+boolean isByte = option.equals(IP_TOS) || option.equals(IP_MULTICAST_TTL);
+return option.equals(SO_LINGER) || (value >= 0 && (value <= 255 || !isByte));
     }
 }

@@ -14,13 +14,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The TCP stack of one boot of a node. Guest threads change only buffers and flags. The host sends the resulting
- * segments in {@link #flush}, so that the writes of one callback leave together.
+ * segments in {@link #flush}, so that the writes of one callback leave together. It also drives the node's {@link Udp}.
  */
 public final class Tcp implements SocketStack {
     final int node;
     final TcpSettings settings;
     final Scheduler scheduler;
     final Ports ports;
+    final Udp udp;
     final Loopback loopback = new Loopback();
 
     private final SplittableRandom random;
@@ -55,7 +56,9 @@ public final class Tcp implements SocketStack {
         node = incarnation.node();
         scheduler = incarnation.scheduler();
         random = new SplittableRandom(seed);
-        ports = new Ports(random.nextInt(Integer.MAX_VALUE));
+        int portSeed = random.nextInt(Integer.MAX_VALUE);
+ports = new Ports(portSeed);
+udp = new Udp(this, new Ports(portSeed / 2));
     }
 
     /** Returns the stack of the calling guest thread, which is about to create a socket. */
@@ -83,6 +86,11 @@ public final class Tcp implements SocketStack {
         } else if (segment.kind != Segment.Kind.RESET) {
             send(segment.rejection());
         }
+    }
+
+    /** Handles a datagram. The caller must then run the guest's threads and call {@link #flush}. */
+    public void receive(Datagram datagram) {
+        udp.receive(datagram);
     }
 
     /** Handles the timers that are due. The caller must then run the guest's threads and call {@link #flush}. */
@@ -113,6 +121,7 @@ public final class Tcp implements SocketStack {
             loopback.send(context, route(outbox.get(i).flow.toAddress()), outbox.get(i));
         }
         outbox.clear();
+udp.flush(context);
         return Math.min(deadlineNanos, loopback.deliver(context));
     }
 
@@ -135,6 +144,7 @@ public final class Tcp implements SocketStack {
     @Override
     public void closeAll() {
         ports.owners().forEach(Endpoint::close);
+udp.ports.owners().forEach(Endpoint::close);
         List.copyOf(connections.values()).forEach(Connection::close);
     }
 
@@ -142,8 +152,10 @@ public final class Tcp implements SocketStack {
     public long runDetached(NodeContext context, @Nullable Message arrived) {
         long nowNanos = context.monotonicNanos();
         if (arrived instanceof Segment segment) {
-            receive(segment, nowNanos);
-        }
+receive(segment, nowNanos);
+} else if (arrived instanceof Datagram datagram) {
+receive(datagram);
+}
         if (deadlineNanos <= nowNanos) {
             expire(nowNanos);
         }

@@ -1,5 +1,5 @@
 /**
- * The network of a guest: a TCP stack whose segments are messages, and the JDK's sockets, channels and selectors on it.
+ * The network of a guest: TCP and UDP stacks whose packets are messages, and the JDK's sockets, channels and selectors on them.
  *
  * <p>Its types are internal.
  */
