@@ -19,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.example.beacon.BeaconProtocol;
 import org.example.ring.RingProtocol;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -47,7 +48,9 @@ class SocketProtocolTest {
     @BeforeEach
     void addProtocol() throws IOException {
         Path services = Files.createDirectories(directory.resolve("META-INF/services"));
-        Files.writeString(services.resolve(Protocol.class.getName()), RingProtocol.class.getName());
+        Files.writeString(
+                services.resolve(Protocol.class.getName()),
+                RingProtocol.class.getName() + "\n" + BeaconProtocol.class.getName());
         Thread.currentThread()
                 .setContextClassLoader(
                         new URLClassLoader(new URL[] {directory.toUri().toURL()}, usual));
@@ -67,17 +70,41 @@ class SocketProtocolTest {
     void everyStreamArrivesIntact(String ordering, int groups) {
         Scenario scenario = Scenario.fromYaml(
                 yaml(3 * groups, "groups: " + groups + "\nnetwork: {ordering: " + ordering + "}\n" + FAULTS));
-        List<Integer> complete = new ArrayList<>();
+
+        assertThat(nodesThatLog("complete", scenario)).hasSize(3 * groups).doesNotHaveDuplicates();
+    }
+
+    private static List<Integer> nodesThatLog(String text, Scenario scenario) {
+        List<Integer> nodes = new ArrayList<>();
 
         RunResult result = Runner.prepare(scenario, 1, List.of((timeNanos, node, event) -> {
-                    if (event instanceof LogLine line && line.text().equals("complete")) {
-                        complete.add(node);
+                    if (event instanceof LogLine line && line.text().equals(text)) {
+                        nodes.add(node);
                     }
                 }))
                 .execute(ProgressListener.NONE);
 
         assertThat(result.violations()).isEmpty();
-        assertThat(complete).hasSize(3 * groups).doesNotHaveDuplicates();
+        return nodes;
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "1 | isolate: {node: 1, at: 2s, lasts: 1s} | 2",
+                "2 | isolate: {node: 1, at: 2s, lasts: 1s} | 4",
+                "1 | isolate: {node: 1, at: 0s, lasts: 2s} | 1",
+                "2 | isolate: {node: 1, at: 0s, lasts: 2s} | 3",
+                "1 | degrade: {at: 0s, lasts: 2s, duplicate: 1} | 8",
+                "1 | degrade: {at: 0s, lasts: 2s, corrupt: 1} | 0",
+                "1 | dropMessages: {type: UdpMulticast, to: 2, at: 0s, lasts: 2s} | 1"
+            })
+    void faultsApplyToEachCopyOfADatagramEvenOnInOrderLinks(int groups, String fault, int expected) {
+        Scenario scenario = Scenario.fromYaml("{name: beacon, protocol: beacon, clients: 0, duration: 20s, nodes: "
+                + 3 * groups + ", groups: " + groups + ", network: {ordering: IN_ORDER}, faults: [{" + fault + "}]}");
+
+        assertThat(nodesThatLog("reply", scenario)).hasSize(expected);
     }
 
     @Test

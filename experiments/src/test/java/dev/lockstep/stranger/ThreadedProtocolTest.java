@@ -113,7 +113,7 @@ class ThreadedProtocolTest {
     }
 
     @Test
-    void aPropertyTestGetsTheRejectionOfADatagramSocket() {
+    void aPropertyTestGetsTheRejectionOfAnAsynchronousSocket() {
         assertThatThrownBy(() -> Simulations.check(Scenario.fromYaml(yaml("options: {bug: SOCKET}")), 1))
                 .isInstanceOf(UnsupportedGuestException.class)
                 .hasMessageContaining("JournalServer.misbehave");

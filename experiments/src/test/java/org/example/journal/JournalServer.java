@@ -5,7 +5,7 @@ import dev.lockstep.threads.GuestServices;
 import dev.lockstep.threads.ThreadedGuest;
 import java.io.FileOutputStream;
 import java.io.IOException;
-import java.net.DatagramSocket;
+import java.nio.channels.AsynchronousSocketChannel;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -61,7 +61,7 @@ public final class JournalServer implements ThreadedGuest {
             var unused = pool.submit(() -> lockBoth(left, right, barrier));
             lockBoth(right, left, barrier);
         } else if (bug == Bug.SOCKET) {
-            new DatagramSocket().close();
+            AsynchronousSocketChannel.open().close();
         } else if (bug == Bug.EXIT) {
             System.exit(3);
         }

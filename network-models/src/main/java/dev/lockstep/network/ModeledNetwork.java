@@ -4,6 +4,7 @@ import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Network;
 import dev.lockstep.host.Transmission;
+import dev.lockstep.node.DatagramMessage;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.protocol.Cluster;
@@ -31,6 +32,7 @@ public final class ModeledNetwork implements Network {
     private final BlockStage blocks;
     private final DegradationsStage degradations;
     private final Supplier<Transport> transports;
+    private final Transport datagrams;
     private final Lane lane;
     private final ProbeNetwork probes;
     private final List<ActiveRule> added = new ArrayList<>();
@@ -69,8 +71,9 @@ public final class ModeledNetwork implements Network {
         LinkDelays delays = delays(config.topology(), cluster, siteOfClient);
         LinkPipeline pipeline = new LinkPipeline(blocks, stages(config, delays, seed), degradations);
         RetransmissionTiming timing = new RetransmissionTiming(delays, config.retransmission());
+        this.datagrams = new DatagramTransport(pipeline);
         this.transports = () -> switch (config.ordering()) {
-            case DATAGRAM -> new DatagramTransport(pipeline);
+            case DATAGRAM -> datagrams;
             case IN_ORDER -> new InOrderTransport(pipeline, timing);
         };
         this.lane = new Lane();
@@ -265,10 +268,12 @@ public final class ModeledNetwork implements Network {
                 filter(transmission.message(), current);
             }
             DropReason dropped = current.dropped();
-            if (dropped == null) {
-                transport.carry(transmission, current);
-            } else {
+            if (dropped != null) {
                 transmission.drop(dropped);
+            } else if (transmission.message() instanceof DatagramMessage) {
+                datagrams.carry(transmission, current);
+            } else {
+                transport.carry(transmission, current);
             }
         }
 

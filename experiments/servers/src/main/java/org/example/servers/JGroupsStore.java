@@ -15,8 +15,8 @@ public final class JGroupsStore implements ServerClient {
     private String host;
 
     public static void main(String[] arguments) throws Exception {
-        var journal = new PrintStream(new FileOutputStream("journal", true), true);
-        WRITES.addAll(Files.readAllLines(Path.of("journal")));
+        Path journal = Files.writeString(Path.of("journal"), "", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        WRITES.addAll(Files.readAllLines(journal));
         var outbox = new LinkedBlockingQueue<String>();
         JChannel channel = new JChannel("stack.xml");
         channel.setReceiver(new Receiver() {
@@ -35,7 +35,7 @@ public final class JGroupsStore implements ServerClient {
                 try (socket) {
                     String request = new DataInputStream(socket.getInputStream()).readUTF();
                     if (request.contains(" ")) {
-                        journal.println(request);
+                        Files.write(journal, List.of(request), StandardOpenOption.APPEND, StandardOpenOption.SYNC);
                         WRITES.add(request);
                         outbox.add(request);
                     }

@@ -72,8 +72,8 @@ final class ThreadedNode implements NodeWrapper {
             if (message instanceof Segment segment) {
                 process.tcp.receive(segment, context.monotonicNanos());
             } else if (message instanceof Datagram datagram) {
-process.tcp.receive(datagram);
-} else if (message instanceof Tcp.ResetConnections request) {
+                process.tcp.receive(datagram);
+            } else if (message instanceof Tcp.ResetConnections request) {
                 process.tcp.reset(request);
             } else {
                 process.accept(from, message);

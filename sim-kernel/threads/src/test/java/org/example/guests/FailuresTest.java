@@ -9,12 +9,10 @@ import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.threads.GuestProgram;
 import dev.lockstep.threads.scheduler.JdkInternals;
-import java.net.DatagramSocket;
-import java.net.MulticastSocket;
-import java.net.SocketAddress;
 import java.net.URL;
 import java.net.URLClassLoader;
-import java.nio.channels.DatagramChannel;
+import java.nio.channels.AsynchronousSocketChannel;
+import java.nio.channels.Pipe;
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.SynchronousQueue;
@@ -202,13 +200,9 @@ class FailuresTest {
 
         void misbehave() throws Exception {
             switch (how) {
-                case "socket" -> new DatagramSocket(null).close();
-                case "channel" -> ((Callable<?>) DatagramChannel::open).call();
-                case "reflection" ->
-                    MulticastSocket.class
-                            .getConstructor(SocketAddress.class)
-                            .newInstance((Object) null)
-                            .close();
+                case "socket" -> AsynchronousSocketChannel.open().close();
+                case "channel" -> ((Callable<?>) Pipe::open).call();
+                case "reflection" -> Pipe.class.getMethod("open").invoke(null);
                 case "process" -> new ProcessBuilder("absent").start();
                 case "threads" -> IntStream.range(0, 6_000).forEach(i -> new Thread().start());
                 case "loader" -> new URLClassLoader(new URL[0]).close();
@@ -230,9 +224,9 @@ class FailuresTest {
 
     @ParameterizedTest
     @CsvSource({
-        "socket, opens a socket that is not simulated (new java.net.DatagramSocket)",
-        "channel, opens a socket that is not simulated (java.nio.channels.DatagramChannel.open)",
-        "reflection, opens a socket that is not simulated (new java.net.MulticastSocket)",
+        "socket, opens a socket that is not simulated (java.nio.channels.AsynchronousSocketChannel.open)",
+        "channel, opens a socket that is not simulated (java.nio.channels.Pipe.open)",
+        "reflection, opens a socket that is not simulated (java.nio.channels.Pipe.open)",
         "threads, has more than 5000 threads",
         "loader, defines classes at run time",
         "process, starts a process",

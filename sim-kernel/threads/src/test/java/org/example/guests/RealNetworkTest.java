@@ -9,10 +9,8 @@ import dev.lockstep.hosting.UnsupportedGuestException;
 import java.io.IOException;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.MulticastSocket;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.Socket;
@@ -22,7 +20,6 @@ import java.net.URL;
 import java.net.http.HttpClient;
 import java.nio.channels.AsynchronousServerSocketChannel;
 import java.nio.channels.AsynchronousSocketChannel;
-import java.nio.channels.DatagramChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.channels.spi.AsynchronousChannelProvider;
@@ -96,10 +93,6 @@ class RealNetworkTest {
                 case "channel" -> SocketChannel.open(address);
                 case "provider" ->
                     SelectorProvider.provider().openSocketChannel().socket();
-                case "udp" -> new DatagramSocket(null);
-                case "multicast" -> new MulticastSocket(null);
-                case "udpChannel" -> DatagramChannel.open();
-                case "udpProvider" -> SelectorProvider.provider().openDatagramChannel();
                 case "unix" -> SocketChannel.open(StandardProtocolFamily.UNIX);
                 case "proxy" -> new Socket(new Proxy(Proxy.Type.SOCKS, address));
                 case "tls" -> SSLSocketFactory.getDefault().createSocket();
@@ -137,10 +130,6 @@ class RealNetworkTest {
 
     @ParameterizedTest
     @CsvSource({
-        "udp, new java.net.DatagramSocket",
-        "multicast, new java.net.MulticastSocket",
-        "udpChannel, DatagramChannel.open",
-        "udpProvider, a UDP socket",
         "unix, the family UNIX",
         "proxy, through a proxy",
         "tls, a TLS socket",

@@ -1,11 +1,12 @@
 package dev.lockstep.threads.net;
 
+import dev.lockstep.node.ContentHash;
+import dev.lockstep.node.DatagramMessage;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
-import dev.lockstep.node.ContentHash;
-import dev.lockstep.node.SocketMessage;
+
 /** A UDP datagram, or the ICMP error that reports that no socket has received one. */
-public final class Datagram implements SocketMessage {
+public final class Datagram extends DatagramMessage {
     /** The largest IPv4 packet, less the headers of IP and UDP. */
     static final int MAX_BYTES = 65_507;
 

@@ -1,14 +1,15 @@
 package dev.lockstep.threads.net;
 
+import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ProtocolFamily;
 import java.nio.channels.DatagramChannel;
-import java.nio.channels.MulticastChannel;
 import java.nio.channels.MembershipKey;
+import java.nio.channels.MulticastChannel;
 import java.util.Objects;
-import dev.lockstep.threads.scheduler.Incarnation;
-import dev.lockstep.threads.substitution.Replaces;
+
 /** Replaces the factories of {@link DatagramChannel}, and the methods whose signatures have a type that is replaced whole. */
 public final class DatagramChannels {
     private DatagramChannels() {}
@@ -29,13 +30,17 @@ public final class DatagramChannels {
     }
 
     @Replaces(MulticastChannel.class)
-    public static MembershipKey join(MulticastChannel channel, InetAddress group, GuestNetworkInterface device) throws IOException {
+    public static MembershipKey join(MulticastChannel channel, InetAddress group, GuestNetworkInterface device)
+            throws IOException {
         return simulated(channel, GuestDatagramChannel.class).addMembership(group, device, null);
     }
 
     @Replaces(MulticastChannel.class)
-    public static MembershipKey join(MulticastChannel channel, InetAddress group, GuestNetworkInterface device, InetAddress source) throws IOException {
-        return simulated(channel, GuestDatagramChannel.class).addMembership(group, device, Objects.requireNonNull(source));
+    public static MembershipKey join(
+            MulticastChannel channel, InetAddress group, GuestNetworkInterface device, InetAddress source)
+            throws IOException {
+        return simulated(channel, GuestDatagramChannel.class)
+                .addMembership(group, device, Objects.requireNonNull(source));
     }
 
     @Replaces(MembershipKey.class)
@@ -50,7 +55,9 @@ public final class DatagramChannels {
 
     private static <T> T simulated(Object receiver, Class<T> type) {
         if (receiver.getClass() != type) {
-            throw Incarnation.current().reject("it implements its own datagram channel (" + receiver.getClass().getName() + ")");
+            throw Incarnation.current()
+                    .reject("it implements its own datagram channel ("
+                            + receiver.getClass().getName() + ")");
         }
         return type.cast(receiver);
     }

@@ -1,29 +1,30 @@
 package dev.lockstep.threads.net;
 
-import java.net.InetAddress;
-import java.net.Inet4Address;
-import java.net.InetSocketAddress;
-import java.net.SocketException;
-import java.net.SocketOption;
-import java.net.NetworkInterface;
-import java.net.NoRouteToHostException;
-import java.net.PortUnreachableException;
-import java.nio.ByteBuffer;
-import java.util.List;
-import java.util.ArrayList;
-import java.util.ArrayDeque;
-import java.util.Queue;
-import java.util.Objects;
-import org.jspecify.annotations.Nullable;
-import dev.lockstep.threads.scheduler.Incarnation;
+import static java.net.StandardSocketOptions.IP_MULTICAST_IF;
+import static java.net.StandardSocketOptions.IP_MULTICAST_LOOP;
+import static java.net.StandardSocketOptions.IP_MULTICAST_TTL;
+import static java.net.StandardSocketOptions.SO_BROADCAST;
 import static java.net.StandardSocketOptions.SO_RCVBUF;
 import static java.net.StandardSocketOptions.SO_REUSEADDR;
-import static java.net.StandardSocketOptions.SO_BROADCAST;
-import static java.net.StandardSocketOptions.IP_MULTICAST_IF;
-import static java.net.StandardSocketOptions.IP_MULTICAST_TTL;
-import static java.net.StandardSocketOptions.IP_MULTICAST_LOOP;
 import static java.nio.channels.SelectionKey.OP_READ;
 import static java.nio.channels.SelectionKey.OP_WRITE;
+
+import dev.lockstep.threads.scheduler.Incarnation;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
+import java.net.PortUnreachableException;
+import java.net.SocketException;
+import java.net.SocketOption;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Queue;
+import org.jspecify.annotations.Nullable;
+
 /** A UDP socket. A send never waits, because the network model has the queue of the NIC. */
 final class DatagramEndpoint extends Endpoint {
     /** What a queued datagram occupies in addition to its data, so that empty ones also fill the buffer. */
@@ -91,7 +92,9 @@ final class DatagramEndpoint extends Endpoint {
         if (localBeforeConnect.getAddress().isAnyLocalAddress()) {
             local = Hosts.socketAddress(from, localBeforeConnect.getPort());
         }
-        remote = target.getAddress().isAnyLocalAddress() ? Hosts.socketAddress(Hosts.LOOPBACK, target.getPort()) : target;
+        remote = target.getAddress().isAnyLocalAddress()
+                ? Hosts.socketAddress(Hosts.LOOPBACK, target.getPort())
+                : target;
         discardReceived();
     }
 
@@ -108,8 +111,8 @@ final class DatagramEndpoint extends Endpoint {
         int to = destination(target);
         int from = sourceFor(to);
         reportUnreachablePeer();
-        Datagram datagram =
-                new Datagram(Datagram.Kind.of(to), from, ensureBound().getPort(), to, target.getPort(), gather(sources));
+        Datagram datagram = new Datagram(
+                Datagram.Kind.of(to), from, ensureBound().getPort(), to, target.getPort(), gather(sources));
         if (datagram.kind == Datagram.Kind.UNICAST) {
             tcp.udp.unicast(datagram);
         } else {
@@ -167,7 +170,8 @@ final class DatagramEndpoint extends Endpoint {
         int bound = Hosts.toInt(ensureBound().getAddress());
         GuestNetworkInterface chosen = Hosts.isMulticast(to) ? multicastInterface : null;
         if (Hosts.isLoopback(bound)) {
-            boolean leavesNode = chosen != null ? !chosen.isLoopback() : tcp.route(to) >= 0 && tcp.route(to) != tcp.node;
+            boolean leavesNode =
+                    chosen != null ? !chosen.isLoopback() : tcp.route(to) >= 0 && tcp.route(to) != tcp.node;
             if (leavesNode) {
                 throw new SocketException("Invalid argument");
             }
@@ -187,8 +191,10 @@ final class DatagramEndpoint extends Endpoint {
         int bound = boundAddress();
         return (bound == Hosts.ANY || bound == datagram.toAddress)
                 && (remote == null
-                        || (remote.getPort() == datagram.fromPort && Hosts.toInt(remote.getAddress()) == datagram.fromAddress))
-                && (datagram.kind != Datagram.Kind.MULTICAST || memberships.stream().anyMatch(key -> key.accepts(datagram)));
+                        || (remote.getPort() == datagram.fromPort
+                                && Hosts.toInt(remote.getAddress()) == datagram.fromAddress))
+                && (datagram.kind != Datagram.Kind.MULTICAST
+                        || memberships.stream().anyMatch(key -> key.accepts(datagram)));
     }
 
     /** Of the sockets that share a port, the most specific receives a unicast; among equals, the last that was bound. */
@@ -237,11 +243,11 @@ final class DatagramEndpoint extends Endpoint {
 
     <T> void setOption(SocketOption<T> option, @Nullable T value) {
         if (!option.equals(IP_MULTICAST_IF)) {
-options.set(option, value);
-} else if (value instanceof GuestNetworkInterface chosen) {
+            options.set(option, value);
+        } else if (value instanceof GuestNetworkInterface chosen) {
             multicastInterface = chosen;
         } else {
-throw new IllegalArgumentException("Invalid value '" + value + "' for " + option);
+            throw new IllegalArgumentException("Invalid value '" + value + "' for " + option);
         }
     }
 

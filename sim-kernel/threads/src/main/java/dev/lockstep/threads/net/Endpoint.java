@@ -1,10 +1,10 @@
 package dev.lockstep.threads.net;
 
-import java.net.InetAddress;
 import dev.lockstep.threads.scheduler.Scheduler;
 import dev.lockstep.threads.scheduler.WaitQueue;
 import java.io.IOException;
 import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.SocketAddress;
 import java.net.SocketException;

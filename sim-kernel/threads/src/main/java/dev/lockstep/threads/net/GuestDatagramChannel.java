@@ -1,25 +1,27 @@
 package dev.lockstep.threads.net;
 
-import java.io.IOException;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
-import java.net.SocketAddress;
-import java.net.SocketOption;
-import java.net.DatagramSocket;
-import java.net.NetworkInterface;
-import java.nio.ByteBuffer;
-import java.nio.channels.DatagramChannel;
-import java.nio.channels.MembershipKey;
-import java.nio.channels.AlreadyBoundException;
-import java.nio.channels.AlreadyConnectedException;
-import java.nio.channels.NotYetConnectedException;
-import java.nio.channels.ClosedChannelException;
-import java.util.Set;
-import java.util.Objects;
-import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 import static java.nio.channels.SelectionKey.OP_READ;
 import static java.nio.channels.SelectionKey.OP_WRITE;
+
+import java.io.IOException;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.SocketAddress;
+import java.net.SocketOption;
+import java.nio.ByteBuffer;
+import java.nio.channels.AlreadyBoundException;
+import java.nio.channels.AlreadyConnectedException;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.MembershipKey;
+import java.nio.channels.NotYetConnectedException;
+import java.util.Arrays;
+import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
 /** The channel view of a {@link DatagramEndpoint}. */
 final class GuestDatagramChannel extends DatagramChannel {
     final DatagramEndpoint endpoint = new DatagramEndpoint(Tcp.current());
@@ -37,7 +39,8 @@ final class GuestDatagramChannel extends DatagramChannel {
         return adaptor;
     }
 
-    MembershipKey addMembership(InetAddress group, GuestNetworkInterface device, @Nullable InetAddress source) throws IOException {
+    MembershipKey addMembership(InetAddress group, GuestNetworkInterface device, @Nullable InetAddress source)
+            throws IOException {
         if (!Hosts.isMulticast(DatagramEndpoint.ipv4(group))) {
             throw new IllegalArgumentException("Group not a multicast address");
         }
@@ -200,7 +203,8 @@ final class GuestDatagramChannel extends DatagramChannel {
 
     @Override
     public String toString() {
-        return "DatagramChannel[" + (isOpen() ? "local=" + endpoint.local + " remote=" + endpoint.remote : "closed") + "]";
+        return "DatagramChannel[" + (isOpen() ? "local=" + endpoint.local + " remote=" + endpoint.remote : "closed")
+                + "]";
     }
 
     private InetSocketAddress requirePeer() throws ClosedChannelException {

@@ -1,34 +1,36 @@
 package dev.lockstep.threads.net;
 
-import java.io.IOException;
+import static java.net.StandardSocketOptions.IP_TOS;
+import static java.net.StandardSocketOptions.SO_BROADCAST;
+import static java.net.StandardSocketOptions.SO_RCVBUF;
+import static java.net.StandardSocketOptions.SO_REUSEADDR;
+import static java.net.StandardSocketOptions.SO_SNDBUF;
+import static java.nio.channels.SelectionKey.OP_READ;
+import static java.nio.channels.SelectionKey.OP_WRITE;
+
+import dev.lockstep.threads.scheduler.JdkInternals;
+import dev.lockstep.threads.substitution.Replaces;
 import java.io.Closeable;
+import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.invoke.VarHandle;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.MulticastSocket;
 import java.net.SocketAddress;
 import java.net.SocketException;
 import java.net.SocketOption;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
-import java.net.MulticastSocket;
 import java.nio.ByteBuffer;
-import java.nio.channels.DatagramChannel;
-import java.nio.channels.MembershipKey;
 import java.nio.channels.AsynchronousCloseException;
 import java.nio.channels.ClosedByInterruptException;
+import java.nio.channels.DatagramChannel;
 import java.nio.channels.IllegalBlockingModeException;
+import java.nio.channels.MembershipKey;
 import java.util.Set;
-import java.lang.invoke.VarHandle;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.threads.scheduler.JdkInternals;
-import dev.lockstep.threads.substitution.Replaces;
-import static java.net.StandardSocketOptions.SO_RCVBUF;
-import static java.net.StandardSocketOptions.SO_SNDBUF;
-import static java.net.StandardSocketOptions.SO_REUSEADDR;
-import static java.net.StandardSocketOptions.SO_BROADCAST;
-import static java.net.StandardSocketOptions.IP_TOS;
-import static java.nio.channels.SelectionKey.OP_READ;
-import static java.nio.channels.SelectionKey.OP_WRITE;
+
 /**
  * The blocking view of a {@link DatagramEndpoint}: a plain socket, or the adaptor of a channel. It replaces {@link DatagramSocket}
  * whole, because a subclass of {@link MulticastSocket} could not avoid opening a real socket.
@@ -149,7 +151,10 @@ public class GuestDatagramSocket implements Closeable {
     }
 
     private @Nullable MembershipKey membership(InetAddress group, GuestNetworkInterface device) throws SocketException {
-        return open().memberships.stream().filter(key -> key.isFor(group, device)).findFirst().orElse(null);
+        return open().memberships.stream()
+                .filter(key -> key.isFor(group, device))
+                .findFirst()
+                .orElse(null);
     }
 
     private static InetAddress groupOf(SocketAddress address) throws SocketException {
@@ -165,7 +170,9 @@ public class GuestDatagramSocket implements Closeable {
         GuestNetworkInterface chosen = device != null ? device : open().multicastInterface;
         return chosen != null
                 ? chosen
-                : GuestNetworkInterface.networkInterfaces().findFirst().orElseThrow(() -> new SocketException("No such device"));
+                : GuestNetworkInterface.networkInterfaces()
+                        .findFirst()
+                        .orElseThrow(() -> new SocketException("No such device"));
     }
 
     @Override

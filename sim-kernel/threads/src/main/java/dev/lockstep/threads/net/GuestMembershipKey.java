@@ -1,13 +1,14 @@
 package dev.lockstep.threads.net;
 
-import java.net.InetAddress;
 import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.net.NetworkInterface;
-import java.nio.channels.MulticastChannel;
 import java.nio.channels.MembershipKey;
-import java.util.List;
+import java.nio.channels.MulticastChannel;
 import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+
 /** The membership of a socket in a multicast group, on one interface and for one source or all. */
 final class GuestMembershipKey extends MembershipKey {
     final GuestNetworkInterface device;
@@ -18,7 +19,10 @@ final class GuestMembershipKey extends MembershipKey {
     private final List<InetAddress> blocked = new ArrayList<>();
 
     GuestMembershipKey(
-            GuestDatagramChannel channel, InetAddress group, GuestNetworkInterface device, @Nullable InetAddress source) {
+            GuestDatagramChannel channel,
+            InetAddress group,
+            GuestNetworkInterface device,
+            @Nullable InetAddress source) {
         this.channel = channel;
         this.group = group;
         this.device = device;
@@ -87,7 +91,8 @@ final class GuestMembershipKey extends MembershipKey {
 
     @Override
     public String toString() {
-        return "<" + group.getHostAddress() + "," + device.getName() + (source == null ? "" : "," + source.getHostAddress()) + ">";
+        return "<" + group.getHostAddress() + "," + device.getName()
+                + (source == null ? "" : "," + source.getHostAddress()) + ">";
     }
 
     private static InetAddress checkedSource(InetAddress source) {

@@ -1,18 +1,20 @@
 package dev.lockstep.threads.net;
 
+import static java.net.StandardSocketOptions.IP_MULTICAST_LOOP;
+import static java.net.StandardSocketOptions.IP_MULTICAST_TTL;
+
+import com.google.common.net.InetAddresses;
+import dev.lockstep.threads.substitution.Replaces;
 import java.io.IOException;
+import java.net.DatagramPacket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.MulticastSocket;
 import java.net.SocketAddress;
 import java.net.SocketException;
-import java.net.DatagramPacket;
-import java.net.MulticastSocket;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import dev.lockstep.threads.substitution.Replaces;
-import com.google.common.net.InetAddresses;
-import static java.net.StandardSocketOptions.IP_MULTICAST_TTL;
-import static java.net.StandardSocketOptions.IP_MULTICAST_LOOP;
+
 /** Replaces {@link MulticastSocket}, including its deprecated methods. */
 @Replaces(MulticastSocket.class)
 public class GuestMulticastSocket extends GuestDatagramSocket {
@@ -84,7 +86,9 @@ public class GuestMulticastSocket extends GuestDatagramSocket {
 
     public InetAddress getInterface() throws SocketException {
         GuestNetworkInterface device = open().multicastInterface;
-        return device == null ? InetAddresses.fromInteger(Hosts.ANY) : device.inetAddresses().findFirst().orElseThrow();
+        return device == null
+                ? InetAddresses.fromInteger(Hosts.ANY)
+                : device.inetAddresses().findFirst().orElseThrow();
     }
 
     public void setNetworkInterface(@Nullable GuestNetworkInterface device) throws SocketException {

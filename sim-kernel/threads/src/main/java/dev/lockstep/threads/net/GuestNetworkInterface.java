@@ -1,7 +1,7 @@
 package dev.lockstep.threads.net;
 
-import dev.lockstep.node.RuntimeRevision;
 import com.google.common.net.InetAddresses;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
 import java.net.InetAddress;
@@ -87,8 +87,8 @@ public final class GuestNetworkInterface {
     }
 
     public boolean supportsMulticast() {
-// stored runs of earlier revisions saw no such interface
-return !isLoopback() && Incarnation.current().revision() >= RuntimeRevision.UPGRADES;
+        // stored runs of earlier revisions saw no such interface
+        return !isLoopback() && Incarnation.current().revision() >= RuntimeRevision.UPGRADES;
     }
 
     public byte @Nullable [] getHardwareAddress() {

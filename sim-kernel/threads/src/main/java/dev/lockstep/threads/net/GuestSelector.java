@@ -53,9 +53,9 @@ final class GuestSelector extends AbstractSelector {
         if (channel instanceof GuestServerSocketChannel server) {
             return server.listener;
         }
-if (channel instanceof GuestDatagramChannel datagrams) {
-return datagrams.endpoint;
-}
+        if (channel instanceof GuestDatagramChannel datagrams) {
+            return datagrams.endpoint;
+        }
         throw new IllegalSelectorException();
     }
 

@@ -53,7 +53,7 @@ final class GuestSelectorProvider extends SelectorProvider {
     @Override
     public DatagramChannel openDatagramChannel(ProtocolFamily family) {
         requireInternet(family);
-return openDatagramChannel();
+        return openDatagramChannel();
     }
 
     @Override

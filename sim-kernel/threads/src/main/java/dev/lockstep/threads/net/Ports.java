@@ -29,7 +29,7 @@ final class Ports {
         List<Binding> existing = bindings.computeIfAbsent(chosen, key -> new ArrayList<>(1));
         for (Binding other : existing) {
             boolean overlaps = other.address == address || other.address == Hosts.ANY || address == Hosts.ANY;
-if (overlaps && !(owner.sharesPort() && other.owner.sharesPort())) {
+            if (overlaps && !(owner.sharesPort() && other.owner.sharesPort())) {
                 throw new BindException("Address already in use");
             }
         }
@@ -57,7 +57,9 @@ if (overlaps && !(owner.sharesPort() && other.owner.sharesPort())) {
 
     /** Returns the sockets on a port, in the order in which they were bound. */
     List<Endpoint> ownersOf(int port) {
-        return bindings.getOrDefault(port, List.of()).stream().map(Binding::owner).toList();
+        return bindings.getOrDefault(port, List.of()).stream()
+                .map(Binding::owner)
+                .toList();
     }
 
     List<Endpoint> owners() {

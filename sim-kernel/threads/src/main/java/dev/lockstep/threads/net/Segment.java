@@ -83,11 +83,11 @@ public final class Segment implements SocketMessage {
                 .add(sequence)
                 .add(acknowledged)
                 .add(limit);
-return hashWith(hash, data);
-}
+        return hashWith(hash, data);
+    }
 
-/** Returns the value of a hash after adding a payload. */
-static long hashWith(ContentHash hash, byte[] data) {
+    /** Returns the value of a hash after adding a payload. */
+    static long hashWith(ContentHash hash, byte[] data) {
         ByteBuffer in = ByteBuffer.wrap(data);
         while (in.hasRemaining()) {
             hash.add(in.remaining() >= Long.BYTES ? in.getLong() : in.get());

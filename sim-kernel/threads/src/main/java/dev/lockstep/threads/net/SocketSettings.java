@@ -1,10 +1,10 @@
 package dev.lockstep.threads.net;
 
-import static java.net.StandardSocketOptions.SO_BROADCAST;
 import static java.net.StandardSocketOptions.IP_MULTICAST_IF;
-import static java.net.StandardSocketOptions.IP_MULTICAST_TTL;
 import static java.net.StandardSocketOptions.IP_MULTICAST_LOOP;
+import static java.net.StandardSocketOptions.IP_MULTICAST_TTL;
 import static java.net.StandardSocketOptions.IP_TOS;
+import static java.net.StandardSocketOptions.SO_BROADCAST;
 import static java.net.StandardSocketOptions.SO_KEEPALIVE;
 import static java.net.StandardSocketOptions.SO_LINGER;
 import static java.net.StandardSocketOptions.SO_RCVBUF;
@@ -90,7 +90,7 @@ final class SocketSettings {
         if (option.equals(TCP_KEEPIDLE) || option.equals(TCP_KEEPINTERVAL) || option.equals(TCP_KEEPCOUNT)) {
             return value >= 1 && value <= Short.MAX_VALUE;
         }
-boolean isByte = option.equals(IP_TOS) || option.equals(IP_MULTICAST_TTL);
-return option.equals(SO_LINGER) || (value >= 0 && (value <= 255 || !isByte));
+        boolean isByte = option.equals(IP_TOS) || option.equals(IP_MULTICAST_TTL);
+        return option.equals(SO_LINGER) || (value >= 0 && (value <= 255 || !isByte));
     }
 }

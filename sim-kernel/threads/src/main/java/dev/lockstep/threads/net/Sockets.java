@@ -31,9 +31,9 @@ public final class Sockets {
             GuestSocket.class,
             GuestServerSocket.class,
             GuestNetworkInterface.class,
-GuestDatagramSocket.class,
-GuestMulticastSocket.class,
-DatagramChannels.class,
+            GuestDatagramSocket.class,
+            GuestMulticastSocket.class,
+            DatagramChannels.class,
             LockedStreams.class,
             LockedReaders.class,
             LockedWriters.class);

@@ -57,8 +57,8 @@ public final class Tcp implements SocketStack {
         scheduler = incarnation.scheduler();
         random = new SplittableRandom(seed);
         int portSeed = random.nextInt(Integer.MAX_VALUE);
-ports = new Ports(portSeed);
-udp = new Udp(this, new Ports(portSeed / 2));
+        ports = new Ports(portSeed);
+        udp = new Udp(this, new Ports(portSeed / 2));
     }
 
     /** Returns the stack of the calling guest thread, which is about to create a socket. */
@@ -121,7 +121,7 @@ udp = new Udp(this, new Ports(portSeed / 2));
             loopback.send(context, route(outbox.get(i).flow.toAddress()), outbox.get(i));
         }
         outbox.clear();
-udp.flush(context);
+        udp.flush(context);
         return Math.min(deadlineNanos, loopback.deliver(context));
     }
 
@@ -144,7 +144,7 @@ udp.flush(context);
     @Override
     public void closeAll() {
         ports.owners().forEach(Endpoint::close);
-udp.ports.owners().forEach(Endpoint::close);
+        udp.ports.owners().forEach(Endpoint::close);
         List.copyOf(connections.values()).forEach(Connection::close);
     }
 
@@ -152,10 +152,10 @@ udp.ports.owners().forEach(Endpoint::close);
     public long runDetached(NodeContext context, @Nullable Message arrived) {
         long nowNanos = context.monotonicNanos();
         if (arrived instanceof Segment segment) {
-receive(segment, nowNanos);
-} else if (arrived instanceof Datagram datagram) {
-receive(datagram);
-}
+            receive(segment, nowNanos);
+        } else if (arrived instanceof Datagram datagram) {
+            receive(datagram);
+        }
         if (deadlineNanos <= nowNanos) {
             expire(nowNanos);
         }

@@ -1,8 +1,9 @@
 package dev.lockstep.threads.net;
 
+import dev.lockstep.node.NodeContext;
 import java.util.ArrayDeque;
 import java.util.Queue;
-import dev.lockstep.node.NodeContext;
+
 /**
  * The UDP stack of one boot of a node. The network is one segment whose switch floods: every host gets a copy of each
  * multicast or broadcast, and discards it unless a socket accepts it.
