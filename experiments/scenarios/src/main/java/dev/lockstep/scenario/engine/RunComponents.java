@@ -17,6 +17,7 @@ import dev.lockstep.host.Observer;
 import dev.lockstep.machine.Traffic;
 import dev.lockstep.measure.StreamedLinearizability;
 import dev.lockstep.network.ModeledNetwork;
+import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.protocol.Cluster;
@@ -399,6 +400,19 @@ final class RunComponents implements CheckedRun {
             host.schedule(action.at().toNanos(), administrator.request(action.group(), action.action()));
         }
         controlLoops.forEach(loop -> loop.start(host));
+    }
+
+    /** Records the start of a node that the protocol's factory does not create, and returns its options. */
+    Record optionsOfStart(NodeContext context) {
+        if (liveOptions.overriddenSettings(context.id()) != null) {
+            unappliedOverrides.started(context.id(), context.monotonicNanos());
+        }
+        return liveOptions.optionsAt(context.id(), context.monotonicNanos());
+    }
+
+    /** Makes a stop fault ask the replica to exit, whatever the protocol declares. */
+    void stopGracefully() {
+        interceptors.setGracefulReplicas(cluster.replicas());
     }
 
     FaultInjector injector() {

@@ -15,6 +15,8 @@ import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.realtime.HeapUse;
 import dev.lockstep.realtime.RealTimeHost;
+import dev.lockstep.realtime.ResourceSample;
+import dev.lockstep.realtime.ResourceUse;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.FaultImpact;
 import dev.lockstep.scenario.FaultWindow;
@@ -189,7 +191,7 @@ public final class ResultCollector {
             String stopped,
             CheckLedger ledger,
             SortedMap<String, Number> measures,
-            @Nullable HeapUse heap) {
+            Usage usage) {
         ClientMeasure clients = measurements.clientMeasure();
         CheckLedger explained = excessFaults.explain(ledger);
         return new RealResult(
@@ -215,10 +217,10 @@ public final class ResultCollector {
                 traffic.damaged(),
                 work(host),
                 measures,
-                host.resources(),
+                usage.resources(),
                 host.lateness(),
-                heap,
-                host.samples(),
+                usage.heap(),
+                usage.samples(),
                 clients.histogram().text(),
                 clients.latencyOverTime(),
                 hasSteadyLoad() ? clients.degradation(fromNanos(), untilNanos()) : null,
@@ -317,4 +319,8 @@ public final class ResultCollector {
         }
         return List.copyOf(use);
     }
+
+    /** The resources of a real run: those of this JVM, or those of its child processes. */
+    public record Usage(
+            @Nullable ResourceUse resources, @Nullable HeapUse heap, List<ResourceSample> samples) {}
 }
