@@ -48,7 +48,13 @@ public final class Datagram extends DatagramMessage {
 
     /** Returns the reply of a host that has no socket for this datagram. */
     Datagram rejection() {
-        return new Datagram(Kind.UNREACHABLE, toAddress, toPort, fromAddress, fromPort, Segment.NO_DATA);
+        return new Datagram(
+                Kind.UNREACHABLE,
+                /* fromAddress= */ toAddress,
+                /* fromPort= */ toPort,
+                /* toAddress= */ fromAddress,
+                /* toPort= */ fromPort,
+                Segment.NO_DATA);
     }
 
     InetSocketAddress sender() {
