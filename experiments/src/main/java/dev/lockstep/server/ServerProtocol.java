@@ -150,7 +150,13 @@ public final class ServerProtocol
                 client.bound() ? List.of(servers.get(node % servers.size())) : servers,
                 client.timeout(),
                 placeholders.expand("client.settings", client.settings()));
-        return new ClientPlan(client.className(), config, client.connections(), servers, options.finalReads());
+        return new ClientPlan(
+                client.className(),
+                config,
+                client.connections(),
+                servers,
+                options.finalReads(),
+                placeholders.expand("resources", options.resources()));
     }
 
     private static void requireMainClass(ServerOptions options) {
@@ -168,7 +174,8 @@ public final class ServerProtocol
         return new ServerCommand(
                 placeholders.expand("mainClass", options.mainClass()),
                 placeholders.expand("arguments", options.arguments()),
-                placeholders.expand("files", options.files()));
+                placeholders.expand("files", options.files()),
+                placeholders.expand("resources", options.resources()));
     }
 
     private static Node node(GuestProgram main, ServerOptions options, Cluster cluster, Placeholders placeholders) {

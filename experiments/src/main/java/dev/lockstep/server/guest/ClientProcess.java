@@ -11,6 +11,7 @@ import dev.lockstep.server.FinalReadEvent;
 import dev.lockstep.server.ServerClient;
 import dev.lockstep.threads.GuestServices;
 import dev.lockstep.threads.ThreadedGuest;
+import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -65,8 +66,9 @@ public final class ClientProcess implements ThreadedGuest {
     }
 
     @Override
-    public void start(GuestServices services) {
+    public void start(GuestServices services) throws IOException {
         this.services = services;
+        Installer.copy(plan.resources());
         Log4jAppender.install(services);
     }
 

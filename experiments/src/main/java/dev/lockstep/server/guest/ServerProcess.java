@@ -50,11 +50,13 @@ public final class ServerProcess implements ThreadedGuest {
     private void install(GuestServices services) throws IOException {
         if (services.runtimeRevision() < RuntimeRevision.UPGRADES) {
             Installer.addMissing(command.files());
+            Installer.copy(command.resources());
             return;
         }
         try {
             Installer.removeOutdated(command.files());
             Installer.addMissing(command.files());
+            Installer.copy(command.resources());
         } catch (IOException e) {
             // after a disk fault, the node starts again when the disk has recovered
             services.abort(e);

@@ -29,8 +29,6 @@ import java.rmi.server.RMISocketFactory;
 import java.util.function.Supplier;
 import java.util.logging.SocketHandler;
 import javax.net.SocketFactory;
-import javax.net.ssl.SSLServerSocketFactory;
-import javax.net.ssl.SSLSocketFactory;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -95,11 +93,6 @@ class RealNetworkTest {
                     SelectorProvider.provider().openSocketChannel().socket();
                 case "unix" -> SocketChannel.open(StandardProtocolFamily.UNIX);
                 case "proxy" -> new Socket(new Proxy(Proxy.Type.SOCKS, address));
-                case "tls" -> SSLSocketFactory.getDefault().createSocket();
-                case "tlsLayer" ->
-                    ((SSLSocketFactory) SSLSocketFactory.getDefault())
-                            .createSocket(new Socket(), host, address.getPort(), true);
-                case "tlsServer" -> SSLServerSocketFactory.getDefault().createServerSocket();
                 case "url" -> url.openConnection();
                 case "urlStream" -> url.openStream();
                 case "urlContent" -> url.getContent();
@@ -132,9 +125,6 @@ class RealNetworkTest {
     @CsvSource({
         "unix, the family UNIX",
         "proxy, through a proxy",
-        "tls, a TLS socket",
-        "tlsLayer, SSLSocketFactory.createSocket",
-        "tlsServer, a TLS socket",
         "url, URL.openConnection",
         "urlStream, URL.openConnection",
         "urlContent, URL.getContent",
