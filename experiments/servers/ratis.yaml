@@ -3,7 +3,7 @@ protocol: server
 nodes: 3
 clients: 2
 options:
-  variables: {version: 3.2.2, reads: LINEARIZABLE}
+  variables: {version: 3.2.2, reads: LINEARIZABLE, inMemory: false}
   jars:
     - org.apache.ratis:ratis-server:${version}
     - org.apache.ratis:ratis-grpc:${version}
@@ -15,6 +15,7 @@ options:
     peers: $[${each.host}]
     raft.grpc.server.port: 6000
     raft.server.storage.dir: data
+    raft.server.log.use.memory: ${inMemory}
     raft.server.read.option: ${reads}
     raft.server.rpc.timeout.min: 500ms
     raft.server.rpc.timeout.max: 1s
