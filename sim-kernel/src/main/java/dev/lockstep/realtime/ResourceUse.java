@@ -69,7 +69,9 @@ public record ResourceUse(
             return null;
         }
         long delayedNanos = Math.min(waitedNanos, othersNanos);
-        return delayedNanos > CONTENTION_THRESHOLD * processCpuNanos ? delayedNanos : null;
+        // the background work of an idle machine would exceed the threshold of a light load
+        boolean wereOthersBusy = othersNanos > CONTENTION_THRESHOLD * measuredNanos;
+        return wereOthersBusy && delayedNanos > CONTENTION_THRESHOLD * processCpuNanos ? delayedNanos : null;
     }
 
     /**

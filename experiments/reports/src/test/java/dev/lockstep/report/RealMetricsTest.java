@@ -21,6 +21,7 @@ class RealMetricsTest {
         "6, 4, 4.0", // the rest of the time threads waited for each other
         "9, 0, ", // only for each other
         "0, 9, ", // others took a core that nobody wanted here
+        "9, 1, ", // the background work of an idle machine
         " , 9, ",
         "9,  , "
     })
@@ -30,7 +31,7 @@ class RealMetricsTest {
         GarbageUse garbage = new GarbageUse(GarbageUse.Source.PLATFORM_BEANS, 0L, 0L, null, null);
         ResourceUse use = new ResourceUse(
                 10 * SECOND,
-                10 * SECOND,
+                2 * SECOND,
                 List.of(),
                 null,
                 new ThreadUse(0L, 0L),
