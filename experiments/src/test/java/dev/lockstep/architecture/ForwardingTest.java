@@ -54,6 +54,9 @@ class ForwardingTest {
                     "(.+Output|BottleneckAnalysis|SweepAnalysis).ended .*",
                     "its analyses take runs in order, from completed()"),
             new Exemption("(Simulation|Partitions?)\\..*", "refers to other partitions, and does not stand in for one"),
+            new Exemption(
+                    "PbftInvariants.(name|interests|observe|finish|undecided|examined) .*",
+                    "dispatches to its parts through a table, and also refers to one directly"),
             new Exemption("ManualOperations.interests .*", "names the events of its delegate, and its own"),
             new Exemption(
                     "GroupedProtocol.behaviours .*",
