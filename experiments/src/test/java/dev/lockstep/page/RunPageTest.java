@@ -121,8 +121,11 @@ class RunPageTest {
         assertThat(browser.evaluate("document.documentElement.scrollWidth").asInt())
                 .isEqualTo(360);
         browser.evaluate(element("[aria-controls=timeline]") + ".click()");
-        await("new Set(new Uint32Array(" + element("canvas")
-                + ".getContext('2d').getImageData(0, 0, 300, 300).data.buffer)).size > 50");
+        // reads a copy, because Chromium logs a warning when a canvas is read repeatedly
+        await("(copy => { const drawn = " + element("canvas")
+                + "; if (drawn.width && drawn.height) copy.drawImage(drawn, 0, 0);"
+                + " return new Set(new Uint32Array(copy.getImageData(0, 0, 300, 300).data.buffer)).size > 50; })"
+                + "(new OffscreenCanvas(300, 300).getContext('2d'))");
     }
 
     private static void open(Path file, int width) throws InterruptedException {
