@@ -50,19 +50,10 @@ class PublishedRumorsTest {
     }
 
     @ParameterizedTest
-    @EnumSource(Exchange.class)
-    void aSimpleEpidemicTakesTheRoundsOfItsMarkovChain(Exchange exchange) {
+    @CsvSource({"PUSH, 10", "PULL, 10", "PUSH_PULL, 10", "PUSH, 100", "PULL, 100", "PUSH_PULL, 100", "PUSH, 1000"})
+    void aSimpleEpidemicTakesTheRoundsOfItsMarkovChain(Exchange exchange, int nodes) {
         RumorOptions options = RumorOptions.DEFAULTS.withVariation(exchange, Response.BLIND, Removal.NEVER, 1);
-        Mean mean = new Mean(options, Duration.ofSeconds(30));
-        assertThat(mean.residue).isZero();
-        assertThat(mean.tLast / TRIALS).isCloseTo(RoundsToAll.expected(DemersRow.NODES, exchange), within(0.4));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"PUSH, 10", "PULL, 10", "PUSH_PULL, 10", "PUSH, 100", "PULL, 100", "PUSH_PULL, 100"})
-    void soItDoesInGroupsOfOtherSizes(Exchange exchange, int nodes) {
-        RumorOptions options = RumorOptions.DEFAULTS.withVariation(exchange, Response.BLIND, Removal.NEVER, 1);
-        Mean mean = new Mean(options, nodes, Duration.ofSeconds(60));
+        Mean mean = new Mean(options, nodes, Duration.ofSeconds(30));
         assertThat(mean.residue).isZero();
         assertThat(mean.tLast / TRIALS).isCloseTo(RoundsToAll.expected(nodes, exchange), within(0.4));
     }

@@ -1,4 +1,5 @@
 package dev.lockstep.zoo;
+import dev.lockstep.sampling.SampleSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -94,7 +95,7 @@ class ZooTest {
     @ParameterizedTest
     @ValueSource(strings = {"raft", "pbft", "swim", "anti-entropy", "rumor", "broadcast"})
     void noCheckSpeaksAgainstAProtocolAsItIs(String protocol) {
-        Hunt.Budget budget = new Hunt.Budget(12, 0, 0);
+        Hunt.Budget budget = new Hunt.Budget(SampleSize.scaled(12), 0, 0);
         assertThat(new Hunt(Strategies.named("swarm"), trees(species(protocol)), budget).alarms())
                 .isEmpty();
     }

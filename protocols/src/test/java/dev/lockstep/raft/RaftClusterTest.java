@@ -1,4 +1,5 @@
 package dev.lockstep.raft;
+import dev.lockstep.sampling.SampleSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -47,7 +48,7 @@ class RaftClusterTest {
     @ValueSource(ints = {0, 1, 2, 3, 4, 5})
     void crashesLossesAndPartitionsBreakNothingAndEveryOperationIsAnsweredInTheEnd(int variant) {
         RaftOptions options = OPTIONS.get(variant);
-        for (long seed = 100L * variant; seed < 100L * variant + 40; seed++) {
+        for (long seed = 100L * variant; seed < 100L * variant + SampleSize.scaled(40); seed++) {
             RaftCluster cluster = underFaults(seed, options);
 
             cluster.run();

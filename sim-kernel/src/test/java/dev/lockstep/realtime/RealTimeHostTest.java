@@ -1,4 +1,5 @@
 package dev.lockstep.realtime;
+import dev.lockstep.sampling.SampleSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -93,19 +94,19 @@ class RealTimeHostTest {
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("threadsAndNetwork")
-    void noWakeUpIsLost(Threads threads, int network) {
+    void noWakeUpIsLost(Threads threads, int network) { int messages = SampleSize.scaled(20_000);
         host = RealTimeHost.builder()
                 .threads(threads)
                 .networkThreads(network)
-                .observer(stopAt(20_000))
+                .observer(stopAt(messages))
                 .build();
         host.addReplica(context -> new PingPong(1, true), DiskModel.INSTANT);
         host.addClient(context -> new PingPong(0, false));
         host.run(LONG);
 
-        assertThat(host.traffic().messages()).isGreaterThanOrEqualTo(20_000);
+        assertThat(host.traffic().messages()).isGreaterThanOrEqualTo(messages);
         // measurement starts on the coordinator thread, so it may miss the first deliveries
-        assertThat(host.lateness().deliveries()).isGreaterThan(10_000);
+        assertThat(host.lateness().deliveries()).isGreaterThan(messages / 2);
     }
 
     @Test

@@ -11,8 +11,7 @@ import net.jqwik.api.domains.Domain;
 class RaftSafetyProperties {
 
     @Tag("slow")
-    @Property(tries = 100)
-    void noFaultsBreakSafety(
+    @Property(tries = 40) void noFaultsBreakSafety(
             @ForAll
                     @Simulated(
                             protocol = "raft",

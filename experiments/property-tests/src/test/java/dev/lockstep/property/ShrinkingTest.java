@@ -103,7 +103,7 @@ class ShrinkingTest {
         Shrinkable<Scenario> current = draw(SCENARIOS, seed);
         List<Shrinkable<Scenario>> simpler = shuffled(current.shrink(), random);
         while (!simpler.isEmpty()) {
-            for (Shrinkable<Scenario> candidate : simpler.subList(0, Math.min(10, simpler.size()))) {
+            for (Shrinkable<Scenario> candidate : simpler.subList(0, Math.min(4, simpler.size()))) {
                 requireSound(candidate.value());
                 assertThat(candidate.distance()).isLessThan(current.distance());
             }

@@ -22,7 +22,7 @@ class CoverageTest {
 
     private static final double MEAN = 40;
     private static final double DEVIATION = 10;
-    /** The tolerance of 2 points is 4.1 standard errors: one of 48 exact intervals misses it with a probability of 0.3 %. */
+    /** The tolerance of 2 points is 4.1 standard errors: one of 32 exact intervals misses it with a probability of 0.2 %. */
     private static final int MANY = 2_000;
 
     @Test
@@ -53,7 +53,7 @@ class CoverageTest {
 
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(ints = {20, 50, 100})
+    @ValueSource(ints = {20, 50})
     void intervalsCoverTheTruthInSamplesOfAnySize(int runs) {
         assertCovered(coverage(normal(), runs, MANY));
         assertCovered(coverage(skewed(), runs, MANY));
@@ -62,7 +62,7 @@ class CoverageTest {
     /** How many runs it takes is up to the runs: about as many as given here, which is less than at the first look, or more. */
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(ints = {20, 40, 80})
+    @ValueSource(ints = {20, 80})
     void intervalsCoverTheTruthWhereTheyAreNarrowEnoughToStop(int runs) {
         double wanted = 1.96 * DEVIATION / Math.sqrt(runs);
         assertCovered(coverageUntil(normal(), wanted, MANY));

@@ -1,4 +1,5 @@
 package dev.lockstep.explore;
+import dev.lockstep.sampling.SampleSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -50,8 +51,7 @@ class ControllersInStudiesTest {
                 .build();
         Strategy strategy = StrategyName.SWARM.on(base, new Pins(List.of("nodes=3")));
 
-        for (long seed = 1; seed <= 4; seed++) {
-            assertThat(Runner.run(strategy.scenario(seed), seed).decisions())
+        for (long seed = 1; seed <= SampleSize.scaled(5); seed++) { assertThat(Runner.run(strategy.scenario(seed), seed).decisions())
                     .isNotEmpty()
                     .allMatch(decision -> decision.failure() == null);
         }

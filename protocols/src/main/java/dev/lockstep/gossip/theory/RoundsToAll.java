@@ -16,7 +16,9 @@ public final class RoundsToAll {
     /** The maximum supported number of nodes. The running time is cubic and reaches a few seconds at this size. */
     public static final int LARGEST = 2_000;
 
-    private final int n;
+    private static final double NEGLIGIBLE = 1e-200;
+
+private final int n;
     private final Exchange exchange;
     /** The expected number of remaining rounds, indexed by the number of informed nodes. */
     private final double[] rounds;
@@ -91,7 +93,7 @@ public final class RoundsToAll {
             for (int hit = Math.min(push, probability.length - 1); hit >= 0; hit--) {
                 double wasThere = probability[hit] * (1 - (uninformed - hit) / (n - 1.0));
                 double cameFrom = hit == 0 ? 0 : probability[hit - 1] * (uninformed - hit + 1) / (n - 1.0);
-                probability[hit] = wasThere + cameFrom;
+                probability[hit] = flushToZero(wasThere + cameFrom);
             }
         }
         return probability;
@@ -115,7 +117,10 @@ public final class RoundsToAll {
         return after;
     }
 
-    private static void requireSize(int n) {
+    /** Drops a negligible probability before it becomes subnormal, which makes arithmetic many times slower. */
+private static double flushToZero(double probability) { return probability < NEGLIGIBLE ? 0 : probability; }
+
+private static void requireSize(int n) {
         if (n < 2 || n > LARGEST) {
             throw new IllegalArgumentException("n=" + n + " must be between 2 and " + LARGEST);
         }
