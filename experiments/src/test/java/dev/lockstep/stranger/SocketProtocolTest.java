@@ -4,7 +4,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.cli.Lockstep;
+import dev.lockstep.explore.Pins;
+import dev.lockstep.explore.Strategy;
+import dev.lockstep.explore.StrategyName;
+import dev.lockstep.explore.generate.ScenarioGenerator;
 import dev.lockstep.hosting.LogLine;
+import dev.lockstep.network.LinkOrdering;
+import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RunResult;
@@ -126,5 +132,19 @@ class SocketProtocolTest {
         int actual = Lockstep.execute(words, out, out);
         assertThat(actual).as(bytes.toString(UTF_8)).isEqualTo(exitCode);
         return bytes.toString(UTF_8);
+    }
+
+    @Test
+    void noGeneratedNetworkKeepsLosingDatagrams() {
+        Scenario beacon = Scenario.fromYaml("{protocol: beacon, nodes: 2, clients: 0}");
+        Strategy swarm = StrategyName.SWARM.on(beacon, Pins.NONE);
+        for (int seed = 1; seed <= 40; seed++) {
+            NetworkConfig ofProperty =
+                    new ScenarioGenerator(seed).network(beacon, Pins.NONE, List.of(LinkOrdering.values()));
+
+            assertThat(List.of(swarm.scenario(seed).network(), ofProperty))
+                    .allMatch(
+                            network -> network.loss() == 0 && network.corruption() == 0 && network.burstLoss() == null);
+        }
     }
 }

@@ -12,7 +12,7 @@ public final class RuntimeRevision {
     /** The first revision in which scheduling choices and a guest's random numbers are keyed. */
     public static final int KEYED = 3;
 
-    /** The first revision in which shutdown hooks run, and a server's changed configuration files are replaced. */
+    /** The first revision in which shutdown hooks run, a server's changed files are replaced, and loopback has a latency. */
     public static final int UPGRADES = 4;
 
     /** The revision of runs whose scenario names none. */

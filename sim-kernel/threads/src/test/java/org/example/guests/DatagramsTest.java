@@ -86,7 +86,7 @@ class DatagramsTest {
         private void listen(DatagramSocket socket) {
             fork("listener", () -> {
                 while (true) {
-                    SocketCases.receive(socket);
+                    UdpCases.receive(socket);
                     say(services.id());
                 }
             });
@@ -137,7 +137,7 @@ class DatagramsTest {
             socket.setSoTimeout(1000);
             socket.send(new DatagramPacket(new byte[1], 1));
             try {
-                say(SocketCases.receive(socket));
+                say(UdpCases.receive(socket));
             } catch (IOException e) {
                 say(e.getClass().getSimpleName());
             }
@@ -192,5 +192,25 @@ class DatagramsTest {
         try (DatagramSocket real = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             assertThat(Stage.run(Binds.class, how, real.getLocalPort()).said).containsExactly("true");
         }
+    }
+
+    static final class ReadsLate extends Script {
+        @Override
+        void run() throws Exception {
+            DatagramSocket socket = new DatagramSocket(new InetSocketAddress("localhost", PORT));
+            socket.setSoTimeout(1000);
+            for (int length = 1; length <= 2; length++) {
+                socket.send(new DatagramPacket(new byte[length], length, socket.getLocalSocketAddress()));
+            }
+            Thread.sleep(10);
+            say(UdpCases.receive(socket).length() + " "
+                    + UdpCases.receive(socket).length());
+        }
+    }
+
+    @Test
+    void smallTcpBuffersDropNoDatagrams() {
+        assertThat(Stage.run(1, GuestProgram.of(ReadsLate.class).withSocketBuffer(512)).said)
+                .containsExactly("1 2");
     }
 }

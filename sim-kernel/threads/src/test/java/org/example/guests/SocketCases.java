@@ -1,62 +1,32 @@
 package org.example.guests;
 
-import static java.nio.channels.SelectionKey.OP_ACCEPT;
-import static java.nio.channels.SelectionKey.OP_CONNECT;
-import static java.nio.channels.SelectionKey.OP_READ;
-import static java.nio.channels.SelectionKey.OP_WRITE;
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.BufferedOutputStream;
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.InputStream;
-import java.net.DatagramPacket;
-import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.MulticastSocket;
-import java.net.ServerSocket;
-import java.net.Socket;
-import java.net.SocketAddress;
-import java.net.StandardSocketOptions;
-import java.nio.ByteBuffer;
-import java.nio.channels.DatagramChannel;
-import java.nio.channels.SelectionKey;
-import java.nio.channels.Selector;
-import java.nio.channels.ServerSocketChannel;
-import java.nio.channels.SocketChannel;
-import java.nio.channels.spi.SelectorProvider;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
-import javax.net.ServerSocketFactory;
-import javax.net.SocketFactory;
-import jdk.net.ExtendedSocketOptions;
 
 /**
- * Socket programs that run both on the real loopback interface and in a guest. Each public method is a case, and
- * connects only to ports that it has bound itself.
+ * Socket programs that run both on the real loopback interface and in a guest. Each public method of a subclass is a
+ * case, and connects only to ports that it has bound itself.
  */
-final class SocketCases {
-    private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
-    private static final InetSocketAddress FREE_PORT = new InetSocketAddress(LOOPBACK, 0);
+abstract class SocketCases {
+    static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
+    static final InetSocketAddress FREE_PORT = new InetSocketAddress(LOOPBACK, 0);
 
     private final List<String> seen = new ArrayList<>();
     private final List<AutoCloseable> resources = new ArrayList<>();
 
-    private record Sockets(Socket client, Socket server) {}
-
-    private record Channels(SocketChannel client, SocketChannel server) {}
-
     /** Runs a case, and returns what it observed. */
-    static List<String> run(String name) throws Exception {
-        SocketCases cases = new SocketCases();
+    static List<String> run(String className, String name) throws Exception {
+        SocketCases cases = Class.forName(className)
+                .asSubclass(SocketCases.class)
+                .getDeclaredConstructor()
+                .newInstance();
         try {
-            SocketCases.class.getMethod(name).invoke(cases);
+            cases.getClass().getMethod(name).invoke(cases);
             return cases.seen;
         } finally {
             for (AutoCloseable resource : cases.resources) {
@@ -65,467 +35,13 @@ final class SocketCases {
         }
     }
 
-    public void bothEndsKnowTheirAddresses() throws Exception {
-        Sockets pair = sockets();
-        see(() -> pair.client.getLocalSocketAddress().equals(pair.server.getRemoteSocketAddress()));
-        see(() -> pair.client.getPort() == pair.server.getLocalPort());
-        see(() -> pair.server.getInetAddress().getHostAddress());
-        pair.client.close();
-        see(() -> List.of(pair.client.isConnected(), pair.client.isBound(), pair.client.isOutputShutdown()));
-        see(() -> pair.client.getLocalAddress().isAnyLocalAddress());
-    }
-
-    public void anUnconnectedSocketHasNoStreams() throws Exception {
-        Socket socket = open(new Socket());
-        see(() -> socket + " " + socket.getPort() + " " + socket.getLocalPort() + " " + socket.getInetAddress());
-        see(socket::getInputStream);
-        attempt(socket::shutdownOutput);
-        see(open(new ServerSocket())::accept);
-        attempt(() -> socket.connect(InetSocketAddress.createUnresolved("absent.invalid", 1)));
-    }
-
-    public void aPortWithoutAListenerRefuses() throws Exception {
-        SocketAddress address = boundWithoutListening();
-        Socket socket = open(new Socket());
-        attempt(() -> socket.connect(address));
-        attempt(() -> socket.connect(address));
-        SocketChannel channel = open(SocketChannel.open());
-        see(() -> channel.connect(address));
-        see(channel::isOpen);
-    }
-
-    public void aPortCanBeBoundOnlyOnce() throws Exception {
-        ServerSocket first = listener();
-        attempt(() -> open(new ServerSocket()).bind(first.getLocalSocketAddress()));
-        attempt(() -> open(ServerSocketChannel.open()).bind(first.getLocalSocketAddress()));
-        attempt(() -> open(new Socket()).bind(first.getLocalSocketAddress()));
-        attempt(() -> first.bind(FREE_PORT));
-        see(() -> open(ServerSocketChannel.open()).bind(FREE_PORT).bind(FREE_PORT));
-    }
-
-    public void aHalfClosedConnectionStillCarriesTheReply() throws Exception {
-        Sockets pair = sockets();
-        pair.client.getOutputStream().write("ping".getBytes(UTF_8));
-        pair.client.shutdownOutput();
-        see(() -> new String(pair.server.getInputStream().readAllBytes(), UTF_8));
-        pair.server.getOutputStream().write("pong".getBytes(UTF_8));
-        pair.server.close();
-        see(() -> new String(pair.client.getInputStream().readAllBytes(), UTF_8));
-        see(() -> pair.client.getInputStream().read());
-        see(pair.client::getOutputStream);
-    }
-
-    public void timeoutsLeaveTheSocketUsable() throws Exception {
-        Sockets pair = sockets();
-        pair.server.setSoTimeout(5);
-        see(() -> pair.server.getInputStream().read());
-        pair.server.setSoTimeout(0);
-        pair.client.getOutputStream().write(200);
-        see(() -> pair.server.getInputStream().read());
-        ServerSocket listener = listener();
-        listener.setSoTimeout(5);
-        see(listener::accept);
-    }
-
-    public void closingASocketWithUnreadDataEndsTheStreamBeforeTheReset() throws Exception {
-        Sockets pair = sockets();
-        pair.client.getOutputStream().write(new byte[2]);
-        see(() -> pair.server.getInputStream().read());
-        see(() -> pair.server.getInputStream().available());
-        pair.server.close();
-        see(() -> pair.client.getInputStream().read());
-        attempt(() -> pair.client.getOutputStream().write(new byte[1 << 24]));
-    }
-
-    public void closingAChannelWithUnreadDataResets() throws Exception {
-        Channels pair = channels();
-        pair.client.write(ByteBuffer.allocate(2));
-        see(() -> pair.server.read(ByteBuffer.allocate(1)));
-        pair.server.close();
-        see(() -> pair.client.read(ByteBuffer.allocate(1)));
-    }
-
-    public void closingARegisteredChannelWithUnreadDataEndsTheStream() throws Exception {
-        Channels pair = channels();
-        Selector selector = open(Selector.open());
-        pair.server.configureBlocking(false).register(selector, OP_READ);
-        pair.client.write(ByteBuffer.allocate(2));
-        see(selector::select);
-        pair.server.close();
-        see(selector::selectNow);
-        see(() -> pair.client.read(ByteBuffer.allocate(1)));
-    }
-
-    public void aLingerOfZeroResetsAfterTheData() throws Exception {
-        Sockets pair = sockets();
-        pair.client.getOutputStream().write(7);
-        pair.client.setSoLinger(true, 0);
-        pair.client.close();
-        see(() -> pair.server.getInputStream().read());
-        see(() -> pair.server.getInputStream().read());
-    }
-
-    public void writingToAClosedPeerEventuallyFails() throws Exception {
-        Sockets pair = sockets();
-        pair.server.close();
-        see(() -> pair.client.getInputStream().read());
-        attempt(() -> pair.client.getOutputStream().write(1));
-        attempt(() -> pair.client.getOutputStream().write(new byte[1 << 24]));
-    }
-
-    public void closingAListenerResetsItsBacklog() throws Exception {
-        ServerSocketChannel listener = open(ServerSocketChannel.open()).bind(FREE_PORT);
-        Socket client = open(new Socket(LOOPBACK, listener.socket().getLocalPort()));
-        try (Selector selector = Selector.open()) {
-            listener.configureBlocking(false).register(selector, OP_ACCEPT);
-            see(selector::select);
-        }
-        listener.close();
-        see(() -> client.getInputStream().read());
-    }
-
-    public void closingWakesReadersAndAcceptors() throws Exception {
-        Sockets pair = sockets();
-        InputStream in = pair.server.getInputStream();
-        FutureTask<Object> read = inBackground(in::read);
-        pair.server.close();
-        see(read::get);
-        ServerSocket listener = listener();
-        FutureTask<Object> accept = inBackground(listener::accept);
-        listener.close();
-        see(accept::get);
-    }
-
-    public void anInterruptClosesAChannelButNotASocket() throws Exception {
-        Sockets sockets = sockets();
-        Channels channels = channels();
-        sockets.client.getOutputStream().write(5);
-        Thread.currentThread().interrupt();
-        see(() -> sockets.server.getInputStream().read());
-        see(() -> channels.server.read(ByteBuffer.allocate(1)));
-        see(Thread::interrupted);
-        see(() -> channels.client.read(ByteBuffer.allocate(1)));
-    }
-
-    public void aStreamLargerThanTheBuffersArrivesIntact() throws Exception {
-        Sockets pair = sockets();
-        byte[] bytes = new byte[1 << 20];
-        new Random(1).nextBytes(bytes);
-        FutureTask<Object> read = inBackground(pair.server.getInputStream()::readAllBytes);
-        pair.client.getOutputStream().write(bytes);
-        pair.client.close();
-        see(() -> Arrays.equals(bytes, (byte[]) read.get()));
-    }
-
-    public void threadsShareABufferedStreamWhileItBlocks() throws Exception {
-        Sockets pair = sockets();
-        DataOutputStream out = new DataOutputStream(new BufferedOutputStream(pair.client.getOutputStream()));
-        Callable<Object> writer = () -> {
-            out.write(new byte[1 << 20], 0, 1 << 20);
-            out.flush();
-            return "written";
-        };
-        List<FutureTask<Object>> writes = List.of(inBackground(writer), inBackground(writer));
-        see(() -> pair.server.getInputStream().readNBytes(1 << 21).length);
-        writes.forEach(write -> see(write::get));
-    }
-
-    public void aFullBufferMakesAChannelUnwritableUntilThePeerReads() throws Exception {
-        Channels pair = channels();
-        Selector selector = open(Selector.open());
-        pair.client.configureBlocking(false).register(selector, OP_WRITE);
-        int total = 0;
-        for (int count = 1; count > 0; total += count) {
-            count = pair.client.write(ByteBuffer.allocate(1 << 16));
-        }
-        int expected = total;
-        see(() -> pair.server.socket().getInputStream().readNBytes(expected).length == expected);
-        see(selector::select);
-    }
-
-    public void aSelectorReportsAcceptConnectAndRead() throws Exception {
-        Selector selector = open(SelectorProvider.provider().openSelector());
-        ServerSocketChannel listener = open(ServerSocketChannel.open()).bind(FREE_PORT);
-        SelectionKey accepting = listener.configureBlocking(false).register(selector, OP_ACCEPT);
-        see(listener::accept);
-        SocketChannel client = open(SocketChannel.open());
-        client.configureBlocking(false);
-        client.connect(listener.getLocalAddress());
-        see(() -> selector.select() + " " + accepting.readyOps());
-        SocketChannel server = open(listener.accept());
-        see(() -> server.isBlocking() + " " + client.finishConnect());
-        selector.selectedKeys().clear();
-        SelectionKey reading = client.register(selector, OP_READ, "attached");
-        see(() -> selector.selectNow() + " " + client.read(ByteBuffer.allocate(1)));
-        server.write(ByteBuffer.allocate(3));
-        see(() -> selector.select() + " " + reading.readyOps() + " " + reading.attachment());
-        see(() -> selector.select() + " " + selector.selectedKeys().size());
-        see(() -> selector.select(key -> see(key::readyOps)));
-        see(() -> client.read(ByteBuffer.allocate(9)));
-    }
-
-    public void aRefusedNonBlockingConnectFailsInFinishConnect() throws Exception {
-        Selector selector = open(Selector.open());
-        SocketChannel client = open(SocketChannel.open());
-        SelectionKey key = client.configureBlocking(false).register(selector, OP_CONNECT);
-        attempt(() -> {
-            client.connect(boundWithoutListening());
-            selector.select();
-            client.finishConnect();
-        });
-        see(key::isValid);
-    }
-
-    public void aCancelledKeyLeavesAtTheNextSelection() throws Exception {
-        Selector selector = open(Selector.open());
-        SocketChannel channel = channels().client;
-        see(() -> channel.register(selector, OP_READ));
-        SelectionKey key = channel.configureBlocking(false).register(selector, OP_WRITE);
-        see(() -> key.interestOps(OP_ACCEPT));
-        see(() -> channel.configureBlocking(true));
-        key.cancel();
-        see(key::readyOps);
-        see(() -> channel.register(selector, OP_READ));
-        see(() -> selector.keys().size() + " " + selector.selectNow() + " "
-                + selector.keys().size());
-        see(channel::isRegistered);
-        selector.close();
-        see(selector::selectNow);
-    }
-
-    public void aSelectionEndsAtAWakeupAnInterruptOrItsTimeout() throws Exception {
-        Selector selector = open(Selector.open());
-        see(() -> selector.wakeup().select());
-        see(() -> selector.select(5));
-        FutureTask<Object> selection = inBackground(selector::select);
-        selector.wakeup();
-        see(selection::get);
-        Thread.currentThread().interrupt();
-        see(() -> selector.select() + " " + Thread.interrupted());
-    }
-
-    public void channelsScatterAndGather() throws Exception {
-        Channels pair = channels();
-        ByteBuffer[] sources = {UTF_8.encode("abc"), ByteBuffer.allocate(0), UTF_8.encode("de")};
-        see(() -> pair.client.write(sources));
-        pair.client.shutdownOutput();
-        ByteBuffer[] targets = {ByteBuffer.allocateDirect(2), ByteBuffer.allocate(8)};
-        see(() -> pair.server.read(targets) + " "
-                + UTF_8.decode(targets[1].duplicate().flip()));
-        see(() -> pair.server.read(targets));
-        see(() -> pair.client.write(UTF_8.encode("f")));
-    }
-
-    public void aChannelRejectsCallsInTheWrongState() throws Exception {
-        SocketChannel channel = open(SocketChannel.open());
-        see(() -> channel.read(ByteBuffer.allocate(1)));
-        see(channel::finishConnect);
-        see(() -> channel.connect(InetSocketAddress.createUnresolved("absent.invalid", 1)));
-        see(open(ServerSocketChannel.open())::accept);
-        SocketChannel connected = channels().client;
-        see(() -> connected.connect(connected.getRemoteAddress()));
-        connected.configureBlocking(false);
-        see(() -> connected.socket().getInputStream().read());
-        connected.socket().close();
-        see(connected::getLocalAddress);
-        see(connected::isConnected);
-    }
-
-    public void aChannelAndItsAdaptorShareTheirOptions() throws Exception {
-        SocketChannel channel = channels().client;
-        Socket socket = channel.socket();
-        see(() -> List.of(socket.getTcpNoDelay(), socket.getKeepAlive(), socket.getSoLinger(), socket.getSoTimeout()));
-        socket.setTcpNoDelay(true);
-        channel.setOption(StandardSocketOptions.SO_LINGER, 3);
-        see(() -> channel.getOption(StandardSocketOptions.TCP_NODELAY) + " " + socket.getSoLinger());
-        see(() -> channel.getOption(StandardSocketOptions.SO_BROADCAST));
-        see(() -> channel.setOption(StandardSocketOptions.SO_SNDBUF, -1));
-        attempt(() -> socket.setReceiveBufferSize(0));
-        socket.setSoTimeout(5);
-        see(() -> socket.getInputStream().read());
-        socket.close();
-        see(socket::getTcpNoDelay);
-    }
-
-    public void keepAliveCanBeTuned() throws Exception {
-        SocketChannel channel = channels().client;
-        channel.setOption(ExtendedSocketOptions.TCP_KEEPIDLE, 30).setOption(ExtendedSocketOptions.TCP_KEEPCOUNT, 2);
-        see(() -> channel.socket().getOption(ExtendedSocketOptions.TCP_KEEPIDLE));
-        see(() -> channel.supportedOptions().contains(ExtendedSocketOptions.TCP_KEEPINTERVAL));
-    }
-
-    public void factoriesAndSubclassesCreateWorkingSockets() throws Exception {
-        ServerSocket plain = open(ServerSocketFactory.getDefault().createServerSocket(0, 5, LOOPBACK));
-        open(SocketFactory.getDefault().createSocket(LOOPBACK, plain.getLocalPort()))
-                .getOutputStream()
-                .write(1);
-        see(() -> open(plain.accept()).getInputStream().read());
-        ServerSocket custom = open(new ServerSocket(0, 5, LOOPBACK) {
-            @Override
-            public Socket accept() throws IOException {
-                Socket socket = new Socket() {};
-                implAccept(socket);
-                return socket;
-            }
-        });
-        open(new Socket(LOOPBACK, custom.getLocalPort())).getOutputStream().write(2);
-        see(() -> open(custom.accept()).getInputStream().read());
-    }
-
-    public void aDatagramIsTruncatedToTheCapacityOfItsPacket() throws Exception {
-        DatagramSocket sender = datagramSocket();
-        DatagramSocket receiver = datagramSocket();
-        DatagramPacket packet = new DatagramPacket(new byte[8], 2, 4);
-        for (String text : List.of("a", "", "too long", "bc")) {
-            sender.send(packetFor(receiver, text));
-            receiver.receive(packet);
-            see(() -> packet.getLength() + Arrays.toString(packet.getData()));
-        }
-        see(() -> packet.getSocketAddress().equals(sender.getLocalSocketAddress()));
-        receiver.setSoTimeout(5);
-        see(() -> receive(receiver));
-    }
-
-    public void aDatagramHasASizeLimit() throws Exception {
-        DatagramSocket socket = datagramSocket();
-        attempt(() -> socket.send(packetFor(socket, "x".repeat(65_508))));
-        socket.send(packetFor(socket, "x".repeat(65_507)));
-        see(() -> receive(socket).length());
-    }
-
-    public void aFullReceiveBufferDropsLaterDatagrams() throws Exception {
-        DatagramSocket sender = datagramSocket();
-        DatagramSocket receiver = datagramSocket();
-        receiver.setReceiveBufferSize(4096);
-        for (int i = 0; i < 3; i++) {
-            sender.send(packetFor(receiver, i + "x".repeat(20_000)));
-        }
-        sender.send(packetFor(sender, "all have arrived"));
-        see(() -> receive(sender) + receive(receiver).charAt(0));
-        receiver.setSoTimeout(5);
-        see(() -> receive(receiver).charAt(0));
-    }
-
-    public void aConnectedDatagramSocketHasOnePeer() throws Exception {
-        DatagramSocket socket = datagramSocket();
-        DatagramSocket peer = datagramSocket();
-        DatagramSocket other = datagramSocket();
-        attempt(() -> socket.send(new DatagramPacket(new byte[1], 1)));
-        socket.connect(peer.getLocalSocketAddress());
-        other.send(packetFor(socket, "other"));
-        peer.send(packetFor(socket, "peer"));
-        see(() -> receive(socket));
-        attempt(() -> socket.send(packetFor(other, "")));
-        socket.send(new DatagramPacket(new byte[] {'a'}, 1));
-        see(() -> receive(peer));
-        socket.disconnect();
-        other.send(packetFor(socket, "again"));
-        see(() -> receive(socket) + socket.getPort() + socket.isConnected());
-    }
-
-    public void onlyAConnectedSocketLearnsThatAPortIsUnreachable() throws Exception {
-        DatagramSocket holder = datagramSocket();
-        holder.connect(holder.getLocalSocketAddress());
-        DatagramSocket socket = datagramSocket();
-        socket.send(packetFor(holder, "lost"));
-        socket.setSoTimeout(5);
-        see(() -> receive(socket));
-        DatagramChannel channel = open(DatagramChannel.open()).bind(FREE_PORT).connect(holder.getLocalSocketAddress());
-        channel.write(ByteBuffer.allocate(1));
-        see(() -> receive(channel.socket()));
-        Selector selector = open(Selector.open());
-        channel.configureBlocking(false).register(selector, OP_READ);
-        channel.write(ByteBuffer.allocate(1));
-        see(selector::select);
-        see(() -> channel.write(ByteBuffer.allocate(1)));
-        see(() -> channel.read(ByteBuffer.allocate(1)));
-    }
-
-    public void aDatagramChannelSelectsGathersAndScatters() throws Exception {
-        DatagramChannel channel = open(DatagramChannel.open()).bind(FREE_PORT);
-        SocketAddress self = channel.getLocalAddress();
-        Selector selector = open(Selector.open());
-        SelectionKey key = channel.configureBlocking(false).register(selector, OP_READ | OP_WRITE);
-        see(() -> selector.selectNow() + " " + key.readyOps() + channel.receive(ByteBuffer.allocate(1)));
-        see(() -> channel.read(ByteBuffer.allocate(1)));
-        see(() -> receive(channel.socket()));
-        key.interestOps(OP_READ);
-        see(() -> channel.send(ByteBuffer.allocate(3), self));
-        see(() -> selector.select() + " " + self.equals(channel.receive(ByteBuffer.allocateDirect(1))));
-        see(() -> channel.connect(self).connect(self));
-        channel.write(new ByteBuffer[] {UTF_8.encode("ab"), UTF_8.encode("cde")});
-        selector.select();
-        ByteBuffer[] parts = {ByteBuffer.allocate(1), ByteBuffer.allocate(3)};
-        see(() -> channel.read(parts) + new String(parts[1].array(), UTF_8) + channel.read(parts[0].clear()));
-    }
-
-    public void aCloseOrAnInterruptEndsAReceive() throws Exception {
-        DatagramSocket socket = datagramSocket();
-        FutureTask<Object> waiting = inBackground(() -> receive(socket));
-        socket.close();
-        see(waiting::get);
-        see(() -> socket.getLocalPort() + " " + socket.getLocalAddress() + socket.isBound() + socket.getChannel());
-        see(socket::getBroadcast);
-        DatagramChannel channel = open(DatagramChannel.open()).bind(FREE_PORT);
-        Thread.currentThread().interrupt();
-        see(() -> channel.receive(ByteBuffer.allocate(1)));
-        see(() -> Thread.interrupted() + " " + channel.socket().isClosed());
-    }
-
-    public void datagramSocketsShareAPortOnlyIfAllReuseIt() throws Exception {
-        DatagramSocket first = datagramSocket();
-        attempt(() -> open(new MulticastSocket(first.getLocalSocketAddress())));
-        first.setReuseAddress(true);
-        attempt(() -> open(new DatagramSocket(first.getLocalSocketAddress())));
-        MulticastSocket last = open(new MulticastSocket(first.getLocalSocketAddress()));
-        first.send(packetFor(first, "for the last"));
-        see(() -> receive(last) + last.getTimeToLive() + last.getBroadcast());
-        attempt(() -> last.setTimeToLive(256));
-        see(() -> last.getOption(StandardSocketOptions.IP_MULTICAST_IF));
-        see(() -> last.getOption(StandardSocketOptions.TCP_NODELAY));
-    }
-
-    private DatagramSocket datagramSocket() throws IOException {
-        return open(new DatagramSocket(FREE_PORT));
-    }
-
-    private static DatagramPacket packetFor(DatagramSocket receiver, String text) {
-        return new DatagramPacket(text.getBytes(UTF_8), text.length(), receiver.getLocalSocketAddress());
-    }
-
-    static String receive(DatagramSocket socket) throws IOException {
-        DatagramPacket packet = new DatagramPacket(new byte[70_000], 70_000);
-        socket.receive(packet);
-        return new String(packet.getData(), 0, packet.getLength(), UTF_8);
-    }
-
-    private ServerSocket listener() throws IOException {
-        return open(new ServerSocket(0, 5, LOOPBACK));
-    }
-
-    private SocketAddress boundWithoutListening() throws IOException {
-        Socket holder = open(new Socket());
-        holder.bind(FREE_PORT);
-        return holder.getLocalSocketAddress();
-    }
-
-    private Sockets sockets() throws IOException {
-        ServerSocket listener = listener();
-        return new Sockets(open(new Socket(LOOPBACK, listener.getLocalPort())), open(listener.accept()));
-    }
-
-    private Channels channels() throws IOException {
-        ServerSocketChannel listener = open(ServerSocketChannel.open()).bind(FREE_PORT);
-        return new Channels(open(SocketChannel.open(listener.getLocalAddress())), open(listener.accept()));
-    }
-
-    private <T extends AutoCloseable> T open(T resource) {
+    <T extends AutoCloseable> T open(T resource) {
         resources.add(resource);
         return resource;
     }
 
     /** Starts a call. In a guest, it has blocked when this returns; on real threads, the result must not depend on that. */
-    private static FutureTask<Object> inBackground(Callable<Object> call) {
+    static FutureTask<Object> inBackground(Callable<Object> call) {
         FutureTask<Object> task = new FutureTask<>(call);
         new Thread(task).start();
         for (int i = 0; i < 20; i++) {
@@ -534,7 +50,7 @@ final class SocketCases {
         return task;
     }
 
-    private void attempt(Script.Body body) {
+    void attempt(Script.Body body) {
         see(() -> {
             body.run();
             return "done";
@@ -542,7 +58,7 @@ final class SocketCases {
     }
 
     /** Records a result or the class of an exception, whose message differs between JDKs. */
-    private void see(Callable<?> call) {
+    void see(Callable<?> call) {
         try {
             seen.add(String.valueOf(call.call()));
         } catch (Exception e) {

@@ -262,4 +262,22 @@ class TcpFaultsTest {
             }
         };
     }
+
+    static final class ConnectsToItself extends Script {
+        @Override
+        void run() throws Exception {
+            try (ServerSocket listener = new ServerSocket(0)) {
+                long startNanos = System.nanoTime();
+                new Socket("localhost", listener.getLocalPort()).close();
+                say((System.nanoTime() - startNanos) / 1000);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3, 0", "4, 200"})
+    void loopbackHasALatencyOnlyFromTheFourthRevision(int revision, String roundTripMicros) {
+        assertThat(new Stage(1, GuestProgram.of(ConnectsToItself.class), 1, revision).run().said)
+                .containsExactly(roundTripMicros);
+    }
 }

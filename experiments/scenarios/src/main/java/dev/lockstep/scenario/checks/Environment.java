@@ -165,7 +165,7 @@ public final class Environment {
     }
 
     /** Returns the probability that one transmission is lost or corrupted. */
-    static double loss(NetworkConfig network) {
+    public static double loss(NetworkConfig network) {
         BurstLoss bursts = network.burstLoss();
         return Math.min(1, network.loss() + network.corruption() + (bursts == null ? 0 : bursts.meanLoss()));
     }

@@ -139,7 +139,7 @@ public final class ClusterGenerator {
                 .options(options)
                 .unvalidated();
         TimeoutScale scale = TimeoutScale.of(ownNetwork.deployment());
-        NetworkConfig network = NetworkGenerator.of(draw, scale, pins);
+        NetworkConfig network = NetworkGenerator.of(draw, scale, pins, this::usesSockets);
         return pins.only("network")
                 .applyTo(
                         ReplicaSettingsGenerator.addTo(ownNetwork, draw, pins)

@@ -11,8 +11,10 @@ import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.Retransmission;
 import dev.lockstep.network.Topology;
 import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.scenario.checks.Environment;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 
 /**
  * Generates the fault-free network of a run. Some networks have one permanent impairment, but all deliver every message
@@ -47,9 +49,16 @@ final class NetworkGenerator {
 
     /**
      * Returns a network that is impaired in a minority of the runs, and never if the user has pinned a network field.
+     *
+     * @param usesSockets whether nodes have sockets. They may send UDP at any time, which no link retransmits, so their
+     *     network must not be lossy.
      */
-    static NetworkConfig of(KeyedDraw draw, TimeoutScale scale, Pins pins) {
-        return pins.has("network") ? healthy(draw, scale) : any(draw, scale);
+    static NetworkConfig of(KeyedDraw draw, TimeoutScale scale, Pins pins, BooleanSupplier usesSockets) {
+        if (pins.has("network")) {
+            return healthy(draw, scale);
+        }
+        NetworkConfig network = any(draw, scale);
+        return Environment.loss(network) > 0 && usesSockets.getAsBoolean() ? healthy(draw, scale) : network;
     }
 
     private static NetworkConfig any(KeyedDraw draw, TimeoutScale scale) {

@@ -19,6 +19,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.scenario.checks.Environment;
@@ -92,7 +93,7 @@ public final class ScenarioGenerator {
     /** Returns a network that suits the cluster's timeouts and has one of the given orderings. */
     public NetworkConfig network(Scenario cluster, Pins pins, List<LinkOrdering> orderings) {
         TimeoutScale scale = TimeoutScale.of(cluster.deployment());
-        NetworkConfig network = NetworkGenerator.of(draw, scale, pins);
+        NetworkConfig network = NetworkGenerator.of(draw, scale, pins, () -> Runner.usesSockets(cluster));
         return orderings.contains(network.ordering())
                 ? network
                 : NetworkGenerator.healthy(draw, scale).withOrdering(orderings.get(0));

@@ -30,6 +30,9 @@ final class DatagramEndpoint extends Endpoint {
     /** What a queued datagram occupies in addition to its data, so that empty ones also fill the buffer. */
     private static final int OVERHEAD_BYTES = 256;
 
+    /** Linux's {@code rmem_default}. TCP's setting does not apply: its small values only split a stream, but would lose datagrams. */
+    private static final int DEFAULT_BUFFER_BYTES = 212_992;
+
     final List<GuestMembershipKey> memberships = new ArrayList<>();
 
     @Nullable
@@ -44,7 +47,7 @@ final class DatagramEndpoint extends Endpoint {
     private boolean isPeerUnreachable;
 
     DatagramEndpoint(Tcp tcp) {
-        super(tcp, SocketSettings.ofDatagrams(tcp.settings.bufferBytes()));
+        super(tcp, SocketSettings.ofDatagrams(DEFAULT_BUFFER_BYTES));
     }
 
     /** Converts an address, so that none of IPv6 is mistaken for the broadcast address. */

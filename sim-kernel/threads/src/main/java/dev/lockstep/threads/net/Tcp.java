@@ -22,7 +22,7 @@ public final class Tcp implements SocketStack {
     final Scheduler scheduler;
     final Ports ports;
     final Udp udp;
-    final Loopback loopback = new Loopback();
+    final Loopback loopback;
 
     private final SplittableRandom random;
     private final Map<Long, Connection> connections = new LinkedHashMap<>();
@@ -58,6 +58,7 @@ public final class Tcp implements SocketStack {
         random = new SplittableRandom(seed);
         int portSeed = random.nextInt(Integer.MAX_VALUE);
         ports = new Ports(portSeed);
+        loopback = new Loopback(incarnation.revision());
         udp = new Udp(this, new Ports(portSeed / 2));
     }
 
