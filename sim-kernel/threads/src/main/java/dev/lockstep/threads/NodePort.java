@@ -11,11 +11,14 @@ import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.node.Storage;
 import dev.lockstep.node.Timer;
 import dev.lockstep.threads.files.FileHost;
+import dev.lockstep.threads.files.NodeFiles;
 import dev.lockstep.threads.files.PageCache;
 import dev.lockstep.threads.jdk.Logging;
+import dev.lockstep.threads.scheduler.DirectBuffers;
 import dev.lockstep.threads.scheduler.GuestThread;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.scheduler.Scheduler;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -137,6 +140,7 @@ final class NodePort implements GuestServices, FileHost {
     @Override
     public void emitWhenDurable(ProtocolEvent event) {
         ProtocolEvent copy = toHost.copy(event, ProtocolEvent.class);
+        Incarnation.current().service(NodeFiles.class).mappings().collect();
         DurableEvents events = durableEvents;
         if (events != null) {
             effects.add(context -> events.add(context, copy));
@@ -213,5 +217,10 @@ final class NodePort implements GuestServices, FileHost {
     @Override
     public long currentTimeMillis() {
         return TimeUnit.NANOSECONDS.toMillis(Incarnation.current().epochNanos());
+    }
+
+    @Override
+    public ByteBuffer allocateDirect(int capacity) {
+        return DirectBuffers.allocateDirect(capacity);
     }
 }

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.threads.GuestProgram;
 import java.lang.reflect.Field;
+import java.lang.reflect.InvocationTargetException;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("golden") // so that CI also runs it on the second JDK
 class MappedFilesTest {
@@ -55,6 +57,57 @@ class MappedFilesTest {
         assertThat(stage.run().said).containsExactly("0 0", "0 0", found);
     }
 
+    static final class ForcesOnePage extends Script {
+        private final boolean usesSlice;
+
+        ForcesOnePage(boolean usesSlice) {
+            this.usesSlice = usesSlice;
+        }
+
+        @Override
+        void run() throws Exception {
+            MappedByteBuffer log =
+                    FileChannel.open(Path.of("log"), CREATE, READ, WRITE).map(MapMode.READ_WRITE, 96, 12_000);
+            List<Integer> edges = List.of(3999, 4000, 8095, 8096);
+            say(edges.stream().map(log::get).toList());
+            edges.forEach(index -> log.put(index, (byte) 1));
+            if (usesSlice) {
+                log.slice(5000, 10).force();
+            } else {
+                log.force(5000, 10);
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aForceCoversOnlyThePagesOfItsRange(boolean usesSlice) {
+        Stage stage = new Stage(1, GuestProgram.of(ForcesOnePage.class, usesSlice), 1);
+        stage.simulation.runUntil(SECOND);
+        stage.simulation.crash(0, DiskFate.LOSE_UNSYNCED);
+        stage.simulation.restart(0);
+
+        assertThat(stage.run().said).endsWith("[0, 1, 1, 0]");
+    }
+
+    static final class ReportsDurability extends Script {
+        @Override
+        void run() throws Exception {
+            MappedByteBuffer log =
+                    FileChannel.open(Path.of("log"), CREATE, READ, WRITE).map(MapMode.READ_WRITE, 0, 8);
+            log.force().putInt(0, 1);
+            services.emitWhenDurable(new Said("durable"));
+            Thread.sleep(1000);
+            say("forcing");
+            log.force();
+        }
+    }
+
+    @Test
+    void aDurableEventWaitsForEarlierStores() {
+        assertThat(Stage.run(ReportsDurability.class).said).containsExactly("forcing", "durable");
+    }
+
     static final class MixesMappingsAndCalls extends Script {
         @Override
         void run() throws Exception {
@@ -76,6 +129,12 @@ class MappedFilesTest {
                 large.put(5, (byte) 5);
                 unmap(large);
                 unmap(reader);
+                unmap(reader);
+                try {
+                    unmap(small.duplicate());
+                } catch (InvocationTargetException e) {
+                    seen.add(e.getCause().getClass());
+                }
                 file.truncate(7);
                 small.put(0, (byte) 8);
             }

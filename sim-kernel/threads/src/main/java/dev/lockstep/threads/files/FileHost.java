@@ -1,6 +1,7 @@
 package dev.lockstep.threads.files;
 
 import dev.lockstep.node.Storage;
+import java.nio.ByteBuffer;
 import java.util.function.Consumer;
 
 /**
@@ -30,4 +31,9 @@ public interface FileHost {
 
     /** Returns the node's time of day, in milliseconds since the epoch. */
     long currentTimeMillis();
+
+    /** Returns zeroed memory for a mapping, which may be freed when the process ends. */
+    default ByteBuffer allocateDirect(int capacity) {
+        return ByteBuffer.allocateDirect(capacity);
+    }
 }

@@ -1,5 +1,6 @@
 package dev.lockstep.threads.files;
 
+import com.google.common.collect.MapMaker;
 import dev.lockstep.threads.files.FileChange.WriteFile;
 import dev.lockstep.threads.scheduler.DirectBuffers;
 import dev.lockstep.threads.substitution.Replaces;
@@ -11,6 +12,7 @@ import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel.MapMode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -21,41 +23,51 @@ import org.jspecify.annotations.Nullable;
 public final class MappedFiles {
 
     private final Journal journal;
+    private final FileHost host;
     private final List<SharedMapping> all = new ArrayList<>();
 
-    MappedFiles(Journal journal) {
+    /** Whether each view that {@link #map} has returned is still mapped. Weak keys are compared by identity. */
+    private final Map<ByteBuffer, Boolean> views =
+            new MapMaker().concurrencyLevel(1).weakKeys().makeMap();
+
+    MappedFiles(Journal journal, FileHost host) {
+        this.host = host;
         this.journal = journal;
     }
 
     @Replaces(MappedByteBuffer.class)
     public static MappedByteBuffer force(MappedByteBuffer buffer) {
-        Volume volume = NodeFiles.current().volume();
-        SharedMapping mapping = volume.mappings().find(buffer);
-        try {
-            if (mapping != null) {
-                volume.sync(mapping.inode);
-            }
-            return buffer;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return force(buffer, 0, buffer.capacity());
     }
 
-    /** Syncs the whole file, which is more than the JDK promises. */
+    /** Syncs the stores into the pages of a range. Other stores become durable too if they have already been collected. */
     @Replaces(MappedByteBuffer.class)
     public static MappedByteBuffer force(MappedByteBuffer buffer, int index, int length) {
         Objects.checkFromIndexSize(index, length, buffer.capacity());
-        return length == 0 ? buffer : force(buffer);
+        Volume volume = NodeFiles.current().volume();
+        SharedMapping mapping = volume.mappings().find(buffer);
+        if (mapping != null && length > 0) {
+            long first = mapping.offsetOf(buffer) + index;
+            try {
+                volume.sync(mapping.inode, pageStart(first), pageStart(first + length - 1) + Content.PAGE_BYTES);
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }
+        return buffer;
     }
 
-    /** Unmaps or frees a buffer. The memory of a mapping is left to the garbage collector, because other views may share it. */
+    private static long pageStart(long offset) {
+        return offset - offset % Content.PAGE_BYTES;
+    }
+
+    /** Unmaps or frees a buffer. The memory of a mapping is not freed yet, because other views may share it. */
     @ReplacesInternal("sun/misc/Unsafe")
     public static void invokeCleaner(Object unsafe, ByteBuffer buffer) {
         MappedFiles mappings = NodeFiles.current().volume().mappings();
-        SharedMapping mapping = mappings.find(buffer);
-        if (mapping != null) {
-            mappings.unmap(mapping);
-        } else if (!buffer.isReadOnly()) {
+        if (mappings.views.containsKey(buffer)) {
+            mappings.unmap(buffer);
+        } else {
             DirectBuffers.free(buffer);
         }
     }
@@ -64,8 +76,14 @@ public final class MappedFiles {
     ByteBuffer map(NodePath path, Inode inode, MapMode mode, long offset, int length) {
         collect(inode);
         if (mode.equals(MapMode.PRIVATE)) {
-            return inode.content.fill(offset, DirectBuffers.allocateDirect(length));
+            return inode.content.fill(offset, host.allocateDirect(length));
         }
+        ByteBuffer view = mapShared(path, inode, mode, offset, length);
+        views.put(view, true);
+        return view;
+    }
+
+    private ByteBuffer mapShared(NodePath path, Inode inode, MapMode mode, long offset, int length) {
         SharedMapping shared = inode.sharedMappings.stream()
                 .filter(mapping -> mapping.contains(offset, length))
                 .findFirst()
@@ -73,12 +91,12 @@ public final class MappedFiles {
         if (mode.equals(MapMode.READ_ONLY)) {
             return (shared != null
                             ? shared.view(offset, length)
-                            : inode.content.map(offset, ByteBuffer.allocateDirect(length)))
+                            : inode.content.map(offset, host.allocateDirect(length)))
                     .asReadOnlyBuffer();
         }
         if (shared == null) {
             shared = new SharedMapping(
-                    path.toString(), inode, offset, inode.content.map(offset, DirectBuffers.allocateDirect(length)));
+                    path.toString(), inode, offset, inode.content.map(offset, host.allocateDirect(length)));
             inode.sharedMappings.add(shared);
             all.add(shared);
         }
@@ -96,12 +114,17 @@ public final class MappedFiles {
     }
 
     void collect(Inode inode) {
+        collect(inode, 0, Long.MAX_VALUE);
+    }
+
+    void collect(Inode inode, long from, long to) {
         if (inode.sharedMappings.isEmpty()) {
             return;
         }
         // recording a store updates the other mappings, so all are compared first
         List<WriteFile> stores = new ArrayList<>();
-        inode.sharedMappings.forEach(mapping -> stores.addAll(mapping.stores(inode.sharedMappings.size() > 1)));
+        inode.sharedMappings.forEach(
+                mapping -> stores.addAll(mapping.stores(from, to, inode.sharedMappings.size() > 1)));
         for (WriteFile store : stores) {
             if (inode.links == 0) {
                 store.applyTo(inode);
@@ -111,7 +134,12 @@ public final class MappedFiles {
         }
     }
 
-    private void unmap(SharedMapping mapping) {
+    private void unmap(ByteBuffer view) {
+        SharedMapping mapping = find(view);
+        boolean wasMapped = views.replace(view, true, false);
+        if (mapping == null || !wasMapped) {
+            return;
+        }
         collect(mapping.inode);
         if (mapping.release()) {
             mapping.inode.sharedMappings.remove(mapping);

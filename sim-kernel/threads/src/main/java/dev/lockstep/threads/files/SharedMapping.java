@@ -1,6 +1,7 @@
 package dev.lockstep.threads.files;
 
 import dev.lockstep.threads.files.FileChange.WriteFile;
+import dev.lockstep.threads.scheduler.DirectBuffers;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,20 +32,25 @@ final class SharedMapping {
         return memory.slice((int) (from - offset), length);
     }
 
+    /** Returns the offset in the file at which a view, or a slice of one, begins. */
+    long offsetOf(ByteBuffer view) {
+        return offset + DirectBuffers.addressOf(view) - DirectBuffers.addressOf(memory);
+    }
+
     /** Releases a view, and returns whether it was the last. */
     boolean release() {
         return --views == 0;
     }
 
     /**
-     * Returns the stores that the file does not have yet. None crosses a sector boundary.
+     * Returns the stores into a range of the file that it does not have yet. None crosses a sector boundary.
      *
      * @param isExact whether to omit the unchanged bytes between two stores, which another mapping may have changed
      */
-    List<WriteFile> stores(boolean isExact) {
+    List<WriteFile> stores(long from, long to, boolean isExact) {
         List<WriteFile> stores = new ArrayList<>();
-        long end = Math.min(offset + memory.capacity(), inode.content.size());
-        for (long at = offset; at < end; ) {
+        long end = Math.min(offset + memory.capacity(), Math.min(to, inode.content.size()));
+        for (long at = Math.max(from, offset); at < end; ) {
             ByteBuffer stored = inode.content.restOfPage(at, end);
             ByteBuffer mapped = memory.slice((int) (at - offset), stored.remaining());
             int first = mapped.mismatch(stored);

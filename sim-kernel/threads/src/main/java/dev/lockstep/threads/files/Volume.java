@@ -47,7 +47,7 @@ final class Volume {
         this.host = host;
         this.journal = new Journal(storage, host);
         this.tree = journal.tree();
-        this.mappings = new MappedFiles(journal);
+        this.mappings = new MappedFiles(journal, host);
     }
 
     MappedFiles mappings() {
@@ -165,8 +165,13 @@ final class Volume {
      * real lock.
      */
     void sync(Inode inode) throws IOException {
+        sync(inode, 0, Long.MAX_VALUE);
+    }
+
+    /** Implements {@code msync(2)}: like {@link #sync(Inode)}, but collects only the stores into a range. */
+    void sync(Inode inode, long from, long to) throws IOException {
         requireDisk(false);
-        mappings.collect(inode);
+        mappings.collect(inode, from, to);
         host.sync(inode.id);
     }
 

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class DirectBuffers {
     private static final Supplier<MethodHandle> FREE = Suppliers.memoize(DirectBuffers::findCleaner);
 
-    private static final Supplier<VarHandle> OWNER = Suppliers.memoize(DirectBuffers::findOwner);
+    private static final Supplier<VarHandle> OWNER = Suppliers.memoize(() -> findField("att", Object.class));
+    private static final Supplier<VarHandle> ADDRESS = Suppliers.memoize(() -> findField("address", long.class));
 
     private final Set<ByteBuffer> buffers = Collections.newSetFromMap(
             new MapMaker().concurrencyLevel(1).weakKeys().makeMap());
@@ -59,12 +60,17 @@ public final class DirectBuffers {
         return view.isDirect() ? OWNER.get().get(view) : null;
     }
 
-    private static VarHandle findOwner() {
+    /** Returns the address of a direct buffer's first byte. It differs between runs. */
+    public static long addressOf(ByteBuffer buffer) {
+        return (long) ADDRESS.get().get(buffer);
+    }
+
+    private static VarHandle findField(String name, Class<?> type) {
         try {
             return JdkInternals.privilegedLookup()
-                    .findVarHandle(Class.forName("java.nio.DirectByteBuffer"), "att", Object.class);
+                    .findVarHandle(Class.forName("java.nio.DirectByteBuffer"), name, type);
         } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException("this JDK's direct buffers do not name their owner", e);
+            throw new IllegalStateException("this JDK's direct buffers have no field " + name, e);
         }
     }
 
