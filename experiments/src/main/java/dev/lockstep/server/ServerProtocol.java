@@ -84,12 +84,13 @@ public final class ServerProtocol
                         ofReplica.arguments(),
                         ofReplica.properties(),
                         ofReplica.files(),
+                        ofReplica.resources(),
                         ofReplica.variables())
                 .toString();
         ofReplica.variables().forEach((name, value) -> {
             if (!value.equals(options.variables().get(name)) && !templates.contains("${" + name + "}")) {
                 throw new IllegalArgumentException("options.variables." + name + "=" + value
-                        + " must be used in jars, mainClass, arguments, properties or files");
+                        + " must be used in jars, mainClass, arguments, properties, files or resources");
             }
         });
     }

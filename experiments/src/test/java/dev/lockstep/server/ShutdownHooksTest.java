@@ -69,4 +69,16 @@ final class ShutdownHooksTest {
     void hooksCannotHideAnExitThatFailsTheRun() {
         assertThat(run("exit").result().violations().get(0).detail()).contains("status 3", "logged nothing");
     }
+
+    @Test
+    void anErrorOfTheMainThreadDuringAStopFailsTheRun() {
+        assertThat(run("mainAsserts", STOP).result().violations())
+                .anyMatch(violation -> violation.detail().contains("unflushed entries"));
+    }
+
+    @Test
+    void aStopHonoursDeleteOnExitButAKillDoesNot() {
+        assertThat(run("lockFile", STOP).lines()).containsExactly("locked", "locked");
+        assertThat(run("lockFile", STOP.replace("stop", "kill")).lines()).containsExactly("locked", "stale lock");
+    }
 }

@@ -113,6 +113,24 @@ final class UpgradeTest {
                 .containsExactly(".db a old", ".db a old+", ".db b new", ".db b new+", ".db b old");
     }
 
+    @Test
+    void aResourceIsReplacedOnlyWhenAnOverrideChangesIt() throws IOException {
+        Path resources = Files.createDirectory(directory.resolve("resources"));
+        Files.writeString(resources.resolve("first"), "old");
+        Files.writeString(resources.resolve("second"), "new");
+        Scenario scenario = ScenarioTree.parse(
+                        UPGRADE.replace("files: {config: old}", "resources: {config: '${source}'}"))
+                .readFrom(directory.resolve("s.yaml"))
+                .with(List.of(
+                        "options.jars=[v1, resources]",
+                        "options.variables.source=first",
+                        "overrides=[{nodes: [0], from: 1s, options: {variables: {source: second}}}]",
+                        "faults=[{kill: {node: 0, at: 500ms, restartAfter: 100ms, every: 500ms, times: 2}}]"))
+                .bind();
+
+        assertThat(LoggedRun.of(scenario).lines()).containsExactly(".db a old", ".db a old+", ".db a new");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

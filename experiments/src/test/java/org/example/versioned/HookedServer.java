@@ -1,5 +1,6 @@
 package org.example.versioned;
 
+import java.io.File;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Files;
@@ -17,6 +18,12 @@ public final class HookedServer {
     public static void main(String[] args) throws Exception {
         if (args[0].equals("1")) {
             listen();
+        } else if (args[1].equals("lockFile")) {
+            File lock = new File("run/lock");
+            System.out.println(lock.getParentFile().mkdir() && lock.createNewFile() ? "locked" : "stale lock");
+            lock.getParentFile().deleteOnExit();
+            lock.deleteOnExit();
+            Thread.currentThread().join();
         } else if (Files.exists(Path.of("clean"))) {
             System.out.println("clean");
             Thread.currentThread().join();
@@ -63,6 +70,8 @@ public final class HookedServer {
         }
         if (mode.equals("mainThrows")) {
             throw new IllegalStateException("closed");
+        } else if (mode.equals("mainAsserts")) {
+            throw new AssertionError("unflushed entries");
         } else if (!mode.equals("mainReturns")) {
             System.exit(0);
         }

@@ -68,7 +68,7 @@ public final class ClientProcess implements ThreadedGuest {
     @Override
     public void start(GuestServices services) throws IOException {
         this.services = services;
-        Installer.copy(plan.resources());
+        new Installer(Collections.emptyMap(), plan.resources()).addMissing();
         Log4jAppender.install(services);
     }
 

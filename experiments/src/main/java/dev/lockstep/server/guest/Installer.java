@@ -9,27 +9,35 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 
-/** Writes a server's configuration files. If a crash interrupts it, the next start completes the work. */
+/** Writes a node's configuration files and resources. If a crash interrupts it, the next start completes the work. */
 final class Installer {
-    /** Lists the hash of the text with which each file was installed. */
+    /** Lists the hash of the content with which each file was installed. */
     private static final String MANIFEST = "/.installed";
 
-    private Installer() {}
+    private final Map<String, byte[]> files = new LinkedHashMap<>();
 
-    /** Deletes the files whose text in the scenario has changed since they were installed. */
-    static void removeOutdated(Map<String, String> files) throws IOException {
+    /** Takes the text of each file and the name of each class path resource, by path. */
+    Installer(Map<String, String> texts, Map<String, String> resources) throws IOException {
+        texts.forEach((path, text) -> files.put(path, text.getBytes(StandardCharsets.UTF_8)));
+        for (Map.Entry<String, String> resource : resources.entrySet()) {
+            files.put(resource.getKey(), readResource(resource.getKey(), resource.getValue()));
+        }
+    }
+
+    /** Deletes the files whose content in the scenario has changed since they were installed. */
+    void removeOutdated() throws IOException {
         Path manifest = Path.of(MANIFEST);
         String installed =
                 Files.exists(manifest) ? new String(Files.readAllBytes(manifest), StandardCharsets.UTF_8) : "";
         StringBuilder wanted = new StringBuilder();
-        for (Map.Entry<String, String> file : files.entrySet()) {
+        for (Map.Entry<String, byte[]> file : files.entrySet()) {
             Path path = Path.of(file.getKey()).toAbsolutePath();
-            String line = UUID.nameUUIDFromBytes(file.getValue().getBytes(StandardCharsets.UTF_8)) + " " + path + "\n";
+            String line = UUID.nameUUIDFromBytes(file.getValue()) + " " + path + "\n";
             wanted.append(line);
             if (!installed.contains(line) && Files.deleteIfExists(path)) {
                 sync(Objects.requireNonNull(path.getParent()));
@@ -41,29 +49,22 @@ final class Installer {
     }
 
     /** Writes only the files that do not exist, because a server may have rewritten the others. */
-    static void addMissing(Map<String, String> files) throws IOException {
-        for (Map.Entry<String, String> file : files.entrySet()) {
+    void addMissing() throws IOException {
+        for (Map.Entry<String, byte[]> file : files.entrySet()) {
             Path path = Path.of(file.getKey()).toAbsolutePath();
             if (!Files.exists(path)) {
-                write(path, file.getValue().getBytes(StandardCharsets.UTF_8));
+                write(path, file.getValue());
             }
         }
     }
 
-    /** Copies class path resources. A file that differs is replaced, so that an override can rotate a key. */
-    static void copy(Map<String, String> resources) throws IOException {
-        for (Map.Entry<String, String> resource : resources.entrySet()) {
-            try (InputStream in = ClassLoader.getSystemClassLoader().getResourceAsStream(resource.getValue())) {
-                if (in == null) {
-                    throw new UnsupportedGuestException("options.resources." + resource.getKey() + "="
-                            + resource.getValue() + " must name a file relative to a directory or jar of options.jars");
-                }
-                Path path = Path.of(resource.getKey()).toAbsolutePath();
-                byte[] content = in.readAllBytes();
-                if (!Files.exists(path) || !Arrays.equals(Files.readAllBytes(path), content)) {
-                    write(path, content);
-                }
+    private static byte[] readResource(String path, String name) throws IOException {
+        try (InputStream in = ClassLoader.getSystemClassLoader().getResourceAsStream(name)) {
+            if (in == null) {
+                throw new UnsupportedGuestException("options.resources." + path + "=" + name
+                        + " must name a file relative to a directory or jar of options.jars");
             }
+            return in.readAllBytes();
         }
     }
 

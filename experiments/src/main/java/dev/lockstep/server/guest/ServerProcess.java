@@ -24,6 +24,7 @@ public final class ServerProcess implements ThreadedGuest {
     private static final Pattern JDK_CLASS = Pattern.compile("(java|javax|jdk|sun|simulated|dev\\.lockstep)\\.");
 
     private final ServerCommand command;
+    private volatile boolean isStopping;
 
     /** Creates the process of one boot. */
     public ServerProcess(ServerCommand command) {
@@ -43,20 +44,20 @@ public final class ServerProcess implements ThreadedGuest {
     @Override
     public void receive(int from, Message message) {
         if (message instanceof Shutdown) {
+            isStopping = true;
             System.exit(SIGTERM_STATUS);
         }
     }
 
     private void install(GuestServices services) throws IOException {
+        Installer installer = new Installer(command.files(), command.resources());
         if (services.runtimeRevision() < RuntimeRevision.UPGRADES) {
-            Installer.addMissing(command.files());
-            Installer.copy(command.resources());
+            installer.addMissing();
             return;
         }
         try {
-            Installer.removeOutdated(command.files());
-            Installer.addMissing(command.files());
-            Installer.copy(command.resources());
+            installer.removeOutdated();
+            installer.addMissing();
         } catch (IOException e) {
             // after a disk fault, the node starts again when the disk has recovered
             services.abort(e);
@@ -87,6 +88,10 @@ public final class ServerProcess implements ThreadedGuest {
             main.invoke(null, (Object) command.arguments().toArray(new String[0]));
             afterMain(services, null);
         } catch (ReflectiveOperationException | ExceptionInInitializerError e) {
+            if (isStopping && e.getCause() instanceof Error error) {
+                // an exit would pass for the one that was requested
+                services.abort(error);
+            }
             afterMain(services, e);
         }
     }

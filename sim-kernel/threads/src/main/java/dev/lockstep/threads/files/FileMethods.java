@@ -1,5 +1,7 @@
 package dev.lockstep.threads.files;
 
+import dev.lockstep.threads.scheduler.Incarnation;
+import dev.lockstep.threads.scheduler.ShutdownHooks;
 import dev.lockstep.threads.substitution.Replaces;
 import java.io.File;
 import java.io.FileFilter;
@@ -13,7 +15,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -119,10 +120,9 @@ public final class FileMethods {
         return succeeds(file, Files::delete);
     }
 
-    /** Does nothing: a simulated process never runs exit hooks, so it deletes no files. */
     @Replaces(File.class)
     public static void deleteOnExit(File file) {
-        Objects.requireNonNull(file);
+        ShutdownHooks.of(Incarnation.current()).addDeletion(file.getPath(), () -> delete(file));
     }
 
     @Replaces(File.class)

@@ -1,8 +1,11 @@
 package dev.lockstep.threads.scheduler;
 
+import com.google.common.collect.ImmutableList;
 import dev.lockstep.node.RuntimeRevision;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /** The shutdown sequence of one incarnation, as {@link Runtime} specifies it. */
@@ -10,6 +13,7 @@ public final class ShutdownHooks {
     private final Incarnation incarnation;
     private final BooleanSupplier toleratesExit;
     private final List<GuestThread> hooks = new ArrayList<>();
+    private final Map<String, Runnable> deletions = new LinkedHashMap<>();
     private boolean hasBegun;
 
     /**
@@ -48,12 +52,19 @@ public final class ShutdownHooks {
         return areIgnored() || hooks.removeIf(other -> other.id == hook.id);
     }
 
+    /** Implements {@link java.io.File#deleteOnExit}: deletions follow the hooks, in reverse order of registration. */
+    public void addDeletion(String path, Runnable deletion) {
+        if (!areIgnored()) {
+            deletions.putIfAbsent(path, deletion);
+        }
+    }
+
     /**
      * Starts all hooks and waits for them. Only the first caller returns. An exit that fails the run skips the hooks,
      * because one that hangs would hide the failure, and their log lines would hide its cause.
      */
     public void run() {
-        if (hooks.isEmpty() || !toleratesExit.getAsBoolean()) {
+        if ((hooks.isEmpty() && deletions.isEmpty()) || !toleratesExit.getAsBoolean()) {
             return;
         }
         // a call of the host that exits is not expected to return
@@ -64,6 +75,7 @@ public final class ShutdownHooks {
         hasBegun = true;
         hooks.stream().filter(hook -> !hook.hasStarted).forEach(GuestThread::start);
         hooks.forEach(ShutdownHooks::await);
+        ImmutableList.copyOf(deletions.values()).reverse().forEach(Runnable::run);
     }
 
     boolean hasBegun() {
