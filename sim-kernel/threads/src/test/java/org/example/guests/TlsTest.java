@@ -85,6 +85,7 @@ final class TlsTest {
         "20190101000000, 20200101000100, 0, connected",
         "20190101000000, 20200101000100, 61, CertificateExpiredException",
         "20200101000100, 20900101000000, 0, CertificateNotYetValidException",
+        "20200601000000, 20900101000000, 0, connected",
         "20220101000000, 20220102000000, 0, connected"
     })
     void certificatesAreValidatedByTheClockOfTheNode(String from, String until, int seconds, String result)
@@ -112,7 +113,7 @@ final class TlsTest {
         List<String> said = Stage.run(1, program).said;
 
         assertThat(said)
-                .hasSize(11)
+                .hasSize(12)
                 .isEqualTo(Stage.run(1, program).said)
                 .doesNotContainAnyElementsOf(Stage.run(2, program).said);
     }
@@ -135,6 +136,11 @@ final class TlsTest {
         assertThat(SSLContext.getDefault()).isSameAs(context);
         assertThat(TestKeys.pair("EC").getPublic())
                 .isNotEqualTo(TestKeys.pair("EC").getPublic());
+    }
+
+    @Test
+    void aKeyThatIsDerivedFromASharedSecretIsTheSameAsOnARealJvm() throws Exception {
+        assertThat(Stage.run(Derived.class).said).containsExactly(Derived.key());
     }
 
     private static byte[] keys(String algorithm, String from, String until) throws Exception {
@@ -285,6 +291,7 @@ final class TlsTest {
             signature.initSign(TestKeys.pair("EC").getPrivate(), null);
             show(signature.sign());
             show(SecureRandom.getInstance("SHA1PRNG", "SUN").generateSeed(8));
+            say(SecureRandom.getInstance("SHA1PRNG").nextLong());
 
             KeyStore jks = TestKeys.store("RSA", FROM, UNTIL);
             show(TestKeys.bytes(jks));
@@ -297,6 +304,21 @@ final class TlsTest {
 
         private void show(byte[] bytes) {
             say(Arrays.hashCode(bytes));
+        }
+    }
+
+    static final class Derived extends Script {
+        @Override
+        void run() throws Exception {
+            say(key());
+        }
+
+        static String key() throws Exception {
+            SecureRandom random = SecureRandom.getInstance("SHA1PRNG", "SUN");
+            random.setSeed(new byte[] {1, 2, 3});
+            KeyGenerator generator = KeyGenerator.getInstance("AES");
+            generator.init(128, random);
+            return HexFormat.of().formatHex(generator.generateKey().getEncoded());
         }
     }
 

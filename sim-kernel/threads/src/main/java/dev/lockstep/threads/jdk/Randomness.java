@@ -1,8 +1,10 @@
 package dev.lockstep.threads.jdk;
 
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.threads.scheduler.GuestThread;
 import dev.lockstep.threads.scheduler.Incarnation;
 import dev.lockstep.threads.substitution.Replaces;
+import java.security.NoSuchAlgorithmException;
 import java.security.Provider;
 import java.security.SecureRandom;
 import java.security.SecureRandomSpi;
@@ -42,17 +44,20 @@ public final class Randomness {
 
     @Replaces(SecureRandom.class)
     public static SecureRandom getInstance(String algorithm) {
-        return new GuestSecureRandom();
+        return algorithm.equalsIgnoreCase(Sha1Prng.NAME)
+                        && Incarnation.current().revision() >= RuntimeRevision.UPGRADES
+                ? new GuestSecureRandom(new Sha1Prng())
+                : new GuestSecureRandom();
     }
 
     @Replaces(SecureRandom.class)
     public static SecureRandom getInstance(String algorithm, String provider) {
-        return new GuestSecureRandom();
+        return getInstance(algorithm);
     }
 
     @Replaces(SecureRandom.class)
     public static SecureRandom getInstance(String algorithm, Provider provider) {
-        return new GuestSecureRandom();
+        return getInstance(algorithm);
     }
 
     @Replaces(SecureRandom.class)
@@ -134,7 +139,11 @@ public final class Randomness {
         private static final long serialVersionUID = 1L;
 
         public GuestSecureRandom() {
-            super(new SeededSpi(), null);
+            this(new SeededSpi());
+        }
+
+        private GuestSecureRandom(SeededSpi implementation) {
+            super(implementation, null);
         }
 
         public GuestSecureRandom(byte[] seed) {
@@ -147,7 +156,7 @@ public final class Randomness {
         }
     }
 
-    private static final class SeededSpi extends SecureRandomSpi {
+    private static class SeededSpi extends SecureRandomSpi {
         private static final long serialVersionUID = 1L;
 
         @Override
@@ -161,8 +170,39 @@ public final class Randomness {
         @Override
         protected byte[] engineGenerateSeed(int length) {
             byte[] bytes = new byte[length];
-            engineNextBytes(bytes);
+            GuestThreadLocalRandom.current().nextBytes(bytes);
             return bytes;
+        }
+    }
+
+    /** If it is seeded before its first use, its output depends only on that seed. Programs derive shared keys in this way. */
+    private static final class Sha1Prng extends SeededSpi {
+        static final String NAME = "SHA1PRNG";
+        private static final long serialVersionUID = 1L;
+
+        private final SecureRandom original;
+        private boolean isSeeded;
+
+        Sha1Prng() {
+            try {
+                original = SecureRandom.getInstance(NAME);
+            } catch (NoSuchAlgorithmException e) {
+                throw new IllegalStateException("this JDK lacks " + NAME, e);
+            }
+        }
+
+        @Override
+        protected void engineSetSeed(byte[] seed) {
+            original.setSeed(seed);
+            isSeeded = true;
+        }
+
+        @Override
+        protected void engineNextBytes(byte[] bytes) {
+            if (!isSeeded) {
+                engineSetSeed(engineGenerateSeed(Long.BYTES));
+            }
+            original.nextBytes(bytes);
         }
     }
 }

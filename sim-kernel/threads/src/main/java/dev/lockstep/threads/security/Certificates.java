@@ -20,8 +20,8 @@ import java.security.cert.CertificateException;
 import java.security.cert.PKIXParameters;
 import java.security.cert.X509CertSelector;
 import java.security.cert.X509Certificate;
+import java.time.Duration;
 import java.time.Instant;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -30,14 +30,13 @@ import java.util.Date;
 import java.util.List;
 
 /**
- * Validates certificates by the node's clock instead of the machine's. A run takes place in 2020, before a user's
- * certificates were issued, so one that starts in a later year is validated at its start.
+ * Validates certificates by the node's clock instead of the machine's. A run begins on 2020-01-01, before a user's
+ * certificates were issued, so one that starts after the first week is validated at its start.
  */
 @SuppressWarnings("JavaUtilDate") // the API of certificates
 public final class Certificates {
     private static final String VALIDATOR = "sun/security/validator/Validator";
-    private static final Instant END_OF_FIRST_YEAR =
-            Services.BEGINNING.atOffset(ZoneOffset.UTC).plusYears(1).toInstant();
+    private static final Instant END_OF_FIRST_WEEK = Services.BEGINNING.plus(Duration.ofDays(7));
 
     private Certificates() {}
 
@@ -109,7 +108,7 @@ public final class Certificates {
         for (Certificate certificate : chain) {
             if (certificate instanceof X509Certificate x509) {
                 Instant start = x509.getNotBefore().toInstant();
-                if (!start.isBefore(END_OF_FIRST_YEAR) && start.isAfter(date)) {
+                if (!start.isBefore(END_OF_FIRST_WEEK) && start.isAfter(date)) {
                     date = start;
                 }
             }
