@@ -46,13 +46,10 @@ public record Contender(Scenario scenario) {
         return scenario.checksLinearizability();
     }
 
-    /** Returns this contender without the linearizability check if linearizability is only presumed, not claimed. */
-    Contender withoutPresumedLinearizability() {
-        return scenario.deployment().isPresumedLinearizable()
-                ? new Contender(scenario.toBuilder()
-                        .checks(scenario.checks().withoutLinearizability())
-                        .build())
-                : this;
+    Contender withoutLinearizability() {
+        return new Contender(scenario.toBuilder()
+                .checks(scenario.checks().withoutLinearizability())
+                .build());
     }
 
     /** Returns the checks to run, including linearizability if it is claimed or presumed. */

@@ -54,6 +54,7 @@ public final class ScorecardBuilder {
     private final Map<String, Protocol<?>> protocols = new LinkedHashMap<>();
 
     private final Map<String, Record> options = new HashMap<>();
+    private final Map<String, Scenario> servers = new LinkedHashMap<>();
     private Scenario environment = defaultEnvironment();
     private int tolerated;
     private Seeds seeds = Seeds.range(1, 5);
@@ -73,6 +74,7 @@ public final class ScorecardBuilder {
     /** Adds a column with the name and the options of a whole server's scenario. */
     public ScorecardBuilder addServer(Scenario server) {
         require(server.deployment().isExternalSystem(), "scenario " + server.name() + " must have protocol=server");
+        servers.put(server.name(), server);
         return add(server.name(), Protocols.named(server.protocol())).options(server.name(), server.options());
     }
 
@@ -237,14 +239,20 @@ public final class ScorecardBuilder {
     }
 
     /**
-     * Applies the only check setting taken from the environment: {@code linearizability: false} disables a presumed
-     * linearizability check.
+     * Applies the only check setting that is used, {@code linearizability: false}. In a server's scenario it withdraws the
+     * claim, and in the environment it disables a check that is only presumed.
      */
     private Contender withRequestedChecks(Contender contender) {
-        Checks requested = environment.checks();
-        return requested.hasSetLinearizability() && !requested.linearizability()
-                ? contender.withoutPresumedLinearizability()
-                : contender;
+        Scenario server = servers.get(contender.name());
+        boolean isDisabled = server != null
+                ? disablesLinearizability(server)
+                : disablesLinearizability(environment)
+                        && contender.scenario().deployment().isPresumedLinearizable();
+        return isDisabled ? contender.withoutLinearizability() : contender;
+    }
+
+    private static boolean disablesLinearizability(Scenario scenario) {
+        return scenario.checks().hasSetLinearizability() && !scenario.checks().linearizability();
     }
 
     private List<String> unusedParts(List<Contender> contenders) {
@@ -280,6 +288,11 @@ public final class ScorecardBuilder {
         if (!unused.isEmpty()) {
             notes.add("the scorecard does not use the scenario's " + String.join(", ", unused));
         }
+        servers.forEach((name, server) -> {
+            if (server.overrides() != null) {
+                notes.add("the scorecard does not use the overrides of " + name);
+            }
+        });
         if (environment.groups() > 1) {
             notes.add("the scorecard measures one of the scenario's groups, with its part of the load");
         }
