@@ -27,7 +27,7 @@ class PeerChoiceTest {
         PEER
     }
 
-    @Property
+    @Property(seed = "1")
     void peersAreOthersAndDifferent(
             @ForAll @IntRange(min = 2, max = 50) int members,
             @ForAll @IntRange(max = 49) int self,
@@ -45,7 +45,7 @@ class PeerChoiceTest {
                 .allSatisfy(peer -> assertThat(peer).isBetween(0, members - 1));
     }
 
-    @Property
+    @Property(seed = "1")
     void aPeerByDistanceIsAnotherMember(
             @ForAll @IntRange(min = 2, max = 50) int members,
             @ForAll @IntRange(max = 49) int self,

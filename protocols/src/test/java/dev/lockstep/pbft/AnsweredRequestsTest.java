@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 class AnsweredRequestsTest {
 
     /** A checkpoint holds what the table has at that moment, whatever was held before and comes behind. */
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void aCheckpointHoldsWhatTheTableHasAndKeepsIt(
             @ForAll @Size(max = 60) List<@IntRange(min = 0, max = 999) Integer> before,
             @ForAll @Size(max = 60) List<@IntRange(min = 0, max = 999) Integer> behind) {
@@ -51,7 +51,7 @@ class AnsweredRequestsTest {
         assertThat(table.snapshot().answers().get(0).timestamp()).isEqualTo(1);
     }
 
-    @Property(tries = 100)
+    @Property(tries = 100, seed = "1")
     void partitionsOfEachLevelAddUpToTheWhole(
             @ForAll @Size(max = 60) List<@IntRange(min = 0, max = 999) Integer> lanes) {
         ClientTable table = new ClientTable(SomeState.LANES);

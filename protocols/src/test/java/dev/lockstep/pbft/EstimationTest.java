@@ -87,7 +87,7 @@ class EstimationTest {
     }
 
     /** Whatever f of them say, the bound is neither too low for a correct replica nor far from where a correct one is. */
-    @Property(tries = 2000)
+    @Property(tries = 2000, seed = "1")
     void theBoundHoldsWhateverFReplicasSay(
             @ForAll @Size(10) List<@LongRange(min = 0, max = 9) Long> taken,
             @ForAll @Size(3) List<@LongRange(min = 0, max = 1000) Long> lies,

@@ -41,7 +41,7 @@ class PartitionFetcherTest {
     private Held goal = new Held(0, 0);
     private int mostUnderWay;
 
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void anyStateBecomesAnyOtherOneAndOnlyPartsThatDifferAreFetched(
             @ForAll @Size(max = 150) List<@IntRange(min = 0, max = 2000) Integer> here,
             @ForAll @Size(max = 150) List<@IntRange(min = 0, max = 2000) Integer> there,
@@ -59,7 +59,7 @@ class PartitionFetcherTest {
     }
 
     /** One of three others lies about parts, or loses half of what it says: nothing wrong is taken, and the end is reached. */
-    @Property(tries = 100)
+    @Property(tries = 100, seed = "1")
     void oneLiarAndLossesCannotKeepItFromTheEnd(
             @ForAll @Size(min = 60, max = 150) List<@IntRange(min = 0, max = 2000) Integer> there,
             @ForAll @IntRange(min = 0, max = 3) int liar,

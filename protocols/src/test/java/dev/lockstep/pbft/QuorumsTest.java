@@ -10,25 +10,25 @@ import org.junit.jupiter.api.Test;
 
 class QuorumsTest {
 
-    @Property
+    @Property(seed = "1")
     void anyTwoQuorumsShareACorrectReplica(@ForAll @IntRange(min = 4, max = 5000) int replicas) {
         Quorums quorums = Quorums.of(replicas);
         assertThat(2 * quorums.quorum() - replicas).isGreaterThanOrEqualTo(quorums.faulty() + 1);
     }
 
-    @Property
+    @Property(seed = "1")
     void noSmallerQuorumWouldDo(@ForAll @IntRange(min = 4, max = 5000) int replicas) {
         Quorums quorums = Quorums.of(replicas);
         assertThat(2 * (quorums.quorum() - 1) - replicas).isLessThan(quorums.faulty() + 1);
     }
 
-    @Property
+    @Property(seed = "1")
     void theCorrectReplicasAreAQuorum(@ForAll @IntRange(min = 4, max = 5000) int replicas) {
         Quorums quorums = Quorums.of(replicas);
         assertThat(replicas - quorums.faulty()).isGreaterThanOrEqualTo(quorums.quorum());
     }
 
-    @Property
+    @Property(seed = "1")
     void withThreeFPlusOneReplicasItIsThePapersTwoFPlusOne(@ForAll @IntRange(min = 1, max = 1000) int faulty) {
         Quorums quorums = Quorums.of(3 * faulty + 1);
         assertThat(quorums.faulty()).isEqualTo(faulty);
@@ -37,7 +37,7 @@ class QuorumsTest {
         assertThat(quorums.weak()).isEqualTo(faulty + 1);
     }
 
-    @Property
+    @Property(seed = "1")
     void withFewerFaultyOnesAnyTwoQuorumsStillShareACorrectReplica(
             @ForAll @IntRange(min = 1, max = 1000) int faulty, @ForAll @IntRange(max = 3000) int more) {
         Quorums quorums = new Quorums(3 * faulty + 1 + more, faulty);

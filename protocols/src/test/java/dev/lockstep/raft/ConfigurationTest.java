@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** Configurations and the stack of them that a log holds. */
 class ConfigurationTest {
 
-    @Property
+    @Property(seed = "1")
     void aClusterOfAnySizeBeginsWithAllReplicasAsVotersAndAnyMajorityOfThemDecides(
             @ForAll @IntRange(min = 1, max = 1001) int replicas) {
         Cluster cluster = new Cluster(replicas, 0);
@@ -30,7 +30,7 @@ class ConfigurationTest {
         assertThat(initial.isVoter(replicas)).isFalse();
     }
 
-    @Property
+    @Property(seed = "1")
     void aJointConfigurationNeedsAMajorityOfEachSet(
             @ForAll @IntRange(min = 1, max = 127) int before,
             @ForAll @IntRange(min = 1, max = 127) int after,
@@ -42,7 +42,7 @@ class ConfigurationTest {
         assertThat(joint.isQuorum(BitSet.valueOf(new long[] {some}))).isEqualTo(expected);
     }
 
-    @Property
+    @Property(seed = "1")
     void majoritiesOfConfigurationsThatDifferByOneVoterMeet(
             @ForAll @IntRange(min = 1, max = 63) int before,
             @ForAll @IntRange(max = 5) int changed,

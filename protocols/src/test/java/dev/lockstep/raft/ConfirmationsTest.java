@@ -13,7 +13,7 @@ import net.jqwik.api.constraints.Size;
 /** The count of confirmations, beside the definition. */
 class ConfirmationsTest {
 
-    @Property(tries = 500)
+    @Property(tries = 500, seed = "1")
     void aConfirmationIsDoneWhenAMajorityAnsweredItsRoundOrALaterOne(
             @ForAll @IntRange(min = 1, max = 6) int servers,
             @ForAll @Size(max = 200) List<@IntRange(max = 1_000) Integer> steps) {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 /** §8: how a client that does not know the leader looks for it. */
 class LeaderSearchTest {
 
-    @Property
+    @Property(seed = "1")
     void everyServerIsAskedOnceBeforeAnyIsAskedAgain(
             @ForAll @IntRange(min = 1, max = 1001) int servers, @ForAll long order) {
         LeaderSearch search = new LeaderSearch(servers, 100);

@@ -12,7 +12,7 @@ import net.jqwik.api.constraints.Size;
 /** The incremental count beside the definition: the majority's index is the median of a sorted array. */
 class MatchIndexesTest {
 
-    @Property
+    @Property(seed = "1")
     void theMajorityIndexIsThatOfTheSortedArray(
             @ForAll @IntRange(min = 1, max = 9) int servers,
             @ForAll @Size(max = 200) List<@IntRange(min = 0, max = 3000) Integer> acknowledgements,

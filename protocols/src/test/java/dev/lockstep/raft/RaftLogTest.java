@@ -19,7 +19,7 @@ class RaftLogTest {
 
     private static final Configuration ONE = Configuration.ofFirst(1);
 
-    @Property
+    @Property(seed = "1")
     void theLastIndexWithinIsFoundAsByLookingAtEachEntry(
             @ForAll @Size(max = 50) List<@IntRange(min = 1, max = 10) Integer> terms,
             @ForAll @IntRange(min = 0, max = 60) int index,
@@ -51,7 +51,7 @@ class RaftLogTest {
     }
 
     /** However it is appended to, cut at the end and compacted, it holds what a plain list holds, also after a restart. */
-    @Property
+    @Property(seed = "1")
     void aLogIsAListWithoutItsBeginning(@ForAll @Size(max = 200) List<@IntRange(min = 0, max = 999) Integer> steps) {
         RecordingContext context = new RecordingContext(0);
         RaftLog log = RaftLog.recover(context.storage(), Persistence.BACKGROUND, ONE, null);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class KeyValueStateTest {
 
     /** One state becomes another one when the partitions that differ at some level are put in their places. */
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void aStateWithThePartitionsOfAnotherOneIsThatOtherOne(
             @ForAll @Size(max = 60) List<@IntRange(min = 0, max = 99) Integer> here,
             @ForAll @Size(max = 60) List<@IntRange(min = 0, max = 99) Integer> there,
@@ -40,7 +40,7 @@ class KeyValueStateTest {
         assertSameTree(changed, other, 0, 0);
     }
 
-    @Property(tries = 100)
+    @Property(tries = 100, seed = "1")
     void thePartsOfAPartAddUpToIt(@ForAll @Size(max = 100) List<@IntRange(min = 0, max = 9999) Integer> numbers) {
         KeyValueState state = state(numbers);
         for (int level = 0; level < 3; level++) {

@@ -140,7 +140,7 @@ class ReplicatedMachineTest {
     }
 
     /** However operations are repeated and overtake each other, each takes place once, in the order of first arrival. */
-    @Property
+    @Property(seed = "1")
     void eachOperationTakesPlaceOnce(@ForAll @Size(max = 300) List<@IntRange(min = 1, max = 40) Integer> sequences) {
         ReplicatedMachine repeated = new ReplicatedMachine(new KeyValueStore(), 1);
         repeated.apply(1, new Command.OpenSession(5, 0));
@@ -160,7 +160,7 @@ class ReplicatedMachineTest {
     }
 
     /** After a restore, a machine cannot be told from the one whose state it took over, nor does either change the other. */
-    @Property
+    @Property(seed = "1")
     void aRestoredMachineGoesOnAsTheOtherOne(
             @ForAll @Size(max = 100) List<@IntRange(min = 0, max = 999) Integer> before,
             @ForAll @Size(max = 100) List<@IntRange(min = 0, max = 999) Integer> after) {

@@ -23,7 +23,7 @@ class SharedExecutionTest {
     private final CountingStore store = new CountingStore();
     private final SharedExecution shared = new SharedExecution(() -> store, SESSIONS, TICKS);
 
-    @Property(tries = 60)
+    @Property(tries = 60, seed = "1")
     void eachReplicaHasTheResultsAndStatesThatItWouldComputeAlone(@ForAll long seed) {
         Random random = new Random(seed);
         SharedExecution execution = new SharedExecution(KeyValueStore::new, SESSIONS, TICKS);

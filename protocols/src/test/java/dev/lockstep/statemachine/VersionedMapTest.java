@@ -33,7 +33,7 @@ class VersionedMapTest {
     };
 
     /** Whatever is put and removed after a freeze, the frozen content stays; and the map itself is always a plain map. */
-    @Property
+    @Property(seed = "1")
     void frozenContentsStayAsTheyWereAndTheMapIsAPlainMap(
             @ForAll @Size(max = 400) List<@IntRange(min = 0, max = 999) Integer> steps) {
         VersionedMap<Integer> map = new VersionedMap<>(WEIGHT);
@@ -64,7 +64,7 @@ class VersionedMapTest {
     }
 
     /** All partitions of all levels, after any changes between freezes: each has what its keys add up to, and no others. */
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void sumsOfPartitionsFollowEachChangeAndFreezing(
             @ForAll @Size(max = 200) List<@IntRange(min = 0, max = 999) Integer> steps) {
         VersionedMap<Integer> map = new VersionedMap<>(WEIGHT);

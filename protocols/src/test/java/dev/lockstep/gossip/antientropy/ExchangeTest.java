@@ -37,7 +37,7 @@ class ExchangeTest {
     private final AntiEntropyNode[] nodes = new AntiEntropyNode[2];
     private final List<Message> carried = new ArrayList<>();
 
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void anExchangeBothWaysMakesTwoReplicasEqual(
             @ForAll @Size(max = 60) List<@IntRange(max = 399) Integer> writes,
             @ForAll @IntRange(min = 1, max = 3) int treeDepth) {

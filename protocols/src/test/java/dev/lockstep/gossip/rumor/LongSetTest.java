@@ -10,7 +10,7 @@ import net.jqwik.api.constraints.LongRange;
 
 class LongSetTest {
 
-    @Property
+    @Property(seed = "1")
     void holdsWhatWasAdded(@ForAll List<@LongRange(min = -40, max = 40) Long> numbers) {
         LongSet set = new LongSet();
         TreeSet<Long> expected = new TreeSet<>();

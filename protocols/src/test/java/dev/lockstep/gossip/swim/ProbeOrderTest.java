@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 class ProbeOrderTest {
 
-    @Property
+    @Property(seed = "1")
     void eachIdComesOnceInAPass(@ForAll @IntRange(min = 1, max = 300) int count, @ForAll long bits) {
         assertThat(pass(count, bits))
                 .containsExactlyInAnyOrderElementsOf(

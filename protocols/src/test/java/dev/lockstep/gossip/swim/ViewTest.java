@@ -59,7 +59,7 @@ class ViewTest {
         assertThat(view.toNews()).isEqualTo(News.NONE);
     }
 
-    @Property
+    @Property(seed = "1")
     void holdsTheLastBeliefInEachMember(@ForAll List<@IntRange(max = 399) Integer> beliefs) {
         View view = new View(0, MEMBERS);
         Status[] expected = new Status[MEMBERS];
@@ -94,7 +94,7 @@ class ViewTest {
         assertThat(told).containsExactlyInAnyOrderElementsOf(differing);
     }
 
-    @Property
+    @Property(seed = "1")
     void anUpdateIsUnpackedAsItWasPacked(
             @ForAll @IntRange(max = 999_999) int member,
             @ForAll Status status,

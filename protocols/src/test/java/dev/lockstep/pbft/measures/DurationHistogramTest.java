@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class DurationHistogramTest {
 
-    @Property(tries = 500)
+    @Property(tries = 500, seed = "1")
     void percentilesAreThoseOfTheSortedDurationsToAThousandth(
             @ForAll @NotEmpty List<@LongRange(max = 1L << 60) Long> nanos, @ForAll @DoubleRange(max = 1) double part) {
         DurationHistogram counts = new DurationHistogram();
