@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.checkAtMost;
+
 import dev.lockstep.pbft.RecoveryMessage.ReplyStable;
 import dev.lockstep.pbft.ViewMessage.Held;
 import java.util.Arrays;
@@ -110,6 +112,14 @@ final class Estimation {
             }
         }
         return false;
+    }
+
+    /** Asserts the condition without which a correct replica could take its own state for corrupted. */
+    void checkEstimate(long estimate) {
+        long covered = Arrays.stream(checkpoints)
+                .filter(reported -> reported != UNKNOWN && reported <= estimate)
+                .count();
+        checkAtMost(quorums.quorum(), covered, "the estimate covers the checkpoints of a quorum");
     }
 
     private int othersWith(Held checkpoint) {

@@ -156,6 +156,12 @@ final class PartitionFetcher {
             }
         }
         sendQueued(context);
+        if (!inFlight.isEmpty()) {
+            checkBelow(
+                    overdueNanos,
+                    inFlight.values().iterator().next().sentNanos,
+                    "no fetch is awaited beyond its timeout");
+        }
     }
 
     private void restartAtRoot(NodeContext context) {

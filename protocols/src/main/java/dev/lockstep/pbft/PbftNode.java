@@ -154,6 +154,7 @@ final class PbftNode implements Node {
     @Override
     public void timeout(NodeContext context, Timer due) {
         checkNothingIsOverlooked();
+        viewChanges.checkState(context);
         if (due == PbftTimer.VIEW_CHANGE) {
             timer.expired();
             if (replica.isActive() && transfer.delaysViewChange()) {

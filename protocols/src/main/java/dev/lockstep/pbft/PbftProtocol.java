@@ -12,6 +12,7 @@ import dev.lockstep.pbft.invariants.PbftInvariants;
 import dev.lockstep.pbft.invariants.PbftLiveness;
 import dev.lockstep.pbft.invariants.PbftStability;
 import dev.lockstep.pbft.invariants.ReadsAreUpToDate;
+import dev.lockstep.pbft.invariants.RecoveriesEnd;
 import dev.lockstep.pbft.invariants.ReplicasCatchUp;
 import dev.lockstep.pbft.invariants.ViewChangeBackoff;
 import dev.lockstep.pbft.measures.CorrectReplicaFilter;
@@ -253,7 +254,14 @@ public final class PbftProtocol implements Protocol<PbftOptions>, BuiltInStore<P
         Duration step = LivenessBound.ofRetransmission(options, quorums, synchrony);
         // a recovering replica temporarily does not vote on some batches
         return options.recovery().isOn()
-                ? List.of(all, Invariant.notApplicable("participants-keep-up", "proactive recovery is on"))
+                ? List.of(
+                        all,
+                        Invariant.notApplicable("participants-keep-up", "proactive recovery is on"),
+                        new RecoveriesEnd(
+                                cluster.replicas(),
+                                synchrony,
+                                options.recovery().period(),
+                                convergenceBound(options, cluster, synchrony)))
                 : List.of(all, new ParticipantsKeepUp(quorums, synchrony, step));
     }
 

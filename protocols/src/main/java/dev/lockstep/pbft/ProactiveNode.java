@@ -1,5 +1,7 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
+
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
@@ -51,6 +53,9 @@ final class ProactiveNode implements Node {
     private long bound;
 
     private long executedBefore;
+
+    /** Whether the recovery timer is set. For assertions. */
+    private boolean willRetry;
 
     /** Creates a replica, which begins a recovery if its storage shows that it has run before. */
     ProactiveNode(PbftOptions options, Cluster cluster, NodeContext context) {
@@ -127,11 +132,13 @@ final class ProactiveNode implements Node {
     @Override
     public void timeout(NodeContext context, Timer due) {
         if (due == PbftTimer.RECOVERY) {
+            willRetry = false;
             onRecoveryTimeout(context);
         } else if (node != null) {
             node.timeout(context, due);
             checkRecovery(context);
         }
+        check(phase == Phase.WORKING || willRetry, "a recovery retransmits until it ends");
     }
 
     private void onRecoveryMessage(NodeContext context, int from, RecoveryMessage message) {
@@ -169,6 +176,7 @@ final class ProactiveNode implements Node {
     private void query(NodeContext context) {
         queries.multicastQuery(context);
         context.setTimer(PbftTimer.RECOVERY, options.statusInterval().toNanos());
+        willRetry = true;
     }
 
     /** If the estimate is available, validates the stored state against it and rejoins the cluster. */
@@ -177,6 +185,7 @@ final class ProactiveNode implements Node {
         if (latestStable == Estimation.UNKNOWN) {
             return;
         }
+        estimation.checkEstimate(latestStable);
         StoredStateSummary stored = StoredStateSummary.read(context.storage(), options.log());
         bound = RecoveryPoint.bound(latestStable, options.log());
         boolean isCorrupted = stored.stable().sequence() > latestStable
@@ -258,6 +267,7 @@ final class ProactiveNode implements Node {
         }
         executedBefore = executed;
         context.setTimer(PbftTimer.RECOVERY, options.statusInterval().toNanos());
+        willRetry = true;
     }
 
     /** Restarts the recovery if the state has proved corrupted, or completes it if the recovery point is stable. */
@@ -272,6 +282,8 @@ final class ProactiveNode implements Node {
         if (phase != Phase.ASKING && phase != Phase.CHECKING) {
             return;
         }
+        SlotLog log = running.replica().log;
+        check(log.high() <= bound || log.low() >= bound, "a recovering replica stays within H_M until it is stable");
         boolean viewIsRefuted = running.replica().view() == viewBefore && estimation.refutesView(viewBefore);
         if (viewIsRefuted || running.checkpoints().isContradicted()) {
             node = null;

@@ -1,5 +1,6 @@
 package dev.lockstep.pbft;
 
+import static dev.lockstep.node.NodeAssertions.check;
 import static dev.lockstep.node.NodeAssertions.checkAtMost;
 import static dev.lockstep.node.NodeAssertions.checkBelow;
 import static dev.lockstep.node.NodeAssertions.checkEqual;
@@ -38,6 +39,9 @@ final class ViewChanges {
     private @Nullable NewView current;
     /** The new view that this primary has built and is still persisting, or null. */
     private @Nullable Candidate unsentNewView;
+
+    /** The last view in which a recovery invalidated a view-change message. */
+    private long voidedInView = -1;
 
     ViewChanges(
             NodeContext context,
@@ -142,8 +146,29 @@ final class ViewChanges {
             ViewChange known = latest[other];
             if (known != null && incarnations.isVoid(known)) {
                 latest[other] = null;
+                voidedInView = replica.view();
             }
         }
+    }
+
+    /**
+     * Asserts that a primary waits only while its messages do not determine the new view. Otherwise the next view would hide the omission. Discarding a message can also make the others sufficient, but causes no new attempt.
+     */
+    void checkState(NodeContext context) {
+        if (replica.isActive()
+                || replica.primary() != replica.id
+                || unsentNewView != null
+                || voidedInView == replica.view()) {
+            return;
+        }
+        List<ViewChange> pending = new ArrayList<>();
+        for (ViewChange known : latest) {
+            if (known != null && known.view() == replica.view()) {
+                pending.add(known);
+            }
+        }
+        // an unsuccessful attempt has no side effects
+        check(newViews.build(context, pending) == null, "a primary builds its view as soon as it can");
     }
 
     private boolean isOld(ViewMessage message) {

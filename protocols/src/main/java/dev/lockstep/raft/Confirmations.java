@@ -2,6 +2,8 @@ package dev.lockstep.raft;
 
 import static dev.lockstep.node.NodeAssertions.checkAtMost;
 
+import java.util.BitSet;
+
 /**
  * Tracks the rounds in which a leader confirms its leadership for reads (dissertation 6.4, step 3).
  *
@@ -43,6 +45,20 @@ final class Confirmations {
     /** Returns the number of the last completed confirmation. All earlier ones are complete too. */
     long done() {
         return done;
+    }
+
+    /** Returns whether a quorum of a configuration has acknowledged a confirmation. For assertions. */
+    boolean hasQuorum(Configuration configuration, long confirmation) {
+        return hasMajority(configuration.voters(), confirmation)
+                && (!configuration.isJoint() || hasMajority(configuration.nextVoters(), confirmation));
+    }
+
+    private boolean hasMajority(BitSet voters, long confirmation) {
+        int margin = 0;
+        for (int voter = voters.nextSetBit(0); voter >= 0; voter = voters.nextSetBit(voter + 1)) {
+            margin += acknowledged.of(voter) >= confirmation ? 1 : -1;
+        }
+        return margin > 0;
     }
 
     boolean isInProgress() {

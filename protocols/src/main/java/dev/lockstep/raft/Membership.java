@@ -104,6 +104,7 @@ final class Membership {
             return;
         }
         if (change != null && change.isProposed) {
+            checkInEffect(change.action);
             waiters.complete(context, change.action);
             change = null;
         }
@@ -148,6 +149,7 @@ final class Membership {
         if (to.equals(from)) {
             if (isSettled) {
                 change = null;
+                checkInEffect(current.action);
                 waiters.complete(context, current.action);
             } else {
                 current.isProposed = true; // by an earlier leader
@@ -190,6 +192,23 @@ final class Membership {
         leader.newcomers.clear();
         leader.sendTo(server.configuration());
         waiters.reject(context, current.action, reason);
+    }
+
+    /** Asserts what an administrator may conclude from the success of an action. */
+    private void checkInEffect(RaftAction action) {
+        Configuration latest = server.log.configurations().latest();
+        check(isCommitted() && !latest.isJoint(), "a change succeeds only when its final configuration is committed");
+        if (action instanceof RaftAction.AddServer add) {
+            check(latest.isVoter(add.server()), "an added server is a voter");
+        } else if (action instanceof RaftAction.AddLearner add) {
+            check(latest.isLearner(add.server()), "an added learner is a learner");
+        } else if (action instanceof RaftAction.RemoveServer remove) {
+            checkNot(latest.isMember(remove.server()), "a removed server is not a member");
+        } else if (action instanceof RaftAction.ChangeVoters wanted) {
+            for (int id = 0; id < server.servers; id++) {
+                check(latest.isVoter(id) == wanted.voters().contains(id), "the voters are the requested ones");
+            }
+        }
     }
 
     private boolean isCommitted() {

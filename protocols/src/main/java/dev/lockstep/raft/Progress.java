@@ -132,6 +132,9 @@ final class Progress {
         if (entries > 0 && state == State.REPLICATE) {
             checkBelow(inFlight.entries(), limits.pipelineEntries(), "sending stops at pipelineEntries");
             checkBelow(inFlight.bytes(), limits.pipelineBytes(), "sending stops at pipelineBytes");
+            check(
+                    limits.pipelineMessages() == 0 || inFlight.messages() < limits.pipelineMessages(),
+                    "sending stops at pipelineMessages");
         }
     }
 
@@ -141,6 +144,7 @@ final class Progress {
         if (entries > 0) {
             check(hasRoom(Integer.MAX_VALUE, Long.MAX_VALUE), "entries are sent only while the window is open");
             inFlight.add(lastIndex, entries, bytes);
+            check(entries <= inFlight.entries() && bytes <= inFlight.bytes(), "a sent message occupies the window");
             nextIndex = lastIndex + 1;
         }
         probeSent = true;

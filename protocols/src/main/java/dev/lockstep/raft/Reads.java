@@ -65,6 +65,7 @@ public final class Reads {
             return;
         }
         if (server.role() instanceof Leader leader) {
+            leader.readAudit.onReadDelayed(context, server, leader);
             await(leader, client, request, 0);
         } else if (mode == ReadMode.FOLLOWER_READ_INDEX && server.role() instanceof Follower follower) {
             followerReads.onRequest(context, follower, client, request);
@@ -110,7 +111,9 @@ public final class Reads {
      */
     void onReply(Leader leader, int follower, long term, long round) {
         if (term == server.term()) {
+            long doneBefore = leader.confirmations.done();
             leader.confirmations.onResponse(follower, round);
+            leader.readAudit.onResponse(server, leader.confirmations, doneBefore, follower, round);
         }
     }
 

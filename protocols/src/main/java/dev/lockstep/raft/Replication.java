@@ -144,6 +144,7 @@ final class Replication {
             }
             progress.startInterval();
         }
+        leader.readAudit.onHeartbeat(context, server, leader);
         if (leases) {
             leader.confirmations.begin(server.id, leader.round, context.monotonicNanos());
         }

@@ -117,6 +117,8 @@ sealed interface Role {
         /** The rounds that confirm leadership for reads. */
         final Confirmations confirmations;
 
+        final ReadAudit readAudit = new ReadAudit();
+
         /**
          * Whether this leader has sent TimeoutNow, which revokes its lease for the rest of the term (dissertation
          * 6.4.1).

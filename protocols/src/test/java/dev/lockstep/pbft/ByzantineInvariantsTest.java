@@ -53,6 +53,16 @@ class ByzantineInvariantsTest {
     }
 
     @Test
+    void onlyAReplicaThatWasFaultyMayDiscardItsState() {
+        compromise(0);
+        observe(0, new PbftEvent.MemoryRefuted());
+        assertThatThrownBy(() -> observe(1, new PbftEvent.MemoryRefuted()))
+                .hasMessageStartingWith("recovery-keeps-state: replica 1");
+        compromise(2);
+        assertThatNoException().as("more than f").isThrownBy(() -> observe(1, new PbftEvent.MemoryRefuted()));
+    }
+
+    @Test
     void whoWasNotRebootedDoesNotRecover() {
         commit(1, 0, batch);
         compromise(0);

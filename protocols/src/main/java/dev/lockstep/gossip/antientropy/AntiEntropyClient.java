@@ -1,6 +1,8 @@
 package dev.lockstep.gossip.antientropy;
 
+import static dev.lockstep.node.NodeAssertions.check;
 import static dev.lockstep.node.NodeAssertions.checkAtMost;
+import static dev.lockstep.node.NodeAssertions.checkEqual;
 
 import dev.lockstep.gossip.FaultSymptom;
 import dev.lockstep.gossip.antientropy.AntiEntropyMessage.Answer;
@@ -73,13 +75,24 @@ final class AntiEntropyClient implements Node {
         checkAtMost(expired.deadlineNanos, context.monotonicNanos(), "a request waits for its whole timeout");
         context.emit(FaultSymptom.CLIENT_TIMEOUT);
         pending.remove(expired.request.operationId());
+        int before = replica;
         if (failsOver && expired.replica == replica) {
             replica = (replica + 1) % replicas;
         }
+        checkFailover(before, expired.replica);
         if (failsOver && expired.request.operation().isReadOnly()) {
             send(context, expired.request);
         } else {
             context.emit(new Abandoned(expired.request.operationId(), "no answer"));
+        }
+    }
+
+    private void checkFailover(int before, int unresponsive) {
+        if (failsOver && replicas > 1) {
+            check(replica != unresponsive, "a client with failover leaves an unresponsive replica");
+            check(replica == before || before == unresponsive, "a client leaves only an unresponsive replica");
+        } else {
+            checkEqual(replica, before, "a client without failover stays with its replica");
         }
     }
 

@@ -71,6 +71,7 @@ public final class PbftInvariants implements Invariant {
                 new RepliesMatchExecution(issued, batches),
                 checkpointAgreement,
                 new RecoveredIsStable(checkpointAgreement),
+                new RecoveryKeepsState(quorums.faulty(), faulty),
                 new ViewChangeSafety(committed, batches),
                 new OneBatchPerSlot(cluster, batches),
                 new VoteQuorums(replicas, quorums.faulty(), faulty, batches),
