@@ -1,10 +1,10 @@
 package dev.lockstep.zoo;
-import dev.lockstep.sampling.SampleSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.Violation;
 import java.util.List;

@@ -23,7 +23,7 @@ final class FaultGeneratorTest {
 
     private final FaultGenerator generator = new FaultGenerator(DEFAULTS, CLUSTER, ROLES, NONE, 0);
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void everyPlanFitsItsClusterIsInTimeAndHeals(@ForAll long seed, @ForAll @IntRange(min = 1, max = 9) int replicas) {
         Cluster cluster = new Cluster(replicas, 1);
         FaultPlan plan = new FaultGenerator(DEFAULTS, cluster, ROLES, NONE, 0).generate(seed);
@@ -37,12 +37,12 @@ final class FaultGeneratorTest {
         assertThat(plan.faults().get(plan.size() - 1)).isEqualTo(new Fault.Heal(healAt));
     }
 
-    @Property(tries = 100)
+    @Property(tries = 100, seed = "1")
     void theSameSeedGivesTheSamePlan(@ForAll long seed) {
         assertThat(generator.generate(seed)).isEqualTo(generator.generate(seed));
     }
 
-    @Property(tries = 100)
+    @Property(tries = 100, seed = "1")
     void oneFaultLessOfAKindMovesNoOther(@ForAll long seed) {
         FaultIntensity fewer = LockstepMapper.yaml().readOver(DEFAULTS, "{pauses: 1, partitions: 2, clocks: 0}");
         List<Fault> all = new ArrayList<>(generator.generate(seed).faults());
@@ -52,7 +52,7 @@ final class FaultGeneratorTest {
         assertThat(all).containsAll(some).hasSize(some.size() + 4);
     }
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void noMoreNodesAreDownThanAllowed(@ForAll long seed) {
         FaultIntensity many = LockstepMapper.yaml().readOver(DEFAULTS, "{crashes: 30, maxDown: 2}");
         List<Fault> crashes = new FaultGenerator(many, CLUSTER, List.of(), NONE, 0)
@@ -69,7 +69,7 @@ final class FaultGeneratorTest {
         }
     }
 
-    @Property(tries = 100)
+    @Property(tries = 100, seed = "1")
     void anOutageTakesAllReplicasTogetherAndMovesNothingElse(@ForAll long seed) {
         FaultIntensity once = LockstepMapper.yaml().readOver(DEFAULTS, "{outages: 1, maxDown: 2}");
         List<Fault> all =

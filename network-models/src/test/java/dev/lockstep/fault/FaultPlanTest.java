@@ -27,14 +27,14 @@ final class FaultPlanTest {
 
     private static final Cluster CLUSTER = new Cluster(5, 2);
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void everyPlanComesBackFromItsText(@ForAll("plans") FaultPlan plan) {
         assertThat(FaultPlan.fromYaml(plan.toYaml())).isEqualTo(plan);
         LockstepMapper json = LockstepMapper.json();
         assertThat(json.read(json.write(plan), FaultPlan.class)).isEqualTo(plan);
     }
 
-    @Property(tries = 100)
+    @Property(tries = 100, seed = "1")
     void thePrintedPlanHasALineForEachFault(@ForAll("plans") FaultPlan plan) {
         assertThat(plan.toString().lines()).hasSize(plan.size()).noneMatch(String::isBlank);
     }

@@ -34,7 +34,7 @@ final class InOrderTransportTest {
     private final FakeTime time = new FakeTime();
     private final ModeledNetwork network = new ModeledNetwork(IN_ORDER, CLUSTER, 1);
 
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void whateverTheLineDoesMessagesArriveOnceUndamagedAndInOrder(
             @ForAll @DoubleRange(max = 0.4) double trouble,
             @ForAll long seed,

@@ -28,7 +28,7 @@ final class KeyedFateTest {
             .withReordering(0.1, EXTRA)
             .withJitter(new JitterEpisodes(Duration.ofMillis(20), Duration.ofMillis(10), EXTRA));
 
-    @Property(tries = 50)
+    @Property(tries = 50, seed = "1")
     void removingOneMessageMovesNoOther(@ForAll long seed, @ForAll @IntRange(max = MESSAGES - 1) int removed) {
         List<String> with = fates(ALL_STAGES, seed, -1);
         List<String> without = fates(ALL_STAGES, seed, removed);
@@ -36,7 +36,7 @@ final class KeyedFateTest {
         assertThat(without).isEqualTo(with);
     }
 
-    @Property(tries = 20)
+    @Property(tries = 20, seed = "1")
     void theSameSeedGivesTheSameFates(@ForAll long seed) {
         assertThat(fates(ALL_STAGES, seed, -1)).isEqualTo(fates(ALL_STAGES, seed, -1));
     }

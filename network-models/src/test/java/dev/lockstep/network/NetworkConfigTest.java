@@ -26,7 +26,7 @@ final class NetworkConfigTest {
 
     private static final LockstepMapper YAML = LockstepMapper.yaml();
 
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void everyConfigurationComesBackFromItsText(@ForAll("configs") NetworkConfig config) {
         for (LockstepMapper mapper : List.of(LockstepMapper.json(), YAML)) {
             assertThat(mapper.read(mapper.write(config), NetworkConfig.class)).isEqualTo(config);

@@ -1,11 +1,11 @@
 package dev.lockstep.raft;
-import dev.lockstep.sampling.SampleSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.kernel.StopReason;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.sampling.SampleSize;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;

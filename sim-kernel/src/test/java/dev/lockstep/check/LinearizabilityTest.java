@@ -166,7 +166,7 @@ class LinearizabilityTest {
                 .hasMessage("configurationLimit=0 must be at least 1");
     }
 
-    @Property(tries = 2_000)
+    @Property(tries = 2_000, seed = "1")
     void theVerdictIsThatOfTryingAllOrders(@ForAll long seed, @ForAll @IntRange(min = 1, max = 6) int operations) {
         Random random = new Random(seed);
         // jqwik reuses this instance across tries

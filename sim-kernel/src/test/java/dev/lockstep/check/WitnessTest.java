@@ -70,7 +70,7 @@ class WitnessTest {
         assertThat(judge(new long[] {0, 77, 1, 0}, LIMIT).contradiction()).isNotNull();
     }
 
-    @Property(tries = 3_000)
+    @Property(tries = 3_000, seed = "1")
     void noOrderChangesTheVerdict(@ForAll long seed, @ForAll @IntRange(min = 1, max = 7) int operations) {
         Random random = new Random(seed);
         history = new History<>();

@@ -18,7 +18,7 @@ class AuditedRunTest {
     private static final int ACTIONS = 60;
     private static final long ACTIONS_NANOS = 30_000;
 
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void everyCallbackTakesPlaceWhenItMustAndNoMessageIsLostOrDoubled(@ForAll long seed, @ForAll boolean shuffled) {
         Simulation simulation = audited(seed, shuffled, Simulation::run);
 
@@ -32,7 +32,7 @@ class AuditedRunTest {
                 .isEqualTo(StopReason.IDLE);
     }
 
-    @Property(tries = 50)
+    @Property(tries = 50, seed = "1")
     void howARunIsDrivenDoesNotMatter(@ForAll long seed, @ForAll boolean shuffled) {
         Simulation whole = audited(seed, shuffled, Simulation::run);
         Simulation again = audited(seed, shuffled, Simulation::run);

@@ -59,7 +59,7 @@ class EventQueueTest {
                 .ofMaxSize(12);
     }
 
-    @Property(tries = 1_000, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 1_000, edgeCases = EdgeCasesMode.NONE, seed = "1")
     void anyInterleavingOfAddsCancelsAndPopsComesInTheOrderOfTimeAndArrival(@ForAll("phases") List<Phase> phases) {
         QueuePair pair = new QueuePair();
         for (Phase phase : phases) {

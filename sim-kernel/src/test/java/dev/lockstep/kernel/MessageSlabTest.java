@@ -14,7 +14,7 @@ class MessageSlabTest {
 
     private final MessageSlab slab = new MessageSlab();
 
-    @Property
+    @Property(seed = "1")
     void anEntryKeepsItsMessageUntilItIsReleased(@ForAll List<@IntRange(min = -1, max = 200) Integer> steps) {
         List<Integer> held = new ArrayList<>();
         List<Text> messages = new ArrayList<>();

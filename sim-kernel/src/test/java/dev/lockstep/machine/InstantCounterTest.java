@@ -13,7 +13,7 @@ import net.jqwik.api.constraints.Size;
 
 class InstantCounterTest {
 
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void itCountsPerPairWithinAnInstantAndForgetsAtTheNext(
             @ForAll @Size(max = 400) List<@IntRange(max = 200) Integer> receivers,
             @ForAll @IntRange(min = 1, max = 300) int perInstant) {

@@ -75,7 +75,7 @@ class KeyValueModelTest {
     }
 
     /** For any values, the verdict equals that of a brute-force search, even if the checker takes a shortcut. */
-    @Property(tries = 3_000)
+    @Property(tries = 3_000, seed = "1")
     void theVerdictIsThatOfTryingAllOrders(@ForAll long seed, @ForAll @IntRange(min = 1, max = 6) int operations) {
         Random random = new Random(seed);
         history = new History<>();

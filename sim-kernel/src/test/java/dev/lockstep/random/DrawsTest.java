@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 
 class DrawsTest {
 
-    @Property
+    @Property(seed = "1")
     void aNumberBelowABoundIsTheHighHalfOfTheProduct(
             @ForAll long bits, @ForAll @LongRange(min = 0, max = Long.MAX_VALUE) long bound) {
         BigInteger product = new BigInteger(Long.toUnsignedString(bits)).multiply(BigInteger.valueOf(bound));
@@ -18,7 +18,7 @@ class DrawsTest {
         assertThat(Draws.below(bits, bound)).isEqualTo(product.shiftRight(64).longValueExact());
     }
 
-    @Property
+    @Property(seed = "1")
     void unitsAreInTheirIntervals(@ForAll long bits) {
         assertThat(Draws.unit(bits)).isBetween(0.0, Math.nextDown(1.0));
         assertThat(Draws.openUnit(bits)).isBetween(Math.nextUp(0.0), Math.nextDown(1.0));
@@ -33,7 +33,7 @@ class DrawsTest {
         assertThat(Draws.below(-1, 0)).isZero();
     }
 
-    @Property
+    @Property(seed = "1")
     void theImpossibleNeverHappensAndTheCertainAlways(@ForAll long bits) {
         assertThat(Draws.happens(bits, 0)).isFalse();
         assertThat(Draws.happens(bits, 1)).isTrue();

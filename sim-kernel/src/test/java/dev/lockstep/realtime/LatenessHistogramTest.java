@@ -13,7 +13,7 @@ class LatenessHistogramTest {
 
     private final LatenessHistogram counter = new LatenessHistogram();
 
-    @Property
+    @Property(seed = "1")
     void quantilesAreThoseOfTheSortedListToOnePartIn32(
             @ForAll @NotEmpty List<@LongRange(max = Long.MAX_VALUE / 2) Long> delays) {
         LatenessHistogram fresh = new LatenessHistogram();

@@ -1,5 +1,4 @@
 package dev.lockstep.realtime;
-import dev.lockstep.sampling.SampleSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,6 +13,7 @@ import dev.lockstep.kernel.Probe.Text;
 import dev.lockstep.machine.Traffic;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.sampling.SampleSize;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,7 +94,8 @@ class RealTimeHostTest {
     @Tag("slow")
     @ParameterizedTest
     @MethodSource("threadsAndNetwork")
-    void noWakeUpIsLost(Threads threads, int network) { int messages = SampleSize.scaled(20_000);
+    void noWakeUpIsLost(Threads threads, int network) {
+        int messages = SampleSize.scaled(20_000);
         host = RealTimeHost.builder()
                 .threads(threads)
                 .networkThreads(network)

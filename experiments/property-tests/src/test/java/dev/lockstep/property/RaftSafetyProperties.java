@@ -11,7 +11,8 @@ import net.jqwik.api.domains.Domain;
 class RaftSafetyProperties {
 
     @Tag("slow")
-    @Property(tries = 40) void noFaultsBreakSafety(
+    @Property(tries = 40, seed = "1")
+    void noFaultsBreakSafety(
             @ForAll
                     @Simulated(
                             protocol = "raft",
@@ -22,7 +23,7 @@ class RaftSafetyProperties {
         Simulations.check(scenario, seed);
     }
 
-    @Property(tries = 50)
+    @Property(tries = 50, seed = "1")
     void answersAreLinearizableAndComeAgainWhenAllHasHealed(
             @ForAll @Simulated(protocol = "raft", duration = "30s", recovery = "10s", linearizability = true)
                     Scenario scenario,

@@ -19,7 +19,7 @@ class PageProperties {
 
     private static final int ELEMENTS = count(HtmlWriter.write(pageOf("plain")), "<");
 
-    @Property(tries = 25)
+    @Property(tries = 25, seed = "1")
     void anyTextIsReadBackFromHtmlAndAddsNoElement(@ForAll("texts") String text) {
         String html = HtmlWriter.write(pageOf(text));
         assertThat(between(html, "<td>", "</td>")).isEqualTo(text);
@@ -36,7 +36,7 @@ class PageProperties {
                 .isEqualTo(text);
     }
 
-    @Property(tries = 500)
+    @Property(tries = 500, seed = "1")
     void anyTextIsReadBackFromACellOfMarkdown(@ForAll("texts") String text) {
         String markdown = MarkdownWriter.write(new Page(
                 "t", "", List.of(Section.of("h", Table.of(List.of(Column.text("c")), List.of(List.of(text)))))));

@@ -31,7 +31,7 @@ class SpreadTest {
         assertThat(Spread.of(5).standardDeviation()).isZero();
     }
 
-    @Property
+    @Property(seed = "1")
     void percentilesRiseFromTheSmallestToTheLargest(
             @ForAll @Size(min = 1, max = 50) List<@DoubleRange(min = -1e6, max = 1e6) Double> values) {
         Spread spread =

@@ -29,7 +29,7 @@ class LatencyHistogramTest {
         return LatencyHistogram.of(histogram);
     }
 
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void itsTextHasAllOfIt(@ForAll List<@LongRange(max = LONGEST_NANOS) Long> nanos) {
         LatencyHistogram written = of(nanos);
         LatencyHistogram read = LatencyHistogram.parse(written.text());
@@ -39,7 +39,7 @@ class LatencyHistogramTest {
         assertThat(read.text()).isEqualTo(written.text());
     }
 
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void runsAddUpToTheOperationsOfAllInAnyOrder(
             @ForAll List<@LongRange(max = LONGEST_NANOS) Long> one,
             @ForAll List<@LongRange(max = LONGEST_NANOS) Long> other) {
@@ -60,7 +60,7 @@ class LatencyHistogramTest {
         assertThat(expected.text()).startsWith("HISTFAAA");
     }
 
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void zlibReadsWhatIsWritten(@ForAll byte[] bytes, @ForAll @IntRange(max = 40) int doublings) throws Exception {
         byte[] skewed = Arrays.copyOf(bytes, bytes.length + 1000 * doublings);
         for (byte[] some : List.of(bytes, skewed)) {

@@ -13,7 +13,7 @@ import net.jqwik.api.constraints.Size;
 class PendingOperationsTest {
 
     /** Each step adds an id that is not there, and removes one that is. */
-    @Property
+    @Property(seed = "1")
     void behavesLikeAMap(@ForAll @Size(max = 400) List<@LongRange(min = 0, max = 90) Long> steps) {
         PendingOperations pending = new PendingOperations();
         Map<Long, Long> oracle = new TreeMap<>();

@@ -17,7 +17,7 @@ class RoundDurationTest {
         assertThat(RoundDuration.atLeastNanos(atLeast.toNanos())).isEqualTo(round.toNanos());
     }
 
-    @Property
+    @Property(seed = "1")
     void itIsNeverShorterAndAtMostThreeTimesAsLong(@ForAll @LongRange(min = 1, max = 864_000_000_000_000L) long nanos) {
         assertThat(RoundDuration.atLeastNanos(nanos)).isBetween(nanos, 3 * nanos);
         assertThat(RoundDuration.atLeastNanos(RoundDuration.atLeastNanos(nanos)))

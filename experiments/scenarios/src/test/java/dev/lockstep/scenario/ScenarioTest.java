@@ -29,14 +29,14 @@ class ScenarioTest {
     private static final JsonSchema SCHEMA =
             JsonSchemaFactory.getInstance(SpecVersion.VersionFlag.V202012).getSchema(ScenarioSchema.create());
 
-    @Property(tries = 200, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 200, edgeCases = EdgeCasesMode.NONE, seed = "1")
     void yamlAndBuilderGiveTheSameValue(@ForAll("scenarios") Scenario scenario) {
         assertThat(Scenario.fromYaml(scenario.toYaml())).isEqualTo(scenario);
         assertThat(scenario.toBuilder().build()).isEqualTo(scenario);
         assertThat(ScenarioTree.of(scenario).bind()).isEqualTo(scenario);
     }
 
-    @Property(tries = 200, edgeCases = EdgeCasesMode.NONE)
+    @Property(tries = 200, edgeCases = EdgeCasesMode.NONE, seed = "1")
     void theSchemaAcceptsEveryScenario(@ForAll("scenarios") Scenario scenario) {
         assertThat(validate(scenario.toYaml())).isEmpty();
     }

@@ -38,7 +38,7 @@ class KeyPickerTest {
         assertThat(mostPicked(picker)).isEqualTo(50);
     }
 
-    @Property
+    @Property(seed = "1")
     void everyKeyThatIsPickedIsThere(
             @ForAll KeyChoice choice,
             @ForAll @IntRange(min = 1, max = 50) int count,

@@ -55,7 +55,7 @@ class RateCurveTest {
         assertThat(curve.nanosUntil(25)).isEqualTo((long) SECOND);
     }
 
-    @Property
+    @Property(seed = "1")
     void laterArrivalsAreNeverEarlier(
             @ForAll("rates") Rate rate,
             @ForAll @DoubleRange(max = 1e6) double arrivals,

@@ -51,7 +51,7 @@ class FindingsTest {
         return compare(1, factor).findings();
     }
 
-    @Property(tries = 50)
+    @Property(tries = 50, seed = "1")
     void armsThatAreTheSameGiveNoFinding(@ForAll @IntRange(max = 1_000_000) int salt) {
         PairedRuns runs = new PairedRuns(GRID, List.of("a", "b"));
         for (String nodes : GRID.get(0).values()) {
@@ -83,7 +83,7 @@ class FindingsTest {
         assertThat(comparison.findings()).isEmpty();
     }
 
-    @Property(tries = 50)
+    @Property(tries = 50, seed = "1")
     void aFactorThatIsTheSameEverywhereIsOneSentence(@ForAll @IntRange(min = 3, max = 40) int factor) {
         List<String> findings = findings((nodes, variant) -> factor);
         assertThat(findings.get(0)).matches("x of b is " + "[\\d.]+( to [\\d.]+)? times that of a in all 6 cells\\.");

@@ -23,7 +23,7 @@ class HolmTest {
         assertThat(corrected.get(0)).isCloseTo(0.06, within(1e-12));
     }
 
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void nothingGetsLikelierAndTheOrderStays(
             @ForAll @Size(min = 1, max = 20) List<@DoubleRange(min = 0, max = 1) Double> probabilities) {
         List<Double> corrected = Holm.adjusted(probabilities);

@@ -1,10 +1,10 @@
 package dev.lockstep.explore;
-import dev.lockstep.sampling.SampleSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.control.ControllerConfig;
+import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.saturation.SaturationPlan;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -51,7 +51,8 @@ class ControllersInStudiesTest {
                 .build();
         Strategy strategy = StrategyName.SWARM.on(base, new Pins(List.of("nodes=3")));
 
-        for (long seed = 1; seed <= SampleSize.scaled(5); seed++) { assertThat(Runner.run(strategy.scenario(seed), seed).decisions())
+        for (long seed = 1; seed <= SampleSize.scaled(5); seed++) {
+            assertThat(Runner.run(strategy.scenario(seed), seed).decisions())
                     .isNotEmpty()
                     .allMatch(decision -> decision.failure() == null);
         }

@@ -23,7 +23,7 @@ class SpooledSessionProperties {
     private static final List<Integer> RUNS = List.of(0, 1, 2, 3, 4);
     private static final byte[] WHOLE = sessionOfFiveRuns();
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void aFileThatWasCutOffAnywhereHasAllItsWholeLines(@ForAll @DoubleRange(min = 0, max = 1) double where) {
         byte[] left = Arrays.copyOf(WHOLE, (int) Math.round(where * WHOLE.length));
         int lines = 0;

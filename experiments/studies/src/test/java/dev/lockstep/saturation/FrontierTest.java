@@ -13,7 +13,7 @@ class FrontierTest {
     private static final int FIRST = -400;
     private static final int LAST = 700;
 
-    @Property
+    @Property(seed = "1")
     void theFrontierIsFoundFromAnywhereAndNoStepIsTriedTwice(
             @ForAll @IntRange(min = FIRST - 1, max = LAST) int lastKept,
             @ForAll @IntRange(min = FIRST, max = LAST) int guess,
@@ -29,7 +29,7 @@ class FrontierTest {
                 .allSatisfy(step -> assertThat(step).isBetween(FIRST, LAST));
     }
 
-    @Property
+    @Property(seed = "1")
     void whoeverIsNearIsFoundInAFewSteps(
             @ForAll @IntRange(min = -5, max = 5) int distance, @ForAll @IntRange(min = -100, max = 100) int guess) {
         int[] tries = {0};

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 
 class RateLatticeTest {
 
-    @Property
+    @Property(seed = "1")
     void eachRateIsAboveTheOneBeforeItByNoMoreThanThePrecision(
             @ForAll @DoubleRange(min = 0.01, max = 1e5) double origin,
             @ForAll @IntRange(min = 1, max = 500) int perMille,

@@ -144,7 +144,7 @@ class SweepExecutionTest {
         assertThat(result.cells().get(1).measures()).isEmpty();
     }
 
-    @Property(tries = 5)
+    @Property(tries = 5, seed = "1")
     void theFirstDefectInTheGridEndsTheSweepWhateverTheNumberOfWorkers(
             @ForAll @IntRange(min = 1, max = 5) int workers) {
         List<String> told = new ArrayList<>();
@@ -162,7 +162,7 @@ class SweepExecutionTest {
     }
 
     /** The first cell has enough with seed 2, the second one with seed 5. */
-    @Property(tries = 5)
+    @Property(tries = 5, seed = "1")
     void aCellThatHasEnoughSeedsGetsNoMoreWhateverTheNumberOfWorkers(@ForAll @IntRange(min = 1, max = 5) int workers) {
         List<String> told = new ArrayList<>();
         SweepResult result = echo("clients=1,2,3")

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class ValueListTest {
 
-    @Property(tries = 500)
+    @Property(tries = 500, seed = "1")
     void whatWasJoinedWithCommasIsSplitAtThem(@ForAll("values") List<String> values) {
         assertThat(ValueList.split(String.join(",", values))).isEqualTo(values);
     }
@@ -51,7 +51,7 @@ class ValueListTest {
         return Arbitraries.strings().withChars("ab,[]{}'\"\\: ").ofMaxLength(6);
     }
 
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void aBracketThatIsNotClosedIsRefused(@ForAll("values") List<String> values) {
         for (var broken : List.of(Tuple.of("[", "a [ that is not closed"), Tuple.of("{", "a { that is not closed"))) {
             assertThatThrownBy(() -> ValueList.split(String.join(",", values) + "," + broken.get1() + "1"))

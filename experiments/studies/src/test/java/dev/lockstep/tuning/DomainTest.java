@@ -45,7 +45,7 @@ class DomainTest {
                 .contains("20ms");
     }
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void neighboursLieInTheRangeAndAreNoneTwice(
             @ForAll @LongRange(min = 0, max = 1_000_000) long low,
             @ForAll @LongRange(min = 1, max = 1_000_000_000) long width,
@@ -60,7 +60,7 @@ class DomainTest {
                 .allSatisfy(text -> assertThat(Long.parseLong(text)).isBetween(low, low + width));
     }
 
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void fromAnyValueBothEndsAreInReach(
             @ForAll @LongRange(min = 1, max = 1_000) long low,
             @ForAll @LongRange(min = 1, max = 1_000_000) long width,

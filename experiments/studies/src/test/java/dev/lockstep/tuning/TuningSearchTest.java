@@ -44,7 +44,7 @@ class TuningSearchTest {
         return Math.pow(2, -Math.abs(Math.log(value / optimum) / Math.log(4)));
     }
 
-    @Property(tries = 100)
+    @Property(tries = 100, seed = "1")
     void aKnownOptimumIsFoundUpToTheLeastGain(
             @ForAll @IntRange(min = 1, max = 1024) int batch, @ForAll @IntRange(min = 1, max = 64) int window) {
         SyntheticEvaluator evaluator = new SyntheticEvaluator(
@@ -58,7 +58,7 @@ class TuningSearchTest {
         assertThat(evaluator.asked).doesNotHaveDuplicates();
     }
 
-    @Property(tries = 200)
+    @Property(tries = 200, seed = "1")
     void noStepIsKeptWithoutGainAndSignificance(
             @ForAll @IntRange(min = 0, max = 100_000) int firstSeed,
             @ForAll @DoubleRange(min = 0, max = 0.5) double noise) {

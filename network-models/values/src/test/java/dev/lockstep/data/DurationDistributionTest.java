@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 final class DurationDistributionTest {
 
-    @Property(tries = 300)
+    @Property(tries = 300, seed = "1")
     void everyDistributionComesBackFromItsText(@ForAll("distributions") DurationDistribution distribution) {
         for (LockstepMapper mapper : List.of(LockstepMapper.json(), LockstepMapper.yaml())) {
             assertThat(mapper.read(mapper.write(distribution), DurationDistribution.class))

@@ -73,12 +73,12 @@ final class DurationTextTest {
                         + " such as 250us, 1.5ms or 2m30s; write " + spellings);
     }
 
-    @Property
+    @Property(seed = "1")
     void everyDurationComesBackFromItsText(@ForAll @LongRange(min = -Long.MAX_VALUE) long nanos) {
         assertThat(DurationText.parseNanos(DurationText.formatNanos(nanos))).isEqualTo(nanos);
     }
 
-    @Property
+    @Property(seed = "1")
     void everyShortDurationComesBackFromItsText(@ForAll @LongRange(max = 10_000_000_000L) long nanos) {
         assertThat(DurationText.parseNanos(DurationText.formatNanos(nanos))).isEqualTo(nanos);
     }

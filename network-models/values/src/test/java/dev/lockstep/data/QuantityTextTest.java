@@ -21,7 +21,7 @@ final class QuantityTextTest {
         assertThat(ByteSize.parse("1.5KiB")).isEqualTo(new ByteSize(1_536));
     }
 
-    @Property
+    @Property(seed = "1")
     void everySizeAndRateComesBackFromItsText(@ForAll @LongRange(min = 1) long amount) {
         assertThat(ByteSize.parse(new ByteSize(amount).toString()).bytes()).isEqualTo(amount);
         assertThat(BitRate.parse(new BitRate(amount).toString()).bitsPerSecond())

@@ -18,7 +18,7 @@ public final class RoundsToAll {
 
     private static final double NEGLIGIBLE = 1e-200;
 
-private final int n;
+    private final int n;
     private final Exchange exchange;
     /** The expected number of remaining rounds, indexed by the number of informed nodes. */
     private final double[] rounds;
@@ -118,9 +118,11 @@ private final int n;
     }
 
     /** Drops a negligible probability before it becomes subnormal, which makes arithmetic many times slower. */
-private static double flushToZero(double probability) { return probability < NEGLIGIBLE ? 0 : probability; }
+    private static double flushToZero(double probability) {
+        return probability < NEGLIGIBLE ? 0 : probability;
+    }
 
-private static void requireSize(int n) {
+    private static void requireSize(int n) {
         if (n < 2 || n > LARGEST) {
             throw new IllegalArgumentException("n=" + n + " must be between 2 and " + LARGEST);
         }
