@@ -16,6 +16,9 @@ import java.util.List;
  */
 final class ReplicaSettingsGenerator {
 
+    /** Enough for a state transfer of many chunks or pages. */
+    private static final int LARGE_STATE_RECORDS = 3_000;
+
     private ReplicaSettingsGenerator() {}
 
     /** Returns a builder for the scenario with these settings added, unless the scenario already has them. */
@@ -24,8 +27,9 @@ final class ReplicaSettingsGenerator {
         if (draw.rarely("preload")
                 && cluster.preload() == null
                 && cluster.deployment().protocol().supportsPreload()) {
-            builder.preload(Preload.ofRecords(
-                    draw.oneOf("records", List.of(1, 30)), draw.oneOf("record size", List.of(1, 100))));
+            int records =
+                    draw.happens("large state", 0.25) ? LARGE_STATE_RECORDS : draw.oneOf("records", List.of(1, 30));
+            builder.preload(Preload.ofRecords(records, draw.oneOf("record size", List.of(1, 100))));
         }
         if (draw.rarely("straggler") && cluster.overrides() == null && !pins.has("disk") && !pins.has("costs")) {
             Duration timeout = TimeoutScale.of(cluster.deployment()).shortest();
