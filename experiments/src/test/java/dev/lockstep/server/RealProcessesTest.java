@@ -1,5 +1,6 @@
 package dev.lockstep.server;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -87,7 +88,7 @@ final class RealProcessesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            --set=faults=[{crash: {node: 0, at: 1s}}]     | use kill instead
+            --set=faults=[{crash: {node: 0, at: 1s}}]     | use kill instead, or add --crash-as-kill
             --set=faults=[{degrade: {at: 1s, loss: 0.1}}] | faults[0]=degrade
             --set=faults=[{diskFull: {node: 0, at: 1s}}]  | faults[0]=full disk
             --set=network.loss=0.1                        | network.loss must not be set
@@ -98,12 +99,23 @@ final class RealProcessesTest {
             """)
     @Tag("ci")
     void whatProcessesCannotDoIsRejectedByName(String option, String message) throws IOException {
+        assertThat(real(2, option)).contains(message);
+    }
+
+    @Test
+    @Tag("ci")
+    void aCrashThatWipesTheDiskDoesNotBecomeAKill() throws IOException {
+        assertThat(real(2, "--crash-as-kill", "--set=faults=[{crash: {node: 0, at: 500ms, restartAfter: 100ms}}, {crash: {node: 0, at: 1s, disk: WIPE}}]"))
+                .contains("crashes run as kills", "faults[1]=crash")
+                .doesNotContain("add --crash-as-kill");
+    }
+
+    private String real(int exitCode, String... options) throws IOException {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
-
-        assertThat(Lockstep.execute(new String[] {"real", file(), "--history=none", option}, out, out))
-                .isEqualTo(2);
-        assertThat(output.toString(StandardCharsets.UTF_8)).contains(message);
+        String[] arguments = Stream.concat(Stream.of("real", file(), "--history=none"), Stream.of(options)).toArray(String[]::new);
+        assertThat(Lockstep.execute(arguments, out, out)).as("%s", output).isEqualTo(exitCode);
+        return output.toString(StandardCharsets.UTF_8);
     }
 
     @Test

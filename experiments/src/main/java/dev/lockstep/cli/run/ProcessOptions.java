@@ -1,5 +1,10 @@
 package dev.lockstep.cli.run;
 
+import dev.lockstep.host.DiskFate;
+import dev.lockstep.fault.NodeFault;
+import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.Fault;
+import java.io.PrintStream;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.scenario.Processes;
 import dev.lockstep.scenario.Scenario;
@@ -36,8 +41,30 @@ final class ProcessOptions {
                     + " sockets and disks, instead of as processes.")
     private boolean isInProcess;
 
+    @Option(
+            names = "--crash-as-kill",
+            description = "Replace each crash in the scenario's faults with a kill, in both runs, unless it wipes the"
+                    + " disk. Real processes cannot lose power.")
+    private boolean replacesCrashes;
+
     @Spec(Spec.Target.MIXEE)
     private @Nullable CommandSpec command;
+
+    /** Applies {@code --crash-as-kill}, and prints what is then not tested. */
+    Scenario adapted(Scenario scenario, PrintStream notes) {
+        FaultPlan faults = new FaultPlan(scenario.faults().faults().stream().map(this::adapted).toList());
+        if (faults.equals(scenario.faults())) {
+            return scenario;
+        }
+        notes.println("note: crashes run as kills, so no unsynced write is lost; 'run' tests power failures");
+        return scenario.toBuilder().faults(faults).build();
+    }
+
+    private Fault adapted(Fault fault) {
+        return replacesCrashes && fault instanceof NodeFault.Crash crash && crash.disk() != DiskFate.WIPE
+                ? new NodeFault.Kill(crash.node(), crash.at(), crash.restartAfter())
+                : fault;
+    }
 
     /** Returns the settings of the processes, or null if the scenario runs on threads. */
     @Nullable

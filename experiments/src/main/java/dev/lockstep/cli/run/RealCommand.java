@@ -39,7 +39,7 @@ public final class RealCommand extends Subcommand implements RealSession.Rendere
 
     @Override
     protected int execute() {
-        Scenario scenario = options.scenario(session);
+        Scenario scenario = processes.adapted(options.scenario(session), session.err());
         return RealSession.run(session, options, scenario, scenario, processes.settings(scenario, options), this);
     }
 

@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.engine;
 
+import dev.lockstep.host.DiskFate;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.LinkFault;
@@ -35,11 +36,19 @@ final class ProcessLimits {
         for (int i = 0; i < faults.size(); i++) {
             Fault fault = faults.get(i);
             if (!isSupported(fault)) {
-                String field = i < scenario.faults().faults().size() ? "faults[" + i + "]=" : "the random fault ";
+                boolean isListed = i < scenario.faults().faults().size();
+                String field = isListed ? "faults[" + i + "]=" : "the random fault ";
                 throw new IllegalArgumentException(field + fault.text() + " must run in virtual time: " + SUPPORTED
-                        + (fault instanceof NodeFault.Crash ? ". A crash is a power failure; use kill instead" : ""));
+                        + advice(fault, isListed));
             }
         }
+    }
+
+    private static String advice(Fault fault, boolean isListed) {
+        if (!(fault instanceof NodeFault.Crash crash) || crash.disk() == DiskFate.WIPE) {
+            return "";
+        }
+        return ". A crash is a power failure; use kill instead" + (isListed ? ", or add --crash-as-kill to the command" : "");
     }
 
     /** Returns a fault or setting that only traffic through the proxy is subject to. */
