@@ -1,5 +1,6 @@
 package dev.lockstep.cli;
 
+import dev.lockstep.hosting.UnsupportedGuestException;
 import com.google.common.base.Throwables;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.InvalidInputException;
@@ -35,7 +36,9 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
     public int handleExecutionException(Exception e, CommandLine commandLine, ParseResult parsed) {
         terminal.out().flush();
         if (e instanceof InvalidInputException) {
-            terminal.err().println("lockstep: " + describe(String.valueOf(e.getMessage())));
+            String message = String.valueOf(e.getMessage());
+            // the log of a server that did not start keeps its lines
+            terminal.err().println("lockstep: " + (e.getCause() instanceof UnsupportedGuestException ? message : describe(message)));
             return ExitCode.BAD_INPUT;
         }
         if (e instanceof InvalidSweepException sweep) {

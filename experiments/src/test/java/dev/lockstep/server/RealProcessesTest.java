@@ -173,6 +173,22 @@ final class RealProcessesTest {
 
     @Test
     @Tag("slow")
+    void theLogOfAFailedStartKeepsItsLines() throws IOException {
+        assertThat(real(2, "--jvm-option=-Xmx1k")).contains("it has logged:\n    WARN ");
+    }
+
+    @Test
+    @Tag("slow")
+    void aRunThatIsStoppedDuringItsStartNamesTheNodeThatIsNotReady() {
+        RealRun run = prepare();
+        run.stop();
+
+        assertThatThrownBy(() -> run.execute(ProgressListener.NONE))
+                .hasMessageFindingMatch("stopped before it began: (server 0 has bound no|client 1 could not read)");
+    }
+
+    @Test
+    @Tag("slow")
     void datagramsCannotBypassALinkFault() {
         assertThatThrownBy(
                         () -> run("options.properties.udp=true", "faults=[{partition: {groups: [[0], [1]], at: 1s}}]"))

@@ -37,11 +37,14 @@ record StartUp(List<Child> children, Cluster cluster) {
                     || System.nanoTime() - unservedNanos > OTHER_CLIENTS.toNanos()) {
                 return;
             } else if (unservedNanos - startNanos > LIMIT.toNanos()) {
-                throw timedOut();
+                throw notStarted("the servers did not start within " + DurationText.format(LIMIT));
             } else if (servers.stream().allMatch(Child::isReady)) {
                 clients.forEach(Child::probe);
             }
             LockSupport.parkNanos(POLL_NANOS);
+        }
+        if (!children.stream().allMatch(Child::isReady)) {
+            throw notStarted("the run was stopped before it began");
         }
     }
 
@@ -54,7 +57,7 @@ record StartUp(List<Child> children, Cluster cluster) {
         }
     }
 
-    private UnsupportedGuestException timedOut() {
+    private UnsupportedGuestException notStarted(String summary) {
         int node = IntStream.range(0, children.size())
                 .filter(id -> !children.get(id).isReady())
                 .findFirst()
@@ -62,8 +65,7 @@ record StartUp(List<Child> children, Cluster cluster) {
         String problem = cluster.isReplica(node)
                 ? " has bound no socket" + log(node)
                 : " could not read a key" + log(node) + "\n" + name(0) + " is running" + log(0);
-        return new UnsupportedGuestException(
-                "the servers did not start within " + DurationText.format(LIMIT) + ": " + name(node) + problem);
+        return new UnsupportedGuestException(summary + ": " + name(node) + problem);
     }
 
     private String name(int node) {
