@@ -142,10 +142,11 @@ final class RealProcessesTest {
 
     @Test
     @Tag("slow")
-    void aLostWriteIsFound() {
-        assertThat(run("options.properties.bug=primary-drops").violations())
-                .extracting(Violation::invariant)
-                .containsExactly("linearizability");
+    void aLostWriteIsFoundInBothRuns() throws IOException {
+        assertThat(real(1, "--set=options.properties.bug=primary-drops", "--jvm-option=-XX:TieredStopAtLevel=1"))
+                .containsPattern("violation of linearizability .* on real processes")
+                .containsPattern("violation of linearizability .* of virtual time")
+                .doesNotContain("cover different parts");
     }
 
     @Test

@@ -86,6 +86,11 @@ final class ServerDiagnosisTest {
     }
 
     @Test
+    void skippedFinalReadsNameTheRemedy() {
+        assertThat(afterAWarning(Faults.ACTIVE).examined().toString()).contains("backing off", "increase duration");
+    }
+
+    @Test
     void aServerThatServesNoReadIsReportedWithItsLog() {
         FinalReadsCheck check = afterAWarning(Faults.SETTLED);
         check.observe(0, 2, new FinalReadEvent.FinalReadFailed(0, "timeout"));

@@ -137,7 +137,7 @@ final class RealMetrics {
                     runQueueWaitSeconds));
         }
         if (real.seconds() < virtual.virtualSeconds()
-                || !virtual.held()
+                || (!virtual.held() && virtual.virtualSeconds() < real.seconds())
                 || virtual.stopped().equals("STOPPED")) {
             sentences.add(String.format(
                     Locale.ROOT,

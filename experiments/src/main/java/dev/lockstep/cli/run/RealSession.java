@@ -298,10 +298,9 @@ final class RealSession {
         session.print(
                 () -> bounds.inJson(new ExtendedObject(
                         renderer.json(comparison), "latencyCorrelation", LatencyCorrelation.of(comparison.real()))),
-                text -> {
-                    renderer.print(comparison, text);
-                    bounds.print(text);
-                });
+                text -> renderer.print(comparison, text));
+        bounds.print(session.messages());
+        session.messages().flush();
         Path out = options.out;
         if (out != null) {
             String version = LockstepVersion.current();

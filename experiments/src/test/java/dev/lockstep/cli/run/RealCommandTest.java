@@ -121,6 +121,13 @@ class RealCommandTest {
     }
 
     @Test
+    void aCrossedThresholdIsNamedDespiteJson() {
+        Output output = execute("--json", "--warm-up", "0s", "--threshold", "throughput>1000000000");
+        assertThat(output.exitCode).isEqualTo(1);
+        assertThat(output.err).contains("throughput>1000000000");
+    }
+
+    @Test
     void whatIsAskedForIsKept(@TempDir Path folder) throws IOException {
         Path page = folder.resolve("real.html");
         Output output = execute(
