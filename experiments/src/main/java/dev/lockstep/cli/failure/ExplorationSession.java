@@ -77,7 +77,7 @@ final class ExplorationSession implements HuntListener {
         reportResumedProgress(store.before().hunt());
         reportUnmatchedFaults();
         reportCorpus();
-        Hunt hunt = explorer.run();
+        Hunt hunt = log == null ? explorer.run() : log.during(explorer::run);
         progress.close();
         if (!hunt.findings().isEmpty()) {
             messages.println("search ended: " + HuntReport.summaryOf(hunt));

@@ -11,6 +11,19 @@ import org.junit.jupiter.api.Test;
 class ProgressLogTest {
 
     @Test
+    void itKeepsPrintingDuringALongRun() {
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        ProgressLog log = new ProgressLog(new PrintStream(bytes, false, StandardCharsets.UTF_8));
+
+        log.secondPassed();
+        log.reached(3, 3, "5 runs");
+        IntStream.range(0, 25).forEach(second -> log.secondPassed());
+
+        assertThat(bytes.toString(StandardCharsets.UTF_8).lines())
+                .containsExactly("after 13 s: waiting 10 s for a run or its checks", "after 23 s: waiting 20 s for a run or its checks");
+    }
+
+    @Test
     void itPrintsEveryTenSecondsAtFirstAndEveryMinuteLater() {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         ProgressLog log = new ProgressLog(new PrintStream(bytes, false, StandardCharsets.UTF_8));
