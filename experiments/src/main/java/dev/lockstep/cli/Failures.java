@@ -1,10 +1,10 @@
 package dev.lockstep.cli;
 
-import dev.lockstep.hosting.UnsupportedGuestException;
 import com.google.common.base.Throwables;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.Suggestions;
+import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.report.SweepLines;
 import dev.lockstep.sweep.InvalidSweepException;
@@ -38,7 +38,9 @@ public final class Failures implements IExecutionExceptionHandler, IParameterExc
         if (e instanceof InvalidInputException) {
             String message = String.valueOf(e.getMessage());
             // the log of a server that did not start keeps its lines
-            terminal.err().println("lockstep: " + (e.getCause() instanceof UnsupportedGuestException ? message : describe(message)));
+            terminal.err()
+                    .println("lockstep: "
+                            + (e.getCause() instanceof UnsupportedGuestException ? message : describe(message)));
             return ExitCode.BAD_INPUT;
         }
         if (e instanceof InvalidSweepException sweep) {

@@ -218,7 +218,8 @@ final class FinalReadsCheck implements Invariant {
                     "no client reached the final phase, which only a complete run in virtual time or on real processes has");
         }
         return isFaultActive()
-                ? Examined.nothing("a fault is still in effect at the end of the load, or TCP may still be backing off after it; end it earlier, or increase duration")
+                ? Examined.nothing(
+                        "a fault is still in effect at the end of the load, or TCP may still be backing off after it; end it earlier, or increase duration")
                 : Examined.of(reads, "final reads");
     }
 

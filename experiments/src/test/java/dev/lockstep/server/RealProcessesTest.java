@@ -1,6 +1,5 @@
 package dev.lockstep.server;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,7 +13,6 @@ import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.scenario.Violation;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -27,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -105,7 +104,11 @@ final class RealProcessesTest {
     @Test
     @Tag("ci")
     void aCrashThatWipesTheDiskDoesNotBecomeAKill() throws IOException {
-        assertThat(real(2, "--crash-as-kill", "--set=faults=[{crash: {node: 0, at: 500ms, restartAfter: 100ms}}, {crash: {node: 0, at: 1s, disk: WIPE}}]"))
+        assertThat(
+                        real(
+                                2,
+                                "--crash-as-kill",
+                                "--set=faults=[{crash: {node: 0, at: 500ms, restartAfter: 100ms}}, {crash: {node: 0, at: 1s, disk: WIPE}}]"))
                 .contains("crashes run as kills", "faults[1]=crash")
                 .doesNotContain("add --crash-as-kill");
     }
@@ -113,7 +116,8 @@ final class RealProcessesTest {
     private String real(int exitCode, String... options) throws IOException {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
-        String[] arguments = Stream.concat(Stream.of("real", file(), "--history=none"), Stream.of(options)).toArray(String[]::new);
+        String[] arguments = Stream.concat(Stream.of("real", file(), "--history=none"), Stream.of(options))
+                .toArray(String[]::new);
         assertThat(Lockstep.execute(arguments, out, out)).as("%s", output).isEqualTo(exitCode);
         return output.toString(StandardCharsets.UTF_8);
     }

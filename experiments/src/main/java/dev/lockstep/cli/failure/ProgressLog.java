@@ -1,11 +1,11 @@
 package dev.lockstep.cli.failure;
 
-import java.util.function.Supplier;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.ScheduledExecutorService;
-import java.util.concurrent.Executors;
 import java.io.PrintStream;
 import java.util.Locale;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Prints a line of progress at growing intervals, for output that is piped and so has no progress bar. */
 final class ProgressLog {
@@ -51,7 +51,8 @@ final class ProgressLog {
     }
 
     private void print(double elapsedSeconds, String message) {
-        dueSeconds = elapsedSeconds + Math.min(MAX_INTERVAL_SECONDS, Math.max(FIRST_INTERVAL_SECONDS, elapsedSeconds / 4));
+        dueSeconds =
+                elapsedSeconds + Math.min(MAX_INTERVAL_SECONDS, Math.max(FIRST_INTERVAL_SECONDS, elapsedSeconds / 4));
         out.println(String.format(Locale.ROOT, "after %,.0f s: %s", elapsedSeconds, message));
         out.flush();
     }

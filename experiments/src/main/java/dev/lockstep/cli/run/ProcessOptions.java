@@ -1,13 +1,13 @@
 package dev.lockstep.cli.run;
 
-import dev.lockstep.host.DiskFate;
-import dev.lockstep.fault.NodeFault;
-import dev.lockstep.fault.FaultPlan;
-import dev.lockstep.fault.Fault;
-import java.io.PrintStream;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.NodeFault;
+import dev.lockstep.host.DiskFate;
 import dev.lockstep.scenario.Processes;
 import dev.lockstep.scenario.Scenario;
+import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -52,7 +52,8 @@ final class ProcessOptions {
 
     /** Applies {@code --crash-as-kill}, and prints what is then not tested. */
     Scenario adapted(Scenario scenario, PrintStream notes) {
-        FaultPlan faults = new FaultPlan(scenario.faults().faults().stream().map(this::adapted).toList());
+        FaultPlan faults = new FaultPlan(
+                scenario.faults().faults().stream().map(this::adapted).toList());
         if (faults.equals(scenario.faults())) {
             return scenario;
         }

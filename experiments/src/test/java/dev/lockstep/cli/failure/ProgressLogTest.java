@@ -20,7 +20,9 @@ class ProgressLogTest {
         IntStream.range(0, 25).forEach(second -> log.secondPassed());
 
         assertThat(bytes.toString(StandardCharsets.UTF_8).lines())
-                .containsExactly("after 13 s: waiting 10 s for a run or its checks", "after 23 s: waiting 20 s for a run or its checks");
+                .containsExactly(
+                        "after 13 s: waiting 10 s for a run or its checks",
+                        "after 23 s: waiting 20 s for a run or its checks");
     }
 
     @Test

@@ -1,11 +1,11 @@
 package dev.lockstep.scenario.engine;
 
-import dev.lockstep.host.DiskFate;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.Trigger;
+import dev.lockstep.host.DiskFate;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.scenario.Scenario;
 import java.nio.file.Files;
@@ -38,8 +38,8 @@ final class ProcessLimits {
             if (!isSupported(fault)) {
                 boolean isListed = i < scenario.faults().faults().size();
                 String field = isListed ? "faults[" + i + "]=" : "the random fault ";
-                throw new IllegalArgumentException(field + fault.text() + " must run in virtual time: " + SUPPORTED
-                        + advice(fault, isListed));
+                throw new IllegalArgumentException(
+                        field + fault.text() + " must run in virtual time: " + SUPPORTED + advice(fault, isListed));
             }
         }
     }
@@ -48,7 +48,8 @@ final class ProcessLimits {
         if (!(fault instanceof NodeFault.Crash crash) || crash.disk() == DiskFate.WIPE) {
             return "";
         }
-        return ". A crash is a power failure; use kill instead" + (isListed ? ", or add --crash-as-kill to the command" : "");
+        return ". A crash is a power failure; use kill instead"
+                + (isListed ? ", or add --crash-as-kill to the command" : "");
     }
 
     /** Returns a fault or setting that only traffic through the proxy is subject to. */
