@@ -184,12 +184,19 @@ final class RealProcessesTest {
 
     @Test
     @Tag("slow")
-    void aRunThatIsStoppedDuringItsStartNamesTheNodeThatIsNotReady() {
-        RealRun run = prepare();
-        run.stop();
-
-        assertThatThrownBy(() -> run.execute(ProgressListener.NONE))
-                .hasMessageFindingMatch("stopped before it began: (server 0 has bound no|client 1 could not read)");
+    void anInterruptedStartNamesTheNodeThatIsNotReady() throws Exception {
+        Process lockstep = launch("--set=options.client.settings.port=7001");
+        try {
+            while (lockstep.children().count() < 3) {
+                assertThat(lockstep.waitFor(50, TimeUnit.MILLISECONDS)).isFalse();
+            }
+            lockstep.toHandle().destroy();
+            assertThat(lockstep.getErrorStream())
+                    .asString(StandardCharsets.UTF_8)
+                    .containsPattern("stopped before it began: (server 0 has bound no|client 1 could not read)");
+        } finally {
+            lockstep.destroyForcibly();
+        }
     }
 
     @Test
@@ -200,9 +207,7 @@ final class RealProcessesTest {
                 .hasMessageContainingAll("UDP", "partition");
     }
 
-    @Test
-    @Tag("slow")
-    void aPausedServerDoesNotSurviveTheKillingOfLockstep() throws Exception {
+    private Process launch(String option) throws IOException {
         ProcessBuilder builder =
                 new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow());
         builder.command().addAll(CHEAP_JVM);
@@ -215,8 +220,14 @@ final class RealProcessesTest {
                         file(),
                         "--history=none",
                         "--duration=100s",
-                        "--set=faults=[{pause: {node: 0, at: 100ms}}]"));
-        Process lockstep = builder.start();
+                        option));
+        return builder.start();
+    }
+
+    @Test
+    @Tag("slow")
+    void aPausedServerDoesNotSurviveTheKillingOfLockstep() throws Exception {
+        Process lockstep = launch("--set=faults=[{pause: {node: 0, at: 100ms}}]");
         List<ProcessHandle> children;
         try {
             while (lockstep.children().noneMatch(child -> state(child) == 'T')) {

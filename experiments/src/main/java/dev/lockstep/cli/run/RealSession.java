@@ -8,6 +8,7 @@ import dev.lockstep.data.DurationText;
 import dev.lockstep.data.ExtendedObject;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.hosting.UnsupportedGuestException;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.metric.MetricRegistry;
 import dev.lockstep.metric.ResourceMetrics;
@@ -201,7 +202,7 @@ final class RealSession {
     }
 
     /**
-     * Runs both modes, or returns null if interrupted during the warm-up. The simulation runs last, so that it neither
+     * Runs both modes, or returns null if interrupted before the run. The simulation runs last, so that it neither
      * delays nor disturbs the measurement.
      */
     private @Nullable Comparison compare(@Nullable MetricsServer metrics) {
@@ -219,6 +220,13 @@ final class RealSession {
             return new Comparison(real, simulate());
         } catch (RunFailedException e) {
             throw explained(e);
+        } catch (UnsupportedGuestException e) {
+            if (!session.isInterrupted()) {
+                throw e;
+            }
+            // after Ctrl-C, the JVM exits before the usual handler could print this
+            session.err().println("interrupted: " + e.getMessage());
+            return null;
         }
     }
 
