@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.control.ControllerConfig;
+import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.saturation.SaturationPlan;
 import dev.lockstep.scenario.Runner;
 import dev.lockstep.scenario.Scenario;
@@ -50,7 +51,7 @@ class ControllersInStudiesTest {
                 .build();
         Strategy strategy = StrategyName.SWARM.on(base, new Pins(List.of("nodes=3")));
 
-        for (long seed = 1; seed <= 4; seed++) {
+        for (long seed = 1; seed <= SampleSize.scaled(5); seed++) {
             assertThat(Runner.run(strategy.scenario(seed), seed).decisions())
                     .isNotEmpty()
                     .allMatch(decision -> decision.failure() == null);
