@@ -13,7 +13,6 @@ import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RealRun;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.scenario.Violation;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
@@ -26,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -87,7 +87,7 @@ final class RealProcessesTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            --set=faults=[{crash: {node: 0, at: 1s}}]     | use kill instead
+            --set=faults=[{crash: {node: 0, at: 1s}}]     | use kill instead, or add --crash-as-kill
             --set=faults=[{degrade: {at: 1s, loss: 0.1}}] | faults[0]=degrade
             --set=faults=[{diskFull: {node: 0, at: 1s}}]  | faults[0]=full disk
             --set=network.loss=0.1                        | network.loss must not be set
@@ -98,12 +98,28 @@ final class RealProcessesTest {
             """)
     @Tag("ci")
     void whatProcessesCannotDoIsRejectedByName(String option, String message) throws IOException {
+        assertThat(real(2, option)).contains(message);
+    }
+
+    @Test
+    @Tag("ci")
+    void aCrashThatWipesTheDiskDoesNotBecomeAKill() throws IOException {
+        assertThat(
+                        real(
+                                2,
+                                "--crash-as-kill",
+                                "--set=faults=[{crash: {node: 0, at: 500ms, restartAfter: 100ms}}, {crash: {node: 0, at: 1s, disk: WIPE}}]"))
+                .contains("crashes run as kills", "faults[1]=crash")
+                .doesNotContain("add --crash-as-kill");
+    }
+
+    private String real(int exitCode, String... options) throws IOException {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(output, true, StandardCharsets.UTF_8);
-
-        assertThat(Lockstep.execute(new String[] {"real", file(), "--history=none", option}, out, out))
-                .isEqualTo(2);
-        assertThat(output.toString(StandardCharsets.UTF_8)).contains(message);
+        String[] arguments = Stream.concat(Stream.of("real", file(), "--history=none"), Stream.of(options))
+                .toArray(String[]::new);
+        assertThat(Lockstep.execute(arguments, out, out)).as("%s", output).isEqualTo(exitCode);
+        return output.toString(StandardCharsets.UTF_8);
     }
 
     @Test
@@ -130,10 +146,11 @@ final class RealProcessesTest {
 
     @Test
     @Tag("slow")
-    void aLostWriteIsFound() {
-        assertThat(run("options.properties.bug=primary-drops").violations())
-                .extracting(Violation::invariant)
-                .containsExactly("linearizability");
+    void aLostWriteIsFoundInBothRuns() throws IOException {
+        assertThat(real(1, "--set=options.properties.bug=primary-drops", "--jvm-option=-XX:TieredStopAtLevel=1"))
+                .containsPattern("violation of linearizability .* on real processes")
+                .containsPattern("violation of linearizability .* of virtual time")
+                .doesNotContain("cover different parts");
     }
 
     @Test
@@ -161,15 +178,36 @@ final class RealProcessesTest {
 
     @Test
     @Tag("slow")
+    void theLogOfAFailedStartKeepsItsLines() throws IOException {
+        assertThat(real(2, "--jvm-option=-Xmx1k")).contains("it has logged:\n    WARN ");
+    }
+
+    @Test
+    @Tag("slow")
+    void anInterruptedStartNamesTheNodeThatIsNotReady() throws Exception {
+        Process lockstep = launch("--set=options.client.settings.port=7001");
+        try {
+            while (lockstep.children().count() < 3) {
+                assertThat(lockstep.waitFor(50, TimeUnit.MILLISECONDS)).isFalse();
+            }
+            lockstep.toHandle().destroy();
+            assertThat(lockstep.getErrorStream())
+                    .asString(StandardCharsets.UTF_8)
+                    .containsPattern("stopped before it began: (server 0 has bound no|client 1 could not read)");
+        } finally {
+            lockstep.destroyForcibly();
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void datagramsCannotBypassALinkFault() {
         assertThatThrownBy(
                         () -> run("options.properties.udp=true", "faults=[{partition: {groups: [[0], [1]], at: 1s}}]"))
                 .hasMessageContainingAll("UDP", "partition");
     }
 
-    @Test
-    @Tag("slow")
-    void aPausedServerDoesNotSurviveTheKillingOfLockstep() throws Exception {
+    private Process launch(String option) throws IOException {
         ProcessBuilder builder =
                 new ProcessBuilder(ProcessHandle.current().info().command().orElseThrow());
         builder.command().addAll(CHEAP_JVM);
@@ -182,8 +220,14 @@ final class RealProcessesTest {
                         file(),
                         "--history=none",
                         "--duration=100s",
-                        "--set=faults=[{pause: {node: 0, at: 100ms}}]"));
-        Process lockstep = builder.start();
+                        option));
+        return builder.start();
+    }
+
+    @Test
+    @Tag("slow")
+    void aPausedServerDoesNotSurviveTheKillingOfLockstep() throws Exception {
+        Process lockstep = launch("--set=faults=[{pause: {node: 0, at: 100ms}}]");
         List<ProcessHandle> children;
         try {
             while (lockstep.children().noneMatch(child -> state(child) == 'T')) {

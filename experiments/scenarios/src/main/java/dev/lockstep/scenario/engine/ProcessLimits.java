@@ -5,6 +5,7 @@ import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.Trigger;
+import dev.lockstep.host.DiskFate;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.scenario.Scenario;
 import java.nio.file.Files;
@@ -35,11 +36,20 @@ final class ProcessLimits {
         for (int i = 0; i < faults.size(); i++) {
             Fault fault = faults.get(i);
             if (!isSupported(fault)) {
-                String field = i < scenario.faults().faults().size() ? "faults[" + i + "]=" : "the random fault ";
-                throw new IllegalArgumentException(field + fault.text() + " must run in virtual time: " + SUPPORTED
-                        + (fault instanceof NodeFault.Crash ? ". A crash is a power failure; use kill instead" : ""));
+                boolean isListed = i < scenario.faults().faults().size();
+                String field = isListed ? "faults[" + i + "]=" : "the random fault ";
+                throw new IllegalArgumentException(
+                        field + fault.text() + " must run in virtual time: " + SUPPORTED + advice(fault, isListed));
             }
         }
+    }
+
+    private static String advice(Fault fault, boolean isListed) {
+        if (!(fault instanceof NodeFault.Crash crash) || crash.disk() == DiskFate.WIPE) {
+            return "";
+        }
+        return ". A crash is a power failure; use kill instead"
+                + (isListed ? ", or add --crash-as-kill to the command" : "");
     }
 
     /** Returns a fault or setting that only traffic through the proxy is subject to. */
