@@ -64,7 +64,7 @@ final class LinearizationSearch<O, R, S> {
     }
 
     SearchResult run(Object part) {
-        frames.add(new Frame<>(-1, remaining.candidates(), model.initial(part), NONE));
+        frames.add(new Frame<>(-1, remaining.candidates(new int[0]), model.initial(part), NONE));
         while (!remaining.isEmpty()) {
             if (explored() > limit) {
                 return SearchResult.GAVE_UP;
@@ -177,7 +177,8 @@ final class LinearizationSearch<O, R, S> {
         List<int[]> paths =
                 visited.computeIfAbsent(new Configuration<>(remaining.placed(), state), unseen -> new ArrayList<>(1));
         if (addUnlessDominated(paths, used)) {
-            return new Frame<>(operation, remaining.candidates(), state, used);
+            int[] earlier = frames.get(frames.size() - 1).candidates;
+            return new Frame<>(operation, remaining.candidates(earlier), state, used);
         }
         remaining.reinsert(operation);
         return null;

@@ -54,13 +54,23 @@ final class RemainingOperations {
     /**
      * Returns the operations that may come next, sorted by completion time. Each was invoked before any remaining
      * operation completed.
+     *
+     * @param earlier the candidates before the latest placement, or none. They are already sorted, so extending them
+     *     takes linear time even with hundreds of concurrent operations
      */
-    int[] candidates() {
+    int[] candidates(int[] earlier) {
         int end = positions.length;
-        int[] found = new int[8];
+        int[] found = new int[earlier.length + 8];
         int count = 0;
-        long firstEndNanos = Long.MAX_VALUE;
-        for (int operation = next[end];
+        int last = -1;
+        for (int operation : earlier) {
+            if (!placed.get(operation)) {
+                found[count++] = operation;
+                last = Math.max(last, operation);
+            }
+        }
+        long firstEndNanos = count == 0 ? Long.MAX_VALUE : history.completedNanos(positions[found[0]]);
+        for (int operation = next[count == 0 ? end : last];
                 operation != end && history.invokedNanos(positions[operation]) <= firstEndNanos;
                 operation = next[operation]) {
             if (count == found.length) {

@@ -120,7 +120,7 @@ final class RunState {
 
     /** Converts a node's exception into a violation. */
     static InvariantViolation violation(int node, Throwable cause) {
-        return FailedCode.ofNode(node, "on a real thread", cause);
+        return FailedCode.ofNode(node, "in real time", cause);
     }
 
     /** Assigns the next node id. */
