@@ -1,6 +1,8 @@
 package dev.lockstep.raft;
 
+import com.google.common.primitives.Ints;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.KeyedDraw;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +15,9 @@ final class RandomOptions {
 
     private static final double HALF = 0.5;
     private static final int MIN_ENTRIES_IN_FLIGHT = 16;
+
+    private static final int MAX_PRELOADED_CHUNKS = 40;
+    private static final long RECORD_OVERHEAD_BYTES = 16;
 
     private final RaftOptions base;
     private final Cluster cluster;
@@ -120,8 +125,15 @@ final class RandomOptions {
                 byBytes ? draw.oneOf("log bytes", List.of(1, 1_000, 10_000)) : 0,
                 byBytes ? draw.oneOf("times last", List.of(0.0, 0.5, 4.0)) : 0,
                 draw.mostly("trailing", draw.oneOf("trailing", List.of(0, 0, 3, 20)), List.of(1)),
-                draw.oneOf("chunk", List.of(100, 300, 1_000, 1 << 20)),
+                Math.max(minChunkBytes(), draw.oneOf("chunk", List.of(100, 300, 1_000, 1 << 20))),
                 base.snapshots().incremental());
+    }
+
+    /** Each chunk takes a round trip, which the liveness bounds allow for only if there are few. */
+    private int minChunkBytes() {
+        InitialRecords records = cluster.initialRecords();
+        return Ints.saturatedCast(
+                records.count() * (records.valueBytes() + RECORD_OVERHEAD_BYTES) / MAX_PRELOADED_CHUNKS);
     }
 
     private MembershipOptions membership() {

@@ -121,4 +121,10 @@ public final class InitialRecords {
     public String toString() {
         return count() + " records of " + valueBytes + " bytes";
     }
+
+    /** Returns the nominal size of each value. */
+    @Internal
+    public int valueBytes() {
+        return valueBytes;
+    }
 }

@@ -121,6 +121,7 @@ public interface Protocol<O extends Record> {
      * unchanged.
      *
      * @param options the scenario's options; retain those that are not worth varying
+     * @param cluster includes the preloaded records, which the options must be able to transfer within a few timeouts
      * @return options that {@link #validate} accepts, as a deterministic function of the arguments
      */
     default O randomOptions(O options, Cluster cluster, KeyedDraw draw) {

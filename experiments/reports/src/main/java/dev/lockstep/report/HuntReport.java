@@ -196,7 +196,7 @@ public record HuntReport(Hunt hunt, List<Prey> prey) {
                 Locale.ROOT,
                 "%,d runs, %s runs/s, %,d protocol states",
                 hunt.runs(),
-                String.format(Locale.ROOT, rate < 10 ? "%.1f" : "%.0f", rate),
+                String.format(Locale.ROOT, rate > 0 && rate < 0.1 ? "%.3f" : rate < 10 ? "%.1f" : "%.0f", rate),
                 hunt.states());
     }
 

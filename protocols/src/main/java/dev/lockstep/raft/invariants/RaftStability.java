@@ -129,6 +129,11 @@ public final class RaftStability implements Invariant {
                 onAppend(timeNanos, appended.firstIndex() + appended.entries().size() - 1);
             }
         } else if (!operations.follow(timeNanos, node, event)) {
+            if (event instanceof RaftEvent.SnapshotInstalled
+                    && options.requests().forwarding()) {
+                // a follower responds when it applies an entry, so it cannot respond for those that a snapshot covers
+                operations.exempt(timeNanos);
+            }
             followDisturbances(node, event);
             tracker.updateMembers(node, event);
         }

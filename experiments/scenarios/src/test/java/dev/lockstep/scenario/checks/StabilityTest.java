@@ -54,6 +54,38 @@ class StabilityTest {
     }
 
     @Test
+    void aForwardedRequestMayNeedARetryIfASnapshotCoversItsEntry() {
+        Scenario scenario = Scenario.fromYaml("""
+                protocol: raft
+                options: {electionTimeoutMax: 1.2s, persistence: BLOCKING, snapshots: {everyEntries: 3, trailingEntries: 1}, requests: {forwarding: true, timeout: 2.4s}}
+                nodes: 4
+                clients: 2
+                network: {ordering: DATAGRAM, jitter: {meanCalm: 1.2s, meanEpisode: 600ms, extraDelay: {uniform: {min: 0s, max: 8.25ms}}}}
+                workload:
+                  script:
+                    - {at: 2s, client: 0, kind: PUT, key: k0, value: a}
+                    - {at: 2s, client: 0, kind: PUT, key: k0, value: b}
+                    - {at: 2s, client: 0, kind: PUT, key: k0, value: c}
+                    - {at: 3s, client: 0, kind: PUT, key: k0, value: d}
+                    - {at: 3s, client: 0, kind: PUT, key: k0, value: e}
+                    - {at: 3s, client: 0, kind: PUT, key: k0, value: f}
+                    - {at: 3s, client: 0, kind: PUT, key: k0, value: g}
+                    - {at: 3s, client: 0, kind: PUT, key: k0, value: h}
+                    - {at: 4s, client: 0, kind: PUT, key: k0, value: i}
+                    - {at: 4s, client: 0, kind: PUT, key: k0, value: j}
+                    - {at: 4s, client: 1, kind: PUT, key: k0, value: k}
+                    - {at: 4s, client: 0, kind: PUT, key: k0, value: l}
+                duration: 5s
+                checks: {synchronousHop: 78ms}
+                """);
+
+        RunResult result = Runner.run(scenario, 902237);
+
+        assertThat(result.messages()).containsKey("InstallSnapshot");
+        assertThat(stability(result).status()).isEqualTo(CheckStatus.PASSED);
+    }
+
+    @Test
     void theCheckDoesNotRunIfOptionsChange() {
         RunResult result = run("""
                 protocol: raft, workload: {openLoop: {rate: 1}},

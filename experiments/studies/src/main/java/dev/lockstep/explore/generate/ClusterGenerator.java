@@ -108,7 +108,7 @@ public final class ClusterGenerator {
      * the generated ones are too short.
      */
     Scenario cluster(KeyedDraw draw, Cluster size) {
-        Deployment<?> own = idle.toBuilder()
+        Deployment<?> own = ReplicaSettingsGenerator.addPreload(idle, draw)
                 .nodes(size.replicas())
                 .clients(size.clients())
                 .unvalidated()
@@ -133,7 +133,7 @@ public final class ClusterGenerator {
     }
 
     private Scenario cluster(KeyedDraw draw, Cluster size, Record options) {
-        Scenario ownNetwork = idle.toBuilder()
+        Scenario ownNetwork = ReplicaSettingsGenerator.addPreload(idle, draw)
                 .nodes(size.replicas())
                 .clients(size.clients())
                 .options(options)
@@ -142,7 +142,7 @@ public final class ClusterGenerator {
         NetworkConfig network = NetworkGenerator.of(draw, scale, pins, this::usesSockets);
         return pins.only("network")
                 .applyTo(
-                        ReplicaSettingsGenerator.addTo(ownNetwork, draw, pins)
+                        ReplicaSettingsGenerator.addStraggler(ownNetwork, draw, pins)
                                 .network(network)
                                 .build(),
                         ownNetwork);

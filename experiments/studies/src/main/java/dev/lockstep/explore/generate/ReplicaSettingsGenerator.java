@@ -21,8 +21,8 @@ final class ReplicaSettingsGenerator {
 
     private ReplicaSettingsGenerator() {}
 
-    /** Returns a builder for the scenario with these settings added, unless the scenario already has them. */
-    static ScenarioBuilder addTo(Scenario cluster, KeyedDraw draw, Pins pins) {
+    /** Returns a builder for the scenario with preloaded data, unless it already has some. */
+    static ScenarioBuilder addPreload(Scenario cluster, KeyedDraw draw) {
         ScenarioBuilder builder = cluster.toBuilder();
         if (draw.rarely("preload")
                 && cluster.preload() == null
@@ -31,6 +31,12 @@ final class ReplicaSettingsGenerator {
                     draw.happens("large state", 0.25) ? LARGE_STATE_RECORDS : draw.oneOf("records", List.of(1, 30));
             builder.preload(Preload.ofRecords(records, draw.oneOf("record size", List.of(1, 100))));
         }
+        return builder;
+    }
+
+    /** Returns a builder for the scenario with a straggler, unless its replicas already differ. */
+    static ScenarioBuilder addStraggler(Scenario cluster, KeyedDraw draw, Pins pins) {
+        ScenarioBuilder builder = cluster.toBuilder();
         if (draw.rarely("straggler") && cluster.overrides() == null && !pins.has("disk") && !pins.has("costs")) {
             Duration timeout = TimeoutScale.of(cluster.deployment()).shortest();
             String slower = draw.happens("slow disk", 0.5)
