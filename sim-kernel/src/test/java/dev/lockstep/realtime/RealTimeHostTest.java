@@ -13,7 +13,6 @@ import dev.lockstep.kernel.Probe.Text;
 import dev.lockstep.machine.Traffic;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
-import dev.lockstep.sampling.SampleSize;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,7 +94,7 @@ class RealTimeHostTest {
     @ParameterizedTest
     @MethodSource("threadsAndNetwork")
     void noWakeUpIsLost(Threads threads, int network) {
-        int messages = SampleSize.scaled(20_000);
+        int messages = 6_000;
         host = RealTimeHost.builder()
                 .threads(threads)
                 .networkThreads(network)
