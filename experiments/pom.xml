@@ -19,6 +19,8 @@
     <laws.phase>none</laws.phase>
     <!-- This module has half of all tests and builds last, so it can use both cores. -->
     <test.forks>2</test.forks>
+    <!-- Even its slow tests run mostly cold code, and need a fifth less CPU time without the optimizing compiler. -->
+    <test.jit>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.jit>
     <exec.skip>false</exec.skip>
     <exec.mainClass>dev.lockstep.cli.Lockstep</exec.mainClass>
 

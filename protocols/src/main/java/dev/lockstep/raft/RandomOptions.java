@@ -1,6 +1,5 @@
 package dev.lockstep.raft;
 
-import com.google.common.primitives.Ints;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.KeyedDraw;
@@ -132,8 +131,8 @@ final class RandomOptions {
     /** Each chunk takes a round trip, which the liveness bounds allow for only if there are few. */
     private int minChunkBytes() {
         InitialRecords records = cluster.initialRecords();
-        return Ints.saturatedCast(
-                records.count() * (records.valueBytes() + RECORD_OVERHEAD_BYTES) / MAX_PRELOADED_CHUNKS);
+        long bytes = records.count() * (records.valueBytes() + RECORD_OVERHEAD_BYTES);
+        return (int) Math.min(Integer.MAX_VALUE, bytes / MAX_PRELOADED_CHUNKS);
     }
 
     private MembershipOptions membership() {
