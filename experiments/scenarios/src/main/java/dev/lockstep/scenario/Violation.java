@@ -7,6 +7,7 @@ import dev.lockstep.data.DurationText;
 import dev.lockstep.node.Internal;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
 
 /**
  * A failed check, and the point in the run at which it was detected.
@@ -25,6 +26,16 @@ public record Violation(
         long timeNanos,
         int node,
         @Default("{}") ViolationFacts facts) {
+
+    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cntrl}&&\\S]");
+
+    /** Escapes control characters other than white space, because a detail may quote a damaged file. */
+    public Violation {
+        detail = UNPRINTABLE
+                .matcher(detail)
+                .replaceAll(match -> String.format(
+                        Locale.ROOT, "\\\\x%02x", (int) match.group().charAt(0)));
+    }
 
     /** Creates a violation without structured facts. */
     public Violation(String invariant, String detail, long event, long timeNanos, int node) {
