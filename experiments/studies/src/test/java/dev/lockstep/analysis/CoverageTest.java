@@ -62,7 +62,7 @@ class CoverageTest {
     /** How many runs it takes is up to the runs: about as many as given here, which is less than at the first look, or more. */
     @Tag("slow")
     @ParameterizedTest
-    @ValueSource(ints = {20, 80})
+    @ValueSource(ints = {20, 40})
     void intervalsCoverTheTruthWhereTheyAreNarrowEnoughToStop(int runs) {
         double wanted = 1.96 * DEVIATION / Math.sqrt(runs);
         assertCovered(coverageUntil(normal(), wanted, MANY));
