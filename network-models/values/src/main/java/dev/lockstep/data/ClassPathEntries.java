@@ -28,8 +28,6 @@ public final class ClassPathEntries {
     /** The name of the option that holds the entries. */
     public static final String OPTION = "jars";
 
-    private static final Pattern COORDINATES =
-            Pattern.compile("\\w[\\w.-]*(:(?!(LATEST|RELEASE)\\b)\\w[\\w.+-]*){2,3}");
     private static final String PLACEHOLDER = "${";
     private static final Pattern GLOB = Pattern.compile("[*?]");
 
@@ -117,7 +115,7 @@ public final class ClassPathEntries {
     }
 
     private static boolean isCoordinates(String entry) {
-        return COORDINATES.matcher(entry).matches();
+        return MavenCoordinates.parse(entry).isPresent();
     }
 
     /** A path or a glob. The name stays a string because Windows does not allow wildcards in a path. */

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -24,12 +25,12 @@ import java.util.stream.Stream;
  * disk. One resolution runs at a time, also across processes, because Maven 3.8 does not lock its local repository.
  */
 final class MavenResolver {
-    static final MavenResolver USER = new MavenResolver(userCommand(), userCache());
+    static final MavenResolver USER = new MavenResolver(MavenCommand::ofUser, userCache());
 
     private static final String GOAL = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0:build-classpath";
     private static final int MAX_CAUSE_CHARS = 400;
 
-    private final List<String> command;
+    private final Supplier<MavenCommand> command;
     private final Path cache;
     private final Map<List<String>, List<Path>> resolved = new ConcurrentHashMap<>();
 
@@ -39,10 +40,10 @@ final class MavenResolver {
     /**
      * Creates a resolver.
      *
-     * @param command the Maven executable and its options
+     * @param command called only if there are coordinates to resolve
      * @param cache the directory for resolved class paths; if it is not writable, each process runs Maven
      */
-    MavenResolver(List<String> command, Path cache) {
+    MavenResolver(Supplier<MavenCommand> command, Path cache) {
         this.command = command;
         this.cache = cache;
     }
@@ -77,11 +78,11 @@ final class MavenResolver {
 
     /** Maven would use the last of several versions, with only a warning. */
     private static void requireOneVersionEach(String subject, List<String> coordinates) {
-        long artifacts = coordinates.stream()
-                .map(entry -> entry.replaceFirst("^([^:]+:[^:]+):[^:]+", "$1"))
+        long artifacts = parsed(coordinates)
+                .map(MavenCoordinates::withoutVersion)
                 .distinct()
                 .count();
-        if (artifacts < coordinates.size()) {
+        if (artifacts < parsed(coordinates).count()) {
             throw new InvalidInputException(subject + " must name only one version of each artifact");
         }
     }
@@ -95,8 +96,7 @@ final class MavenResolver {
     }
 
     private List<Path> resolveCached(String subject, List<String> coordinates) throws IOException {
-        String key = String.join(
-                "\n", command + "", coordinates + "", System.getenv("MAVEN_OPTS"), System.getenv("MAVEN_ARGS"));
+        String key = command.get().cacheKey() + coordinates;
         Path file = cache.resolve(UUID.nameUUIDFromBytes(key.getBytes(UTF_8)) + ".txt");
         List<Path> jars = readCached(file);
         if (!jars.isEmpty()) {
@@ -127,16 +127,16 @@ final class MavenResolver {
     }
 
     private List<Path> runMaven(String subject, List<String> coordinates) throws IOException {
-        Path project = Files.createTempDirectory("lockstep-maven");
+        Path project = Files.createTempDirectory("lockstep-maven").toAbsolutePath();
         Path pom = project.resolve("pom.xml");
         Path output = project.resolve("classpath.txt");
         Path log = project.resolve("maven.log");
         try {
             Files.writeString(pom, pomOf(coordinates));
-            List<String> words = new ArrayList<>(command);
+            List<String> words = new ArrayList<>();
             words.addAll(List.of("-B", "-q", "-f", pom.toString(), GOAL, "-DincludeScope=runtime"));
             words.addAll(List.of("-Dmdep.outputFile=" + output, "-DoutputEncoding=UTF-8"));
-            if (execute(subject, words, log) != 0 || !Files.exists(output)) {
+            if (execute(subject, command.get().with(words), log) != 0 || !Files.exists(output)) {
                 throw new InvalidInputException(subject + " cannot be resolved by Maven: " + causeIn(log));
             }
             return Stream.of(Files.readString(output).strip().split(File.pathSeparator, -1))
@@ -148,17 +148,14 @@ final class MavenResolver {
         }
     }
 
-    private static int execute(String subject, List<String> words, Path log) throws IOException {
-        ProcessBuilder builder =
-                new ProcessBuilder(words).redirectErrorStream(true).redirectOutput(log.toFile());
-        // Maven exits before the optimizing compiler pays off
-        builder.environment().merge("MAVEN_OPTS", "-XX:TieredStopAtLevel=1", (users, ours) -> ours + " " + users);
+    private static int execute(String subject, ProcessBuilder builder, Path log) throws IOException {
+        builder.redirectErrorStream(true).redirectOutput(log.toFile());
         Process maven;
         try {
             maven = builder.start();
         } catch (IOException e) {
             throw new InvalidInputException(
-                    subject + " requires Maven, but " + words.get(0)
+                    subject + " requires Maven, but " + builder.command().get(0)
                             + " cannot be started: add it to the PATH, or name jar files instead",
                     e);
         }
@@ -187,25 +184,14 @@ final class MavenResolver {
     private static String pomOf(List<String> coordinates) {
         return "<project><modelVersion>4.0.0</modelVersion><groupId>lockstep</groupId>"
                 + "<artifactId>class-path</artifactId><version>0</version><packaging>pom</packaging><dependencies>"
-                + coordinates.stream().map(MavenResolver::dependencyOf).collect(Collectors.joining())
+                + parsed(coordinates).map(MavenCoordinates::dependencyXml).collect(Collectors.joining())
                 + "</dependencies></project>";
     }
 
-    /** The syntax of coordinates admits no character that XML would have to escape. */
-    private static String dependencyOf(String coordinates) {
-        List<String> parts = List.of(coordinates.split(":", -1));
-        return "<dependency><groupId>" + parts.get(0) + "</groupId><artifactId>" + parts.get(1)
-                + "</artifactId><version>" + parts.get(2) + "</version>"
-                + (parts.size() > 3 ? "<classifier>" + parts.get(3) + "</classifier>" : "") + "</dependency>";
-    }
-
-    /** Under Maven, uses the same installation and local repository as the enclosing build. */
-    private static List<String> userCommand() {
-        String name = File.separatorChar == '\\' ? "mvn.cmd" : "mvn";
-        String home = System.getProperty("maven.home");
-        String executable = home == null ? name : Path.of(home, "bin", name).toString();
-        String repository = System.getProperty("maven.repo.local");
-        return repository == null ? List.of(executable) : List.of(executable, "-Dmaven.repo.local=" + repository);
+    private static Stream<MavenCoordinates> parsed(List<String> coordinates) {
+        return coordinates.stream()
+                .map(text -> MavenCoordinates.parse(text).orElseThrow())
+                .distinct();
     }
 
     private static Path userCache() {

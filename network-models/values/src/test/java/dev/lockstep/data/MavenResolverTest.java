@@ -14,6 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @DisabledOnOs(OS.WINDOWS)
 class MavenResolverTest {
@@ -54,7 +56,8 @@ class MavenResolverTest {
     void mavenRunsOnceForAnArtifactThatItCannotResolve() throws IOException {
         Path script = Files.writeString(
                 directory.resolve("mvn.sh"), "echo >>'%s'; exit 1".formatted(directory.resolve("calls")));
-        MavenResolver resolver = new MavenResolver(List.of("sh", script.toString()), directory.resolve("cache"));
+        MavenResolver resolver = new MavenResolver(
+                () -> new MavenCommand(List.of("sh", script.toString()), null), directory.resolve("cache"));
 
         for (int attempt = 0; attempt < 2; attempt++) {
             assertThatThrownBy(() -> resolver.resolve("jars", SERVER)).hasMessageContaining("cannot be resolved");
@@ -64,8 +67,8 @@ class MavenResolverTest {
 
     @Test
     void aMissingMavenIsNamed() {
-        MavenResolver resolver =
-                new MavenResolver(List.of(directory.resolve("mvn").toString()), directory);
+        MavenResolver resolver = new MavenResolver(
+                () -> new MavenCommand(List.of(directory.resolve("mvn").toString()), null), directory);
 
         assertThatThrownBy(() -> resolver.resolve("jars", SERVER))
                 .isInstanceOf(InvalidInputException.class)
@@ -80,6 +83,29 @@ class MavenResolverTest {
                 .hasMessageEndingWith("must name only one version of each artifact");
     }
 
+    @ParameterizedTest
+    @CsvSource({
+        "g:a:1, jar, ''",
+        "g:a:1:linux, jar, linux",
+        "g:a:jar:1, jar, ''",
+        "g:a:jar:1:compile, jar, ''",
+        "g:a:jar:linux:1, jar, linux",
+        "g:a:test-jar:tests:1:test, test-jar, tests"
+    })
+    void coordinatesMayBeWrittenAsMavenPrintsThem(String text, String type, String classifier) {
+        assertThat(MavenCoordinates.parse(text)).contains(new MavenCoordinates("g", "a", type, classifier, "1"));
+    }
+
+    @Test
+    void onlyTheOptionsThatAffectResolutionAreTakenFromTheEnclosingBuild() throws IOException {
+        Path settings = Files.createFile(directory.resolve("ci.xml"));
+        List<String> build = List.of(
+                "-pl", "module", "-s", "ci.xml", "--offline", "-Pci", "-Dtest=A", "-Dmaven.repo.local=/r", "test");
+
+        assertThat(MavenCommand.of("mvn", build, directory.resolve("module")).words())
+                .containsExactly("mvn", "-s", settings.toString(), "-o", "-P", "ci", "-Dmaven.repo.local=/r");
+    }
+
     /** Maven's plugin comes from the local repository of this build, so that the test needs no network. */
     @Test
     @Tag("slow")
@@ -92,6 +118,8 @@ class MavenResolverTest {
                 "the dependency plugin has not been downloaded");
         publish("server", dependency("codec", "runtime") + dependency("mocks", "test") + dependency("api", "provided"));
         publish("codec", "");
+        Files.writeString(
+                Files.createDirectory(directory.resolve(".mvn")).resolve("maven.config"), "--settings=settings.xml");
         Path settings = Files.writeString(directory.resolve("settings.xml"), """
                 <settings><localRepository>%s</localRepository>
                   <mirrors><mirror><id>plugins</id><mirrorOf>*,!test</mirrorOf><url>%s</url></mirror></mirrors>
@@ -104,9 +132,11 @@ class MavenResolverTest {
                         plugins.toUri(),
                         directory.resolve("remote").toUri()));
         MavenResolver resolver = new MavenResolver(
-                List.of("mvn", "-s", settings.toString(), "-gs", settings.toString()), directory.resolve("cache"));
+                () -> MavenCommand.of("mvn", List.of("-gs", settings.toString()), directory.resolve("module")),
+                directory.resolve("cache"));
 
-        assertThat(ClassPathEntries.resolve("jars", List.of(SERVER.get(0), directory.toString()), resolver))
+        assertThat(ClassPathEntries.resolve(
+                        "jars", List.of("org.example:server:jar:1", directory.toString()), resolver))
                 .containsExactly(
                         directory.resolve("local/org/example/server/1/server-1.jar"),
                         directory.resolve("local/org/example/codec/1/codec-1.jar"),
@@ -142,7 +172,8 @@ class MavenResolverTest {
                     case $word in -Dmdep.outputFile=*) echo '%s' >"${word#*=}" ;; esac
                 done
                 """.formatted(directory.resolve("calls"), jar));
-        return new MavenResolver(List.of("sh", script.toString()), directory.resolve("cache"));
+        return new MavenResolver(
+                () -> new MavenCommand(List.of("sh", script.toString()), null), directory.resolve("cache"));
     }
 
     private int mavenCalls() throws IOException {
