@@ -183,18 +183,25 @@ public final class FailedCode {
     @Internal
     public static InvariantViolation ofBusyNode(
             int node, String name, String activity, List<StackTraceElement> frames) {
-        String locations = frames.stream()
+        return new InvariantViolation(NODE, name + ", " + activity + ", " + describeHang(frames))
+                .ruleAt(NEVER_RETURNS, methodsUnderTest(frames))
+                .nodes(node);
+    }
+
+    /** Describes a call that hangs in these frames, innermost first, as the predicate of a sentence. */
+    @Internal
+    public static String describeHang(List<StackTraceElement> frames) {
+        String methods = methodsUnderTest(frames);
+        return "does not return" + (methods.isEmpty() ? "" : ": it is in " + methods);
+    }
+
+    private static String methodsUnderTest(List<StackTraceElement> frames) {
+        return frames.stream()
                 .filter(FailedCode::isUnderTest)
                 .map(frame -> frame.getClassName() + "." + frame.getMethodName())
                 .distinct()
                 .limit(MAX_FRAMES)
                 .collect(Collectors.joining(", called by "));
-        return new InvariantViolation(
-                        NODE,
-                        name + ", " + activity + ", does not return"
-                                + (locations.isEmpty() ? "" : ": it is in " + locations))
-                .ruleAt(NEVER_RETURNS, locations)
-                .nodes(node);
     }
 
     /**

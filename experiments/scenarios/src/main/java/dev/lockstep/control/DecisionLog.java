@@ -12,7 +12,7 @@ import java.util.Objects;
 @Internal
 public final class DecisionLog implements Measure {
 
-    /** The name of the violation for a controller that threw or made an invalid change. */
+    /** The name of the violation for a controller that threw, did not return or made an invalid change. */
     public static final String FAILED = "controller-failed";
 
     public static final String OPTION_CHANGES = "controllerOptionChanges";
@@ -31,11 +31,15 @@ public final class DecisionLog implements Measure {
         if (event instanceof Decision decision) {
             decisions.add(decision);
             if (decision.failure() != null) {
-                throw new InvariantViolation(
-                                FAILED, "the controller " + decision.controller() + " " + decision.failure())
-                        .rule(decision.controller());
+                throw violationOf(decision);
             }
         }
+    }
+
+    /** Returns the violation for a decision that reports a failure. */
+    public static InvariantViolation violationOf(Decision failed) {
+        return new InvariantViolation(FAILED, "the controller " + failed.controller() + " " + failed.failure())
+                .rule(failed.controller());
     }
 
     /** Returns the decisions so far, in order. */

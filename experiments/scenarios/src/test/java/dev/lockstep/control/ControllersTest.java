@@ -27,6 +27,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ControllersTest {
 
@@ -231,6 +233,30 @@ class ControllersTest {
         assertThat(result.violations().get(0).text()).contains(DecisionLog.FAILED, "ControllersTest", message);
         Capsule capsule = Capsule.read(Capsule.of(run, result).write(directory));
         assertThat(capsule.replay(ProgressListener.NONE).differences()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aControllerThatBlocksFailsTheRunOnBothHosts(boolean returnsWhenInterrupted) {
+        Controller blocks = (window, controls) -> {
+            while (!Thread.interrupted()) {
+                LockSupport.park();
+            }
+            if (!returnsWhenInterrupted) {
+                throw new IllegalStateException("interrupted");
+            }
+        };
+        Scenario scenario = raft().controller(ControllerConfig.custom(Duration.ofMillis(20), blocks))
+                .build();
+        System.setProperty("lockstep.callbackBudget", "1s");
+        try {
+            aBrokenControllerFailsTheRunWithACapsuleThatReproduces("does not return", blocks);
+            RealResult real =
+                    new RealRun(scenario, 1, Threads.perReplica(), Duration.ZERO).execute(ProgressListener.NONE);
+            assertThat(real.violations().get(0).text()).contains("does not return", "ControllersTest");
+        } finally {
+            System.clearProperty("lockstep.callbackBudget");
+        }
     }
 
     @Test

@@ -1,13 +1,11 @@
 package dev.lockstep.scenario.engine;
 
+import com.google.common.collect.Lists;
 import com.google.common.util.concurrent.ThreadFactoryBuilder;
-import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.kernel.Simulation;
 import dev.lockstep.kernel.SimulationHooks;
-import dev.lockstep.protocol.Cluster;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.time.Duration;
@@ -15,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
@@ -23,7 +22,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Aborts a run in which a node does not return from a callback. A shared timer thread polls the run for progress, so a
+ * Aborts a run in which a node or a controller does not return from a callback. A shared timer thread polls the run for progress, so a
  * healthy run has no overhead.
  *
  * <p>A callback is charged for its CPU time and for the time that it is blocked. Neither advances while the machine is
@@ -43,8 +42,24 @@ final class CallbackWatchdog implements AutoCloseable {
     /** The first attempts only interrupt the thread, which suffices if it is blocked. */
     private static final int INTERRUPTS = 3;
 
-    private final Simulation simulation;
-    private final Cluster cluster;
+    /** The calls to watch. The timer thread calls these methods. */
+    interface Callbacks {
+        /** Returns the call that a thread is executing, or null. */
+        SimulationHooks.@Nullable Running runningOn(Thread thread);
+
+        /** Returns the name of the class that makes the calls. */
+        String callerClass();
+
+        /**
+         * Makes the run fail once the call returns or throws, and returns the violation.
+         *
+         * @param caller the method of the {@link #callerClass} that made the call
+         * @param frames the frames in which the call hangs, innermost first
+         */
+        InvariantViolation abort(SimulationHooks.Running call, String caller, List<StackTraceElement> frames);
+    }
+
+    private final Callbacks callbacks;
     private final Consumer<InvariantViolation> onStuck;
     private final Thread thread = Thread.currentThread();
     private final long budgetNanos;
@@ -54,6 +69,7 @@ final class CallbackWatchdog implements AutoCloseable {
 
     private SimulationHooks.@Nullable Running running;
     private long cpuNanos;
+    private long polledCpuNanos;
     private long waitedNanos;
     private int attempts;
     /** The stack frames that were common to all samples of the current callback, outermost first. */
@@ -61,10 +77,8 @@ final class CallbackWatchdog implements AutoCloseable {
 
     private volatile @Nullable InvariantViolation violation;
 
-    private CallbackWatchdog(
-            Simulation simulation, Cluster cluster, Duration budget, Consumer<InvariantViolation> onStuck) {
-        this.simulation = simulation;
-        this.cluster = cluster;
+    private CallbackWatchdog(Callbacks callbacks, Duration budget, Consumer<InvariantViolation> onStuck) {
+        this.callbacks = callbacks;
         this.onStuck = onStuck;
         this.budgetNanos = budget.toNanos();
         this.pollNanos = Math.max(1, budgetNanos / POLLS_PER_BUDGET);
@@ -77,9 +91,8 @@ final class CallbackWatchdog implements AutoCloseable {
      * @param onStuck called if a callback cannot be aborted. Since Java 20 that is the case unless it responds to an
      *     interrupt
      */
-    static CallbackWatchdog start(
-            Simulation simulation, Cluster cluster, Duration budget, Consumer<InvariantViolation> onStuck) {
-        CallbackWatchdog watch = new CallbackWatchdog(simulation, cluster, budget, onStuck);
+    static CallbackWatchdog start(Callbacks callbacks, Duration budget, Consumer<InvariantViolation> onStuck) {
+        CallbackWatchdog watch = new CallbackWatchdog(callbacks, budget, onStuck);
         watch.schedulePoll();
         return watch;
     }
@@ -123,6 +136,13 @@ final class CallbackWatchdog implements AutoCloseable {
         return timer;
     }
 
+    /** Passes the failure of a run that cannot be aborted to the uncaught exception handler. */
+    static void reportLost(Throwable lost) {
+        Thread timer = Thread.currentThread();
+        Objects.requireNonNullElse(Thread.getDefaultUncaughtExceptionHandler(), timer.getThreadGroup())
+                .uncaughtException(timer, lost);
+    }
+
     private void schedulePoll() {
         Future<?> timer = TIMER.schedule(this::poll, pollNanos, TimeUnit.NANOSECONDS);
         next = timer;
@@ -136,7 +156,7 @@ final class CallbackWatchdog implements AutoCloseable {
             return;
         }
         long cpuNow = THREADS.getThreadCpuTime(thread.getId());
-        SimulationHooks.Running now = simulation.hooks().runningOn(thread);
+        SimulationHooks.Running now = callbacks.runningOn(thread);
         if (now == null || !now.equals(running)) {
             running = now;
             cpuNanos = cpuNow;
@@ -146,21 +166,25 @@ final class CallbackWatchdog implements AutoCloseable {
             List<StackTraceElement> frames = outermostFirst(thread.getStackTrace());
             List<StackTraceElement> before = commonFrames == null ? frames : commonFrames;
             commonFrames = commonPrefix(before, frames);
-            boolean isWaiting = thread.getState() != Thread.State.RUNNABLE;
+            // a thread that waits for input is runnable, in a native method
+            boolean awaitsInput = cpuNow == polledCpuNanos
+                    && !frames.isEmpty()
+                    && frames.get(frames.size() - 1).isNativeMethod();
+            boolean isWaiting = awaitsInput || thread.getState() != Thread.State.RUNNABLE;
+            polledCpuNanos = cpuNow;
             waitedNanos += isWaiting ? pollNanos : 0;
             if (cpuNow - cpuNanos + waitedNanos >= budgetNanos) {
-                abort(now.node(), commonFrames);
+                abort(now, commonFrames);
             }
         }
         schedulePoll();
     }
 
-    private void abort(int node, List<StackTraceElement> frames) {
+    private void abort(SimulationHooks.Running call, List<StackTraceElement> frames) {
         InvariantViolation reported = violation;
         if (reported == null) {
-            reported = describe(node, frames);
+            reported = failRun(call, frames);
             violation = reported;
-            simulation.hooks().abort(reported);
         }
         if (attempts < ATTEMPTS) {
             stop(attempts >= INTERRUPTS);
@@ -177,7 +201,7 @@ final class CallbackWatchdog implements AutoCloseable {
      *     run is over
      */
     private synchronized void stop(boolean force) {
-        if (isClosed || simulation.hooks().runningOn(thread) == null) {
+        if (isClosed || callbacks.runningOn(thread) == null) {
             return;
         }
         if (!force) {
@@ -191,7 +215,7 @@ final class CallbackWatchdog implements AutoCloseable {
         }
     }
 
-    private InvariantViolation describe(int node, List<StackTraceElement> frames) {
+    private InvariantViolation failRun(SimulationHooks.Running call, List<StackTraceElement> frames) {
         int caller = 0;
         while (caller < frames.size() - 1 && !isCallback(frames.get(caller + 1))) {
             caller++;
@@ -199,18 +223,12 @@ final class CallbackWatchdog implements AutoCloseable {
         while (caller < frames.size() - 1 && isCallback(frames.get(caller + 1))) {
             caller++;
         }
-        String activity = switch (frames.get(caller).getMethodName()) {
-            case "handleMessage" -> "receiving a message";
-            case "handleTimer" -> "handling a timer";
-            default -> "starting";
-        };
-        List<StackTraceElement> nodeFrames = new ArrayList<>(frames.subList(caller + 1, frames.size()));
-        Collections.reverse(nodeFrames);
-        return FailedCode.ofBusyNode(node, cluster.nameOf(node), activity, nodeFrames);
+        return callbacks.abort(
+                call, frames.get(caller).getMethodName(), Lists.reverse(frames.subList(caller + 1, frames.size())));
     }
 
-    private static boolean isCallback(StackTraceElement frame) {
-        return frame.getClassName().equals(SimulationHooks.CALLBACK_CLASS);
+    private boolean isCallback(StackTraceElement frame) {
+        return frame.getClassName().equals(callbacks.callerClass());
     }
 
     private static List<StackTraceElement> outermostFirst(StackTraceElement[] frames) {

@@ -1,17 +1,22 @@
 package dev.lockstep.scenario.engine;
 
 import dev.lockstep.check.FailedCode;
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.control.Controller;
 import dev.lockstep.control.ControllerConfig;
 import dev.lockstep.control.Decision;
 import dev.lockstep.control.DecisionBuilder;
+import dev.lockstep.control.DecisionLog;
+import dev.lockstep.control.Window;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
 import dev.lockstep.host.Observer;
+import dev.lockstep.kernel.SimulationHooks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +30,10 @@ final class ControlLoop implements HostAction {
     private final ControllerConfig config;
     private final RunComponents components;
     private final WindowMeter meter;
+    private final Duration budget = CallbackWatchdog.budget();
     private final List<Decision> decisions = new ArrayList<>();
     private @Nullable Controller controller;
+    private Consumer<InvariantViolation> onStuck = CallbackWatchdog::reportLost;
     private boolean hasFailed;
 
     ControlLoop(ControllerConfig config, RunComponents components) {
@@ -54,18 +61,70 @@ final class ControlLoop implements HostAction {
         }
     }
 
+    void onStuck(Consumer<InvariantViolation> handler) {
+        onStuck = handler;
+    }
+
     private Optional<Decision> decide(Host host, Duration now) {
         DecisionBuilder controls = new DecisionBuilder();
+        Call call = new Call(now);
         try {
-            if (controller == null) {
-                controller = config.create();
-            }
-            controller.control(meter.close(host), controls);
+            call.execute(meter.close(host), controls);
         } catch (Throwable thrown) {
             FailedCode.rethrowOutOfMemory(thrown);
-            return Optional.of(Decision.failed(now, config.name(), "threw " + FailedCode.describe(thrown)));
+            return call.hang()
+                    .or(() -> Optional.of(Decision.failed(now, config.name(), "threw " + FailedCode.describe(thrown))));
         }
-        return controls.build(now, config.name());
+        return call.hang().or(() -> controls.build(now, config.name()));
+    }
+
+    /** One call of the controller. A user's controller has the same real time as a node's callback. */
+    private final class Call implements CallbackWatchdog.Callbacks {
+        private final Duration now;
+        private volatile @Nullable Decision hang;
+
+        Call(Duration now) {
+            this.now = now;
+        }
+
+        void execute(Window window, DecisionBuilder controls) {
+            CallbackWatchdog watch = config instanceof ControllerConfig.Custom
+                    ? CallbackWatchdog.start(this, budget, this::reportStuck)
+                    : null;
+            try (watch) {
+                if (controller == null) {
+                    controller = config.create();
+                }
+                controller.control(window, controls);
+            }
+        }
+
+        Optional<Decision> hang() {
+            return Optional.ofNullable(hang);
+        }
+
+        private void reportStuck(InvariantViolation violation) {
+            hasFailed = true;
+            hang().ifPresent(decisions::add);
+            onStuck.accept(violation);
+        }
+
+        @Override
+        public SimulationHooks.Running runningOn(Thread thread) {
+            return new SimulationHooks.Running(-1, 0);
+        }
+
+        @Override
+        public String callerClass() {
+            return Call.class.getName();
+        }
+
+        @Override
+        public InvariantViolation abort(SimulationHooks.Running call, String caller, List<StackTraceElement> frames) {
+            Decision failed = Decision.failed(now, config.name(), FailedCode.describeHang(frames));
+            hang = failed;
+            return DecisionLog.violationOf(failed);
+        }
     }
 
     /** Publishes the decision and makes its changes. An observer fails the run if the decision reports a failure. */

@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.engine;
 
+import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.fault.Adversary;
 import dev.lockstep.fault.CommonRoles;
@@ -215,6 +216,11 @@ final class RunComponents implements CheckedRun {
                 .unvalidated();
         WiredSimulation rerun = WiredSimulation.of(unchecked, seed, Duration.ZERO, List.of());
         return new Rerun(rerun.simulation(), rerun.components().network());
+    }
+
+    /** Sets the handler for a controller that does not return and cannot be aborted. */
+    void onStuckController(Consumer<InvariantViolation> handler) {
+        controlLoops.forEach(loop -> loop.onStuck(handler));
     }
 
     /** Returns the scenario with the decisions of its controllers so far instead of the controllers. */

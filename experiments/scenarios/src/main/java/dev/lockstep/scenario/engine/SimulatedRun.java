@@ -287,8 +287,9 @@ public final class SimulatedRun {
 
     /** Dispatches events while watching for callbacks that never return, and for threads that nodes start. */
     public <T> T watched(Supplier<T> dispatching) {
-        CallbackWatchdog watch =
-                CallbackWatchdog.start(kernel(), scenario().cluster(), callbackBudget, this::reportStuckCallback);
+        CallbackWatchdog watch = CallbackWatchdog.start(
+                new NodeCallbacks(kernel(), scenario().cluster()), callbackBudget, this::reportStuckCallback);
+        components().onStuckController(this::reportStuckCallback);
         ThreadStartDetector threads = ThreadStartDetector.start();
         try {
             T result = dispatching.get();
@@ -325,14 +326,7 @@ public final class SimulatedRun {
                         new TreeMap<>(),
                         StopWatch.start())
                 .result();
-        Thread thread = Thread.currentThread();
-        Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
-        LostRunException lost = new LostRunException(new Run(this), result);
-        if (handler == null) {
-            thread.getThreadGroup().uncaughtException(thread, lost);
-        } else {
-            handler.uncaughtException(thread, lost);
-        }
+        CallbackWatchdog.reportLost(new LostRunException(new Run(this), result));
     }
 
     private StopReason advance(ProgressListener progress) {
@@ -352,8 +346,8 @@ public final class SimulatedRun {
 
     /** Runs a task on a worker thread, with a callback watchdog for that thread. */
     private void supervise(Runnable task) {
-        CallbackWatchdog watch =
-                CallbackWatchdog.start(kernel(), scenario().cluster(), callbackBudget, this::reportStuckCallback);
+        CallbackWatchdog watch = CallbackWatchdog.start(
+                new NodeCallbacks(kernel(), scenario().cluster()), callbackBudget, this::reportStuckCallback);
         try (watch) {
             task.run();
         }

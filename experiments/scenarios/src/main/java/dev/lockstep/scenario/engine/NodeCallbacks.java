@@ -1,0 +1,36 @@
+package dev.lockstep.scenario.engine;
+
+import dev.lockstep.check.FailedCode;
+import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.kernel.Simulation;
+import dev.lockstep.kernel.SimulationHooks;
+import dev.lockstep.protocol.Cluster;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The callbacks of a simulation's nodes, as the watchdog sees them. */
+record NodeCallbacks(Simulation simulation, Cluster cluster) implements CallbackWatchdog.Callbacks {
+
+    @Override
+    public SimulationHooks.@Nullable Running runningOn(Thread thread) {
+        return simulation.hooks().runningOn(thread);
+    }
+
+    @Override
+    public String callerClass() {
+        return SimulationHooks.CALLBACK_CLASS;
+    }
+
+    @Override
+    public InvariantViolation abort(SimulationHooks.Running call, String caller, List<StackTraceElement> frames) {
+        String activity = switch (caller) {
+            case "handleMessage" -> "receiving a message";
+            case "handleTimer" -> "handling a timer";
+            default -> "starting";
+        };
+        InvariantViolation violation =
+                FailedCode.ofBusyNode(call.node(), cluster.nameOf(call.node()), activity, frames);
+        simulation.hooks().abort(violation);
+        return violation;
+    }
+}
