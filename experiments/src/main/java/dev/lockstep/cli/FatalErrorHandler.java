@@ -1,6 +1,8 @@
 package dev.lockstep.cli;
 
 import dev.lockstep.check.FailedCode;
+import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.control.DecisionLog;
 import dev.lockstep.execution.HeapWatch;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.LostRunException;
@@ -10,7 +12,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine.Model.CommandSpec;
 
 /**
- * Terminates the process when the command cannot: a node never returns, a background thread runs out of memory, or the
+ * Terminates the process when the command cannot: a node or controller never returns, a background thread runs out of memory, or the
  * garbage collector thrashes. Finished runs are already on disk, and the capsule of a hung run is written first.
  */
 @Internal
@@ -20,19 +22,31 @@ public final class FatalErrorHandler implements Thread.UncaughtExceptionHandler 
     private static final int THRASHING_WINDOWS = 2;
 
     private final Terminal terminal;
+    private final Runtime runtime = Runtime.getRuntime();
     private final AtomicBoolean isWatchingHeap = new AtomicBoolean();
     private volatile OutOfMemory outOfMemory;
 
     public FatalErrorHandler(Terminal terminal) {
         this.terminal = terminal;
         this.outOfMemory = new OutOfMemory(terminal, CommandSpec.create());
+        loadClassesForExit();
+    }
+
+    /** Loading a class allocates, which fails once the static fields of a hosted program have filled the heap. */
+    private static void loadClassesForExit() {
+        var unused = FailedCode.outOfMemory(new OutOfMemoryError());
+        try {
+            Class.forName("java.lang.Shutdown");
+        } catch (ClassNotFoundException e) {
+            // this JDK halts in another way
+        }
     }
 
     /** Monitors the heap until the process ends, and reports exhaustion with the given command's message. */
     void watchHeap(OutOfMemory ofCommand) {
         outOfMemory = ofCommand;
         if (!isWatchingHeap.getAndSet(true)) {
-            HeapWatch.start(THRASHING_WINDOWS, () -> Runtime.getRuntime().halt(outOfMemory.report()));
+            HeapWatch.start(THRASHING_WINDOWS, () -> runtime.halt(outOfMemory.report()));
         }
     }
 
@@ -44,8 +58,13 @@ public final class FatalErrorHandler implements Thread.UncaughtExceptionHandler 
                 outOfMemory.report(exhausted);
             } finally {
                 // halt, because other threads may be waiting for this one and shutdown hooks need memory
-                Runtime.getRuntime().halt(ExitCode.BAD_INPUT);
+                runtime.halt(ExitCode.BAD_INPUT);
             }
+        }
+        if (failure instanceof InvariantViolation stuck && stuck.invariant().equals(DecisionLog.FAILED)) {
+            // a run on real threads has no capsule
+            terminal.err().println("lockstep: " + stuck.detail());
+            runtime.halt(ExitCode.FAILED);
         }
         if (!(failure instanceof LostRunException lost)) {
             terminal.err().print("Exception in thread \"" + thread.getName() + "\" ");
@@ -59,7 +78,7 @@ public final class FatalErrorHandler implements Thread.UncaughtExceptionHandler 
             Failures.replayLines(capsule).forEach(terminal.err()::println);
         } finally {
             // halt, because shutdown hooks would wait for the hung thread
-            Runtime.getRuntime().halt(ExitCode.FAILED);
+            runtime.halt(ExitCode.FAILED);
         }
     }
 }

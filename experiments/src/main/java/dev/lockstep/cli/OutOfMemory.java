@@ -36,6 +36,15 @@ final class OutOfMemory {
 
     /** Prints the message and returns the exit code. */
     int report(OutOfMemoryError error) {
+        try {
+            reportIfOutsideHeap(error);
+        } catch (OutOfMemoryError heapIsFull) {
+            // the prepared message applies
+        }
+        return report();
+    }
+
+    private void reportIfOutsideHeap(OutOfMemoryError error) {
         String reason = String.valueOf(error.getMessage());
         boolean isOutsideHeap = reason.contains("native thread")
                 || reason.contains("Metaspace")
@@ -47,7 +56,6 @@ final class OutOfMemory {
                     .println("lockstep: out of memory outside the heap (" + reason + "): use fewer threads, or raise"
                             + " that limit in the operating system or in LOCKSTEP_JAVA_OPTS");
         }
-        return report();
     }
 
     /** Reports an exhausted heap and returns the exit code. */
