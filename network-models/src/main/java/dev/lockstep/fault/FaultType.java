@@ -29,8 +29,11 @@ import static dev.lockstep.fault.FaultType.Wrapper.OPTIONAL;
 
 import dev.lockstep.node.Internal;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -289,5 +292,14 @@ public enum FaultType {
 
     public Exploration exploration() {
         return exploration;
+    }
+
+    /** Returns the part of a fault that concerns some nodes, with their positions in the list as their ids. */
+    public static Optional<Fault> within(Fault fault, List<Integer> nodes) {
+        Map<NodeTarget, NodeTarget> local = new LinkedHashMap<>();
+        nodes.forEach(node -> local.put(NodeTarget.node(node), NodeTarget.node(local.size())));
+        return handler(fault)
+                .restrict(fault, local::containsKey)
+                .map(part -> part.aimed(target -> local.getOrDefault(target, target)));
     }
 }

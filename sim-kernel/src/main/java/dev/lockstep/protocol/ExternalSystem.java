@@ -4,6 +4,7 @@ import dev.lockstep.node.DiagnosticEvent;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Implemented by a protocol that runs a system which its options define. Such a protocol cannot run with its default
@@ -39,6 +40,13 @@ public interface ExternalSystem<O extends Record> {
      */
     Duration finalPhase(O options);
 
+    /**
+     * Returns warnings about options that have no effect.
+     *
+     * @param overrides the text of the scenario's overrides, which may refer to the options
+     */
+    List<String> notes(O options, String overrides);
+
     /** What the nodes have been exposed to. */
     enum Faults {
         /** There was no fault, and the network loses no messages. */
@@ -56,8 +64,14 @@ public interface ExternalSystem<O extends Record> {
     /** Notifies a client that the final phase has begun. */
     record LoadEnded(Faults faults) implements RecordMessage {}
 
-    /** Notifies the checks of the same, even if every client is down. */
-    record FinalPhaseDue(Faults faults, boolean isLinearizable) implements DiagnosticEvent {}
+    /**
+     * Notifies the checks of a group of the same, even if every client is down.
+     *
+     * @param endNanos the earliest end of a run that is not interrupted
+     * @param idsInRun the ids by which faults name the nodes of the group
+     */
+    record FinalPhaseDue(Faults faults, boolean isLinearizable, long endNanos, List<Integer> idsInRun)
+            implements DiagnosticEvent {}
 
     /** A client has read a key from one server in the final phase. */
     interface KeyRead extends ProtocolEvent {

@@ -24,6 +24,7 @@ final class Coordinator {
 
     private boolean hasDelivered;
     private long nowNanos;
+    private long endNanos;
     private int currentNode = NO_NODE;
     private volatile long events;
 
@@ -56,7 +57,8 @@ final class Coordinator {
     }
 
     /** Runs the loop until the given time, or until the run is stopped. */
-    void runUntil(long endNanos) {
+    void runUntil(long untilNanos) {
+        extendUntil(untilNanos);
         while (!run.termination().isOver()) {
             CoordinatorInput next = run.handoff().peek();
             if (next instanceof TimedTask task) {
@@ -79,6 +81,10 @@ final class Coordinator {
             }
         }
         nowNanos = Math.min(endNanos, run.clock().nowNanos());
+    }
+
+    void extendUntil(long untilNanos) {
+        endNanos = Math.max(endNanos, untilNanos);
     }
 
     /** Returns the number of events delivered to observers so far. Thread-safe. */

@@ -150,6 +150,13 @@ public final class RealTimeHost implements Host, AutoCloseable {
         }
     }
 
+    /** Lets the run last at least until a time. Only an observer or an action may call this. */
+    @Internal
+    public void extendRun(long untilNanos) {
+        confinement.requireAccess();
+        coordinator.extendUntil(untilNanos);
+    }
+
     /** Asks the run to stop. If it has not started yet, it will end immediately. Thread-safe and idempotent. */
     public void stop() {
         run.termination().end();

@@ -8,7 +8,6 @@ import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
-import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.threshold.Thresholds;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -37,7 +36,7 @@ public final class PredictionReport {
         RealResult real = comparison.real();
         RunResult virtual = comparison.virtual().result();
         Report report = new Report(Report.RESULT)
-                .banner(Verdicts.of(comparison.checks()))
+                .banner(Verdicts.of(comparison.checks(), comparison.real()))
                 .table(table(comparison));
         if (real.latency().count() > 0 && virtual.latency().count() > 0) {
             report.gap()
@@ -64,7 +63,8 @@ public final class PredictionReport {
         lines.addAll(FaultNotes.of(comparison));
         comparison.real().violations().forEach(violation -> lines.add(violation.textOnRealThreads()));
         comparison.virtual().result().violations().forEach(violation -> lines.add(violation.text()));
-        lines.add("on real threads: " + CheckText.verdict(comparison.real().checks()));
+        lines.add("on real threads: "
+                + Verdicts.of(comparison.real().checks(), comparison.real()).text());
         lines.add(
                 "in virtual time: " + Verdicts.of(comparison.virtual().result()).text());
         return lines;

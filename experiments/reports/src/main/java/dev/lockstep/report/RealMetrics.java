@@ -107,7 +107,9 @@ final class RealMetrics {
     List<String> differences() {
         List<String> sentences = new ArrayList<>();
         if (hasOperations() && !isInvalid()) {
-            addRatios(sentences);
+            if (!real.stopped().equals("STOPPED")) {
+                addRatios(sentences);
+            }
             addMachine(sentences);
         }
         sentences.addAll(caveats());

@@ -87,7 +87,7 @@ public final class RealReport {
 
     /** Returns the report on a run without its simulation, as the run database stores it. */
     static Report content(RealResult real) {
-        Report report = new Report(Report.RESULT).banner(Verdicts.of(real.checks()));
+        Report report = new Report(Report.RESULT).banner(Verdicts.of(real.checks(), real));
         report.findings(real.violations().stream()
                 .map(violation -> violation.textIn(real))
                 .toList());
@@ -141,7 +141,7 @@ public final class RealReport {
                 .section(Report.CHECKS)
                 .checks(CheckSummary.of(real.checks()))
                 .findings(findings);
-        Verdict verdict = Verdicts.of(comparison.checks());
+        Verdict verdict = Verdicts.of(comparison.checks(), real);
         String basis = verdict.tone() == Tone.GOOD
                 ? ", on the record of " + ReportNumbers.integer(real.events()) + " events"
                 : "";

@@ -7,11 +7,13 @@ import dev.lockstep.page.Verdict;
 import dev.lockstep.scenario.CheckResult;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.RealResult;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.sweep.SweepResult;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 
 /** Converts check outcomes to report blocks. */
 final class Verdicts {
@@ -21,6 +23,19 @@ final class Verdicts {
     /** Returns the verdict for one run. */
     static Verdict of(RunResult result) {
         return of(result.checks());
+    }
+
+    /** Returns the verdict for a run on real threads or processes. One that was interrupted has not passed. */
+    static Verdict of(List<CheckResult> checks, RealResult real) {
+        Verdict verdict = of(checks);
+        return real.stopped().equals("STOPPED") && verdict.tone() != Tone.BAD
+                ? new Verdict(
+                        Tone.WARNING,
+                        String.format(
+                                Locale.ROOT,
+                                "no verdict: interrupted after %.1f s, in which no check failed",
+                                real.seconds()))
+                : verdict;
     }
 
     /** Returns the verdict for a list of checks. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 
 /**
  * The faults that affect one group at or after a given time. A fault without an end is permanent. A fault that ends is
@@ -135,13 +136,8 @@ final class LastingFaults {
 
     /** Returns the part of a fault that concerns the group, in its own ids, so that its cut is small. */
     private Optional<Fault> withinGroup(Fault fault) {
-        Map<NodeTarget, NodeTarget> local = new LinkedHashMap<>();
-        for (int node = 0; node < group.size(); node++) {
-            local.put(NodeTarget.node(idInRun.applyAsInt(node)), NodeTarget.node(node));
-        }
-        return FaultType.handler(fault)
-                .restrict(fault, local::containsKey)
-                .map(part -> part.aimed(target -> local.getOrDefault(target, target)));
+        return FaultType.within(
+                fault, IntStream.range(0, group.size()).map(idInRun).boxed().toList());
     }
 
     private BitSet namedOrAll(List<NodeTarget> targets) {

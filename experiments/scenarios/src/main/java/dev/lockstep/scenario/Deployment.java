@@ -168,6 +168,14 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
                 : Duration.ZERO;
     }
 
+    /** Returns the {@link ExternalSystem#notes}. Other protocols have none. */
+    @SuppressWarnings("unchecked") // a protocol has only one options type
+    List<String> notes(String overrides) {
+        return ungrouped() instanceof ExternalSystem<?> system
+                ? ((ExternalSystem<O>) system).notes(options, overrides)
+                : List.of();
+    }
+
     /** Returns the default options, or for an {@link ExternalSystem} the simplest that define the same system. */
     @SuppressWarnings("unchecked") // a protocol has only one options type
     public O simplestOptions() {

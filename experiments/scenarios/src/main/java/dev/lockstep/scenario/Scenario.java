@@ -366,6 +366,7 @@ public record Scenario(
             notes.add("protocol " + protocol
                     + " does not support preloading: the store begins empty, without the workload's " + expected);
         }
+        notes.addAll(deployment().notes(String.valueOf(overrides)));
         notes.addAll(presetWarnings());
         if (targetsMissingLeader()) {
             notes.add("protocol " + protocol + " declares no leader, so faults on \"leader\" hit an arbitrary replica");

@@ -3,6 +3,7 @@ package dev.lockstep.server;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.Undecided;
+import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.hosting.LogLine;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +53,10 @@ final class FinalReadsCheck implements Invariant {
     private @Nullable LogLine lastWarning;
     private int warnedServer;
     private @Nullable Faults faults;
+    private List<Integer> idsInRun = List.of();
     private long phaseStartNanos;
+    private long phaseEndNanos;
+    private boolean isInterrupted;
     private boolean hasProcessFailed;
     private boolean isLinearizable;
     private boolean isReading;
@@ -93,7 +98,9 @@ final class FinalReadsCheck implements Invariant {
         } else if (event instanceof ExternalSystem.FinalPhaseDue due) {
             faults = due.faults();
             isLinearizable = due.isLinearizable();
+            idsInRun = due.idsInRun();
             phaseStartNanos = timeNanos;
+            phaseEndNanos = due.endNanos();
         } else if (event instanceof FaultEvent fault) {
             observedFaults.observe(timeNanos, fault);
         } else if (event instanceof FinalReadsBegan && !isReading) {
@@ -139,11 +146,35 @@ final class FinalReadsCheck implements Invariant {
     }
 
     private boolean isFaultActive() {
-        return faults == Faults.ACTIVE || (faults == Faults.ARMED && !observedFaults.haveEndedBy(phaseStartNanos));
+        return faults == Faults.ACTIVE
+                || (faults == Faults.ARMED && !activeFaults().isEmpty());
+    }
+
+    private List<Fault> activeFaults() {
+        return observedFaults.activeAfter(phaseStartNanos, idsInRun);
+    }
+
+    /** Returns why a correct replica may not have caught up, or null. */
+    private @Nullable String causeOfLag() {
+        return isInterrupted ? "the run was interrupted" : isFaultActive() ? FAULT_ACTIVE : null;
+    }
+
+    /** Returns the servers that a fault silences. They are not missed if others return every key. */
+    private List<Integer> excusedServers() {
+        if (!isFaultActive() || keys.isEmpty() || keys.values().stream().anyMatch(key -> key.lastReads.isEmpty())) {
+            return List.of();
+        }
+        List<Fault> active = activeFaults();
+        return IntStream.range(0, cluster.replicas())
+                .filter(server ->
+                        !responded.get(server) && ObservedFaults.maySilence(active, server, responded, cluster))
+                .boxed()
+                .toList();
     }
 
     @Override
     public void finish(long endNanos) {
+        isInterrupted = endNanos < phaseEndNanos;
         keys.forEach(this::requireAgreement);
         if (isLinearizable) {
             undecided.addAll(history.check(readsBeganNanos, endNanos));
@@ -153,7 +184,7 @@ final class FinalReadsCheck implements Invariant {
         }
         int silent = responded.nextClearBit(0);
         // a scenario that tolerates failed processes may leave them down
-        boolean isOwed = (faults == Faults.NONE || faults == Faults.SETTLED) && !hasProcessFailed;
+        boolean isOwed = (faults == Faults.NONE || faults == Faults.SETTLED) && !hasProcessFailed && !isInterrupted;
         if (isOwed && cluster.isReplica(silent) && lastErrors.containsKey(silent)) {
             boolean hadFaults = faults == Faults.SETTLED;
             throw violation("server " + silent + " served no final read, although "
@@ -185,7 +216,7 @@ final class FinalReadsCheck implements Invariant {
                         + size(first.value(), read.value()) + " on server " + first.server() + " but "
                         + shown(read.value(), common) + size(read.value(), first.value()) + " on server "
                         + read.server();
-                if (isFaultActive()) {
+                if (causeOfLag() != null) {
                     mayLag(problem);
                     return;
                 }
@@ -208,7 +239,7 @@ final class FinalReadsCheck implements Invariant {
             if (status == CheckStatus.UNDECIDED) {
                 undecided.add(new Undecided(
                         name(), "key " + name, 0, "the search for an order of its writes reached its limit"));
-            } else if (isFaultActive() && key.writes.explains(read.value(), true) != CheckStatus.FAILED) {
+            } else if (causeOfLag() != null && key.writes.explains(read.value(), true) != CheckStatus.FAILED) {
                 mayLag(problem);
             } else {
                 throw violation("a write is lost or altered: " + problem)
@@ -222,31 +253,27 @@ final class FinalReadsCheck implements Invariant {
     /** Records the first of the problems that a lagging replica would explain. */
     private void mayLag(String problem) {
         if (undecided.isEmpty()) {
-            undecided.add(new Undecided(name(), "the servers", 0, problem + ", but " + FAULT_ACTIVE));
+            undecided.add(new Undecided(name(), "the servers", 0, problem + ", but " + causeOfLag()));
         }
     }
 
     @Override
     public List<Undecided> undecided() {
         List<Undecided> all = new ArrayList<>(undecided);
-        // a server that a fault silences is not missed if others return every key
-        boolean maySkipSilent = isFaultActive() && keys.values().stream().noneMatch(key -> key.lastReads.isEmpty());
-
+        List<Integer> excused = excusedServers();
         for (int server = 0; faults != null && server < cluster.replicas(); server++) {
             int id = server;
             long unread = keys.values().stream()
                     .filter(key -> !key.lastReads.containsKey(id))
                     .count();
-            boolean isExcused =
-                    maySkipSilent && !responded.get(server) && observedFaults.maySilenceAfter(phaseStartNanos, server);
-            if (unread > 0 && !isExcused) {
+            if (unread > 0 && !excused.contains(server)) {
                 all.add(new Undecided(
                         name(),
                         "server " + server,
                         0,
                         unread + " of " + keys.size() + " keys could not be read within options.finalReads"
                                 + (lastErrors.containsKey(server) ? " (" + lastErrors.get(server) + ")" : "")
-                                + (isFaultActive() ? "; " + FAULT_ACTIVE : "")));
+                                + (causeOfLag() == null ? "" : "; " + causeOfLag())));
             }
         }
         return all;
@@ -257,10 +284,16 @@ final class FinalReadsCheck implements Invariant {
         if (phase.isZero()) {
             return Examined.nothing("options.finalReads is 0s");
         }
-        return faults == null
-                ? Examined.nothing(
-                        "no client reached the final phase, which only a complete run in virtual time or on real processes has")
-                : Examined.of(reads, "final reads");
+        if (faults == null) {
+            return Examined.nothing(
+                            "no client reached the final phase, which only a complete run in virtual time or on real processes has")
+                    .awaiting(!keys.isEmpty(), "the final reads");
+        }
+        List<Integer> excused = excusedServers().stream().map(idsInRun::get).toList();
+        return excused.isEmpty()
+                ? Examined.of(reads, "final reads")
+                : new Examined(
+                        reads, "final reads", "a lasting fault kept the servers " + excused + " from being read");
     }
 
     private static int commonPrefix(@Nullable Value one, @Nullable Value other) {

@@ -7,22 +7,20 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /**
  * A cluster that serves clients has logged a line that matches the leader pattern. Otherwise the pattern is wrong
  * or the log is not visible, and every fault that targets the leader misses.
  */
 final class LeaderLogged implements Invariant {
-    private final Matcher announcement;
+    private final LogPattern announcement;
     private final Cluster cluster;
     private long lines;
     private long announcements;
     private boolean hasServed;
 
     LeaderLogged(String pattern, Cluster cluster) {
-        this.announcement = Pattern.compile(pattern).matcher("");
+        this.announcement = new LogPattern(pattern);
         this.cluster = cluster;
     }
 
@@ -40,7 +38,7 @@ final class LeaderLogged implements Invariant {
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof LogLine line && cluster.isReplica(node)) {
             lines++;
-            announcements += announcement.reset(line.text()).find() ? 1 : 0;
+            announcements += announcement.matches(line) ? 1 : 0;
         } else if (event instanceof ClientEvent.Succeeded) {
             hasServed = true;
         }
@@ -51,7 +49,7 @@ final class LeaderLogged implements Invariant {
     public void finish(long endNanos) {
         if (hasServed && announcements == 0 && cluster.replicas() > 1) {
             throw violation("clients were served, but none of the servers' " + lines
-                            + " log lines matches options.log.leader=" + announcement.pattern()
+                            + " log lines matches options.log.leader=" + announcement
                             + ", so no fault can target the leader")
                     .rule("pattern-never-matches");
         }

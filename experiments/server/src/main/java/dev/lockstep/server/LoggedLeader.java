@@ -6,19 +6,17 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Roles;
 import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** The leader is the server that most recently logged a line that matches a pattern, unless it has crashed since. */
 final class LoggedLeader implements Roles {
     private static final String LEADER = "leader";
 
-    private final Matcher announcement;
+    private final LogPattern announcement;
     private final Cluster cluster;
     private int leader = -1;
 
     LoggedLeader(String pattern, Cluster cluster) {
-        this.announcement = Pattern.compile(pattern).matcher("");
+        this.announcement = new LogPattern(pattern);
         this.cluster = cluster;
     }
 
@@ -42,9 +40,7 @@ final class LoggedLeader implements Roles {
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
-        if (event instanceof LogLine line
-                && cluster.isReplica(node)
-                && announcement.reset(line.text()).find()) {
+        if (event instanceof LogLine line && cluster.isReplica(node) && announcement.matches(line)) {
             leader = node;
         } else if (event instanceof NodeLifecycle.Crashed && node == leader) {
             leader = -1;

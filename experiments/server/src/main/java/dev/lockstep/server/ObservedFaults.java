@@ -4,8 +4,11 @@ import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.network.LinkSet;
+import dev.lockstep.protocol.Cluster;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -37,25 +40,37 @@ final class ObservedFaults {
         }
     }
 
-    boolean haveEndedBy(long timeNanos) {
-        return activeAfter(timeNanos).findAny().isEmpty();
-    }
-
-    /** Returns whether a fault that is active after a time stops this server or cuts any links. */
-    boolean maySilenceAfter(long timeNanos, int server) {
-        return activeAfter(timeNanos).anyMatch(fault -> maySilence(fault, server));
-    }
-
-    private static boolean maySilence(Fault fault, int server) {
-        FaultType type = FaultType.of(fault);
-        return type.category() == FaultType.Category.CUTS
-                || (type.nodeState() != FaultType.NodeState.UP
-                        && FaultType.subjects(fault).contains(NodeTarget.node(server)));
-    }
-
-    private Stream<Fault> activeAfter(long timeNanos) {
+    /**
+     * Returns the parts of the faults that affect a group after a time, in its own ids.
+     *
+     * @param idsInRun the ids by which faults name the nodes of the group
+     */
+    List<Fault> activeAfter(long timeNanos, List<Integer> idsInRun) {
         return Stream.concat(
-                open.values().stream(),
-                bounded.stream().filter(one -> one.endNanos > timeNanos).map(Bounded::fault));
+                        open.values().stream(),
+                        bounded.stream().filter(one -> one.endNanos > timeNanos).map(Bounded::fault))
+                .flatMap(fault -> FaultType.within(fault, idsInRun).stream())
+                .toList();
+    }
+
+    /** Returns whether faults stop a server, or cut it off from a client or from all servers that responded. */
+    static boolean maySilence(List<Fault> faults, int server, BitSet responded, Cluster cluster) {
+        BitSet unreachable = new BitSet();
+        for (Fault fault : faults) {
+            FaultType type = FaultType.of(fault);
+            if (type.nodeState() != FaultType.NodeState.UP
+                    && FaultType.subjects(fault).contains(NodeTarget.node(server))) {
+                return true;
+            }
+            LinkSet cut = type.category() == FaultType.Category.CUTS
+                    ? FaultType.handler(fault).cut(fault, cluster)
+                    : null;
+            for (int peer = 0; cut != null && peer < cluster.size(); peer++) {
+                if (cut.contains(server, peer) || cut.contains(peer, server)) {
+                    unreachable.set(peer);
+                }
+            }
+        }
+        return unreachable.length() > cluster.replicas() || responded.stream().allMatch(unreachable::get);
     }
 }

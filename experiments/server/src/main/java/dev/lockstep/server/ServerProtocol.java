@@ -23,6 +23,7 @@ import dev.lockstep.server.real.Launch;
 import dev.lockstep.threads.GuestProgram;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -78,21 +79,46 @@ public final class ServerProtocol
         requireSame("log", options.log(), ofReplica.log());
         requireSame("quorum", options.quorum(), ofReplica.quorum());
         requireSame("finalReads", options.finalReads(), ofReplica.finalReads());
-        String templates = List.of(
-                        ofReplica.jars(),
-                        ofReplica.mainClass(),
-                        ofReplica.arguments(),
-                        ofReplica.properties(),
-                        ofReplica.files(),
-                        ofReplica.resources(),
-                        ofReplica.variables())
-                .toString();
+        String templates = templatesOfServers(ofReplica);
         ofReplica.variables().forEach((name, value) -> {
             if (!value.equals(options.variables().get(name)) && !templates.contains("${" + name + "}")) {
                 throw new IllegalArgumentException("options.variables." + name + "=" + value
                         + " must be used in jars, mainClass, arguments, properties, files or resources");
             }
         });
+    }
+
+    private static String templatesOfServers(ServerOptions options) {
+        return List.of(
+                        options.jars(),
+                        options.mainClass(),
+                        options.arguments(),
+                        options.properties(),
+                        options.files(),
+                        options.resources(),
+                        options.variables())
+                .toString();
+    }
+
+    @Override
+    public List<String> notes(ServerOptions options, String overrides) {
+        List<String> notes = new ArrayList<>();
+        String templates = (templatesOfServers(options) + options.client().settings() + overrides).replace("$${", "");
+        options.variables().forEach((name, value) -> {
+            if (!templates.contains("${" + name + "}")) {
+                notes.add("options.variables." + name + " has no effect: no option contains ${" + name + "}");
+            }
+            if (options.variables().keySet().stream().anyMatch(other -> value.contains("${" + other + "}"))) {
+                notes.add("options.variables." + name + "=" + value
+                        + " is used as it is: a variable cannot refer to another");
+            }
+        });
+        LogPattern.note("options.log.leader", options.log().leader()).ifPresent(notes::add);
+        options.log()
+                .forbidden()
+                .forEach(pattern ->
+                        LogPattern.note("options.log.forbidden", pattern).ifPresent(notes::add));
+        return notes;
     }
 
     private static void requireSame(String option, Object ofScenario, Object ofReplica) {

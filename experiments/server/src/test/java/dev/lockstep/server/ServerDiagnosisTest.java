@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -74,7 +75,7 @@ final class ServerDiagnosisTest {
         FinalReadsCheck check = new FinalReadsCheck(new Cluster(2, 1), Duration.ofSeconds(1));
         check.observe(0, 0, new LogLine(LogLine.Level.WARN, "peers", "main", "unknown host nod-1"));
         check.observe(0, 2, new LogLine(LogLine.Level.ERROR, "stderr", "operation", "get failed"));
-        check.observe(0, 2, new ExternalSystem.FinalPhaseDue(faults, true));
+        check.observe(0, 2, new ExternalSystem.FinalPhaseDue(faults, true, 1, List.of(0, 1, 2)));
         return check;
     }
 
@@ -94,6 +95,18 @@ final class ServerDiagnosisTest {
         check.observe(0, 2, new ClientEvent.Invoked(0, new KeyValueOperation.Put("k", Value.of("a"))));
 
         assertThat(check.undecided().toString()).contains("backing off", "increase duration");
+    }
+
+    @Test
+    void aDivergenceInAnInterruptedPhaseIsUndecided() {
+        FinalReadsCheck check = afterAWarning(Faults.NONE);
+        check.observe(0, 2, new ClientEvent.Invoked(0, new KeyValueOperation.Put("k", Value.of("a"))));
+        check.observe(0, 2, new FinalReadEvent.FinalRead(0, "k", null));
+        check.observe(0, 2, new FinalReadEvent.FinalRead(1, "k", Value.of("a")));
+
+        check.finish(0);
+
+        assertThat(check.undecided().toString()).contains("interrupted");
     }
 
     @Test

@@ -219,6 +219,10 @@ final class ServerProtocolTest {
         "WARNING, WARN, true",
         "ERROR.*disk, ERROR, true",
         "^disk, WARN, true",
+        "(?i)error, ERROR, true",
+        "SEVERE: disk, ERROR, true",
+        "ERROR.*store.*disk, ERROR, true",
+        "INFO x|store, INFO, false",
         "ERROR, WARN, false"
     })
     void aForbiddenPatternMayNameALevel(String pattern, LogLine.Level level, boolean isForbidden) {
@@ -249,6 +253,40 @@ final class ServerProtocolTest {
 
         assertPassed(Runner.run(toy(stop, crash), 1));
         assertThat(check(mute, "final-reads").status()).isEqualTo(CheckStatus.UNDECIDED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "1, isolate, 2, PASSED",
+        "1, isolate, 1, UNDECIDED",
+        "2, crash, '[2, 5]', PASSED",
+        "2, crash, 2, UNDECIDED"
+    })
+    void aLastingFaultExcusesOnlyTheServersThatItSilences(int groups, String fault, String nodes, CheckStatus status) {
+        Scenario mute = toy(
+                "options.variables.bug=mute-backup",
+                "groups=" + groups,
+                "nodes=" + 3 * groups,
+                "workload.closedLoop.stop=1500ms",
+                "faults=[{" + fault + ": {node: " + nodes + ", at: 1900ms}}]");
+
+        assertThat(check(Runner.run(mute, 1), "final-reads").status()).isEqualTo(status);
+    }
+
+    @Test
+    void optionsWithoutEffectAreNoted() {
+        assertThat(toy().notes()).isEmpty();
+        assertThat(toy("options.variables.bgu=exits").notes())
+                .singleElement()
+                .asString()
+                .contains("variables.bgu has no effect");
+        assertThat(toy("options.log.forbidden=[FATAL]").notes())
+                .singleElement()
+                .asString()
+                .contains("FATAL counts as ERROR");
+        assertThat(toy("options.variables.next=a", "overrides=[{nodes: [0], options: {properties: {v: '${next}'}}}]")
+                        .notes())
+                .isEmpty();
     }
 
     @Test

@@ -3,9 +3,9 @@ package dev.lockstep.scenario.engine;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
+import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
-import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.ExternalSystem.Faults;
 import dev.lockstep.scenario.Scenario;
@@ -15,9 +15,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /** Notifies the clients of an {@link ExternalSystem} when the scenario's duration has elapsed. */
-record FinalPhase(Cluster cluster, Faults faults, boolean isLinearizable) implements HostAction {
+record FinalPhase(GroupIds ids, Faults faults, boolean isLinearizable, Duration length) implements HostAction {
 
     /** Schedules the notification, if the run has a final phase. */
     static void schedule(RunComponents components, Host host) {
@@ -25,9 +26,10 @@ record FinalPhase(Cluster cluster, Faults faults, boolean isLinearizable) implem
             host.schedule(
                     components.scenario().duration().toNanos(),
                     new FinalPhase(
-                            components.cluster(),
+                            GroupIds.of(components.scenario().groups(), components.cluster()),
                             faultsOf(components),
-                            components.scenario().checksLinearizability()));
+                            components.scenario().checksLinearizability(),
+                            components.deployment().finalPhase()));
         }
     }
 
@@ -62,8 +64,17 @@ record FinalPhase(Cluster cluster, Faults faults, boolean isLinearizable) implem
 
     @Override
     public void run(Host host) {
-        for (int client = cluster.replicas(); client < cluster.size(); client++) {
-            host.publish(client, new ExternalSystem.FinalPhaseDue(faults, isLinearizable));
+        for (int index = 0; index < ids.groups() && ids.one().clients() > 0; index++) {
+            int group = index;
+            List<Integer> nodes = IntStream.range(0, ids.one().size())
+                    .mapToObj(node -> ids.inRun(group, node))
+                    .toList();
+            host.publish(
+                    nodes.get(ids.one().replicas()),
+                    new ExternalSystem.FinalPhaseDue(
+                            faults, isLinearizable, host.nowNanos() + length.toNanos(), nodes));
+        }
+        for (int client = ids.all().replicas(); client < ids.all().size(); client++) {
             host.input(client, new ExternalSystem.LoadEnded(faults));
         }
     }

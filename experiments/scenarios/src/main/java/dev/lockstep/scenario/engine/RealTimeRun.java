@@ -115,7 +115,10 @@ public final class RealTimeRun {
             components.addNodes(false, (factory, costs, disk) -> host.addReplica(factory, disk), host::addClient);
             components.installOn(host);
         } else {
-            this.host = builder.observer(processes).build();
+            FinalPhaseExtension extension =
+                    new FinalPhaseExtension(components.deployment().finalPhase());
+            this.host = builder.observer(processes).observer(extension).build();
+            extension.watch(host::extendRun);
             processes.installOn(host, warmUp);
         }
     }
@@ -194,6 +197,9 @@ public final class RealTimeRun {
         } catch (IllegalStateException e) {
             throw new RunFailedException(
                     components.scenario().name(), components.seed(), host.nowNanos(), checkedEvents(), e);
+        }
+        if (isStopped) {
+            checks.stoppedEarly();
         }
         windows.finish(host.nowNanos());
         ResultCollector.Usage usage = usage();

@@ -92,7 +92,7 @@ record WiredSimulation(
         }
         FinalPhaseExtension extension = new FinalPhaseExtension(phase);
         Simulation simulation = builder.observer(extension).build();
-        extension.watch(simulation);
+        extension.watch(simulation.hooks()::extendTimeLimit);
         return simulation;
     }
 
