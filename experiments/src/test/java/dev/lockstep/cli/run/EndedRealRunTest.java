@@ -46,7 +46,9 @@ class EndedRealRunTest {
                 "0",
                 "--history",
                 "none");
-        assertThat(ended()).contains("The runs cover different parts of the scenario", "virtual time");
+        assertThat(ended())
+                .contains("The runs cover different parts of the scenario", "virtual time", "no verdict: interrupted")
+                .doesNotContain("all checks held");
     }
 
     private Process start(String... more) throws IOException {
