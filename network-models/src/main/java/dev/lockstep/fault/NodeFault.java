@@ -5,6 +5,7 @@ import dev.lockstep.data.DurationText;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.data.Share;
 import dev.lockstep.host.DiskFate;
+import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -302,6 +303,12 @@ public sealed interface NodeFault extends Fault
         /** Returns a copy in which writes and syncs take {@code factor} times as long. */
         public Slow withDiskFactor(double factor) {
             return new Slow(node, at, lasts, cpuFactor, factor);
+        }
+
+        /** Returns whether nothing is more than ten times slower, which explains a backlog but no standstill. */
+        @Internal
+        public boolean hasModerateFactors() {
+            return Math.max(cpuFactor, diskFactor) <= 10;
         }
 
         @Override

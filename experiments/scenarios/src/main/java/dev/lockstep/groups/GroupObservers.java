@@ -117,11 +117,18 @@ class GroupObservers<T extends Observer> implements PartitionedObserver {
 
         @Override
         public @Nullable Examined examined() {
-            return parts.stream()
+            List<Examined> each = parts.stream()
                     .map(Invariant::examined)
                     .filter(Objects::nonNull)
-                    .reduce(Examined::plus)
-                    .orElse(null);
+                    .toList();
+            Examined total = each.stream().reduce(Examined::plus).orElse(null);
+            long idle = each.stream().filter(part -> part.count() == 0).count();
+            return total == null || idle == 0 || !total.reason().isEmpty()
+                    ? total
+                    : new Examined(
+                            total.count(),
+                            total.unit(),
+                            idle + " of " + parts.size() + " groups had no " + total.unit());
         }
 
         /** Maps the client ids in a group's messages to those of the run, which are evenly spaced. */

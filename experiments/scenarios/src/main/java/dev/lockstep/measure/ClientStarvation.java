@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -64,6 +65,7 @@ public final class ClientStarvation {
     private final GroupNodes nodes;
     private final ProgressLimits limits;
     private final StablePeriod period;
+    private final RejectedKinds rejectedKinds;
 
     /** Indexed by client and kind; created on first use. */
     private final @Nullable UnservedOperations[] unserved;
@@ -92,6 +94,7 @@ public final class ClientStarvation {
         this.nodes = nodes;
         this.limits = limits;
         this.period = new StablePeriod(nodes, guarantees, limits);
+        this.rejectedKinds = new RejectedKinds(limits, period);
         this.unserved = new UnservedOperations[cluster.clients() * SLOTS];
         this.implausibleLosses = implausibleLosses();
     }
@@ -104,6 +107,7 @@ public final class ClientStarvation {
         } else if (period.isEndedBy(event)) {
             endPeriod(timeNanos);
             period.begin(timeNanos, node, event);
+            rejectedKinds.endPeriod(event);
             followLifecycle(node, event);
         }
         period.follow(timeNanos, node, event);
@@ -113,6 +117,9 @@ public final class ClientStarvation {
         int kind = slotOf(operation.request);
         if (kind != ALL && Boolean.FALSE.equals(limits.supports(KINDS[kind]))) {
             return;
+        }
+        if (kind != ALL) {
+            rejectedKinds.follow(timeNanos, client, KINDS[kind], event);
         }
         if (event instanceof ClientEvent.Invoked) {
             invoke(timeNanos, client, kind);
@@ -307,7 +314,11 @@ public final class ClientStarvation {
         Optional<UnservedInterval> interval = conclude(endNanos);
         Starvation starvation = worst;
         if (starvation == null) {
-            undecided = suspicion(endNanos).orElse(undecided);
+            requireNoRejectedKind();
+            undecided = suspicion(endNanos)
+                    .or(rejectedKinds::suspicion)
+                    .or(this::clientWithoutWrites)
+                    .orElse(undecided);
             return;
         }
         String overload = interval.isEmpty() ? null : limits.overload(interval.get(), starvation.faulty, endNanos);
@@ -317,7 +328,29 @@ public final class ClientStarvation {
                     .nodes(starvation.client)
                     .occurredAt(starvation.fromNanos + starvation.nanos);
         }
+        requireNoRejectedKind();
         undecided = undecidedSince(starvation.fromNanos, 0, starvation.detail + ", but " + overload);
+    }
+
+    private void requireNoRejectedKind() {
+        rejectedKinds.requireNone(Math.max(MIN_FAILURES_OF_KIND, implausibleLosses), REMEDY);
+    }
+
+    /**
+     * Returns whether a client has been unserved from before a time until the end of the run, and could starve in a longer
+     * run. Valid after {@link #finish}.
+     */
+    public boolean hasOpenWait(long beforeNanos, long endNanos) {
+        return rejectedKinds.isRejecting()
+                || (worst == null
+                        && inUse.stream()
+                                .filter(wait -> wait.sinceNanos < beforeNanos
+                                        && !exempt.get(wait.client)
+                                        && !isUnsupported(wait.kind))
+                                .filter(wait -> wait.invoked > wait.pending
+                                        || endNanos - wait.sinceNanos
+                                                > limits.promptFailure().toNanos())
+                                .anyMatch(wait -> period.mayOweProgressTo(wait.client)));
     }
 
     /**
@@ -330,6 +363,22 @@ public final class ClientStarvation {
                 .min(Comparator.comparingLong(operations -> operations.sinceNanos))
                 .map(operations -> undecidedSince(
                         operations.sinceNanos, operations.pending, operations.symptom() + " before the run ended"));
+    }
+
+    /** Returns an undecided verdict if all writes of a client have failed, though too few of any one kind. */
+    private Optional<Undecided> clientWithoutWrites() {
+        int[] failures = new int[cluster.size()];
+        BitSet excused = (BitSet) exempt.clone();
+        for (UnservedOperations writes : inUse) {
+            if (writes.kind != null && writes.kind != OperationKind.GET && !isUnsupported(writes.kind)) {
+                failures[writes.client] += writes.invoked - writes.pending;
+                excused.set(writes.client, excused.get(writes.client) || writes.hasEverSucceeded);
+            }
+        }
+        return IntStream.range(0, failures.length)
+                .filter(client -> failures[client] >= MIN_FAILURES && !excused.get(client))
+                .mapToObj(client -> undecidedSince(0, 0, "no write of client " + client + " succeeded"))
+                .findFirst();
     }
 
     private boolean isSuspicious(UnservedOperations operations, long endNanos) {

@@ -27,6 +27,12 @@ public interface ProgressLimits {
     /** Returns the wait that, at the end of a run, leaves the check undecided. */
     Duration suspicious();
 
+    /** Returns the latency up to which a failure is an error response rather than a timeout. */
+    Duration promptFailure();
+
+    /** Returns how long a group may reject a kind of operation that it never serves. */
+    Duration rejectionLimit();
+
     /**
      * Returns when links, disks and CPUs have recovered from the faults that end by {@code time}. The result is never
      * before {@code time}.

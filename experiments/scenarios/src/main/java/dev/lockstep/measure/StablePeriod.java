@@ -183,6 +183,11 @@ final class StablePeriod {
         return faulty;
     }
 
+    /** Returns whether a client must be served in this period, or the period has yet to be assessed. */
+    boolean mayOweProgressTo(int client) {
+        return owesProgressTo(client) || assessAtNanos != NEVER;
+    }
+
     boolean hasFaults() {
         return !faults.isEmpty();
     }

@@ -40,6 +40,7 @@ public final class Watchdog implements Invariant {
     private final long timeoutNanos;
     private final long[] inFlight;
     private final BitSet byzantine = new BitSet();
+    private final BitSet down = new BitSet();
     private long totalInFlight;
     private long waitingSinceNanos;
 
@@ -148,6 +149,9 @@ public final class Watchdog implements Invariant {
         }
         if (cluster.isClient(node) && !byzantine.get(node)) {
             followClient(timeNanos, node, event, operation != null && operation.isReadOnly);
+        } else if ((event instanceof NodeLifecycle.Crashed || event instanceof NodeLifecycle.Started)
+                && cluster.isReplica(node)) {
+            down.set(node, event instanceof NodeLifecycle.Crashed);
         }
     }
 
@@ -187,6 +191,11 @@ public final class Watchdog implements Invariant {
     }
 
     private List<Undecided> stallOfGroup() {
+        boolean isDown = down.cardinality() == cluster.replicas();
+        if (all.invoked() == 0 && anySuccess.hasOccurred() && (isDown || !isReachable)) {
+            String state = isDown ? "all replicas down" : whyUnreachable();
+            return List.of(new Undecided(NAME, "the whole run", 0, "it got no operations; at the end: " + state));
+        }
         if (all.invoked() > 0 && all.succeeded() == 0 && !hasOnlyJustBegun()) {
             return stall(all, "no operation succeeded");
         }

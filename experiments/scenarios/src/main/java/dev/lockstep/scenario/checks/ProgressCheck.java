@@ -166,6 +166,39 @@ final class ProgressCheck implements ProgressLimits {
     }
 
     @Override
+    public Duration promptFailure() {
+        return timeouts.get().round.minus(timeouts.get().environment.hop()).dividedBy(2);
+    }
+
+    /** The usual limit applies if the user has chosen it, or if the run will be long enough to reach it. */
+    @Override
+    public Duration rejectionLimit() {
+        if (scenario.checks().hasSetWatchdog() || scenario.checks().liveness() != null || canBeProlonged()) {
+            return limit();
+        }
+        Duration startUp = Collections.max(List.of(MIN_LIMIT.dividedBy(2), suspicious(), recoveryBound(Duration.ZERO)));
+        return Comparators.min(startUp, limit());
+    }
+
+    /** Returns whether the run has ended during a wait that began before this time, and that a longer run would decide. */
+    boolean needsLongerRun(Duration before) {
+        long endNanos = simulation == null ? 0 : simulation.nowNanos();
+        return canBeProlonged()
+                && starvations.stream().anyMatch(check -> check.hasOpenWait(before.toNanos(), endNanos));
+    }
+
+    /** Only guests are prolonged: their timeouts are long compared with their runs. */
+    private boolean canBeProlonged() {
+        return simulation != null
+                && simulation.hooks().dependsOnJdk()
+                && !run.isStepped()
+                && scenario.workload().stop() == null
+                && scenario.controllers() == null
+                && scenario.checks().liveness() == null
+                && !scenario.checks().hasSetWatchdog();
+    }
+
+    @Override
     public Duration settledAfter(Duration time) {
         return run.healing().settledAfter(time);
     }

@@ -1,20 +1,31 @@
 package dev.lockstep.scenario.checks;
 
 import com.google.common.collect.Comparators;
+import com.google.common.primitives.Ints;
+import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.data.DurationText;
 import dev.lockstep.measure.Watchdog;
 import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Lengthens runs that are too short to decide the {@code progress} check. This is for commands that choose the length
- * of their runs: without it, a store that serves nothing would never fail them.
+ * Lengthens runs that are too short to decide the {@code progress} check. This is for guests, and for commands that
+ * choose the length of their runs: without it, a store that serves nothing would never fail them.
  */
 @Internal
 public final class ProlongedRuns {
+
+    /** A closed loop needs many times the limit to time out often enough on each kind of operation. */
+    private static final Duration MAX_EXTENSION = Duration.ofMinutes(5);
 
     private ProlongedRuns() {}
 
@@ -29,12 +40,40 @@ public final class ProlongedRuns {
      */
     public static RunResult untilProgressIsDecided(
             Scenario scenario, Duration length, RunResult first, Function<Duration, RunResult> run) {
-        if (!isProgressUndecided(first)) {
-            return first;
-        }
-        Duration longest = longest(scenario, length);
-        RunResult result = first;
-        for (Duration last = length; isProgressUndecided(result) && last.compareTo(longest) < 0; ) {
+        return isProgressUndecided(first)
+                ? doubling(length, longest(scenario, length), first, run, ProlongedRuns::isProgressUndecided)
+                : first;
+    }
+
+    /** The outcome of a longer run. */
+    public record Attempt(Duration duration, @Nullable InvariantViolation violation, boolean isTooShort) {}
+
+    /** Repeats a scenario whose run has ended in a stall, and returns a violation if a longer run fails for lack of service. */
+    public static Optional<InvariantViolation> persistentStall(Scenario scenario, Function<Scenario, Attempt> run) {
+        Duration length = scenario.duration();
+        Attempt last = doubling(
+                length,
+                length.plus(MAX_EXTENSION),
+                new Attempt(length, null, true),
+                longer -> run.apply(scenario.toBuilder().duration(longer).unvalidated()),
+                Attempt::isTooShort);
+        return Optional.ofNullable(last.violation)
+                .filter(found -> found.invariant().equals(Watchdog.NAME)
+                        || List.of(ExternalSystem.UNAVAILABLE, ExternalSystem.NOT_RECOVERED)
+                                .contains(found.facts().rule()))
+                .map(found -> new InvariantViolation(
+                                Watchdog.NAME,
+                                "the run ends in a stall, and fails with duration=" + DurationText.format(last.duration)
+                                        + ": " + found.detail())
+                        .rule("stall-persists")
+                        .nodes(Ints.toArray(found.facts().nodes())));
+    }
+
+    /** Doubles the length of a run, up to {@code longest}, while it is undecided. Returns the last result. */
+    private static <T> T doubling(
+            Duration length, Duration longest, T first, Function<Duration, T> run, Predicate<T> isUndecided) {
+        T result = first;
+        for (Duration last = length; isUndecided.test(result) && last.compareTo(longest) < 0; ) {
             last = Comparators.min(last.multipliedBy(2), longest);
             result = run.apply(last);
         }

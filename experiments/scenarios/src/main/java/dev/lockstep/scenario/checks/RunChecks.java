@@ -213,6 +213,11 @@ public final class RunChecks {
         isStoppedEarly = true;
     }
 
+    /** Returns whether a completed run was too short to decide a wait that began before this time. */
+    public boolean needsLongerRun(Duration before) {
+        return !isStoppedEarly && progress != null && progress.needsLongerRun(before);
+    }
+
     private List<Undecided> undecidedParts(Invariant check) {
         List<Undecided> parts = check.undecided();
         Examined examined = isStoppedEarly && parts.isEmpty() ? check.examined() : null;

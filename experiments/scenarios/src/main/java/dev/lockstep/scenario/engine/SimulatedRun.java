@@ -25,6 +25,7 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.scenario.StopWatch;
 import dev.lockstep.scenario.checks.CheckLedger;
+import dev.lockstep.scenario.checks.ProlongedRuns;
 import dev.lockstep.scenario.checks.RunChecks;
 import dev.lockstep.scenario.results.EndedRun;
 import dev.lockstep.scenario.results.ResultCollector;
@@ -185,17 +186,17 @@ public final class SimulatedRun {
     }
 
     public RunResult execute(ProgressListener progress) {
-        return outcomeOf(() -> advance(progress)).result();
+        return outcomeOf(() -> runToVerdict(progress)).result();
     }
 
     /** Runs {@code rest}, which ends the simulation, and the end-of-run checks. */
     EndedRun executeBy(Supplier<StopReason> rest) {
-        return outcomeOf(() -> watched(rest));
+        return outcomeOf(() -> end(() -> watched(rest)));
     }
 
-    private EndedRun outcomeOf(Supplier<StopReason> rest) {
+    private EndedRun outcomeOf(Supplier<Ending> rest) {
         StopWatch watch = StopWatch.start();
-        Ending ending = end(rest);
+        Ending ending = rest.get();
         watch.addCpuSeconds(driver.otherCpuSeconds());
         return collector()
                 .virtual(
@@ -209,7 +210,7 @@ public final class SimulatedRun {
     }
 
     public Run.Checked check(ProgressListener progress) {
-        CheckLedger ledger = end(() -> advance(progress)).ledger;
+        CheckLedger ledger = runToVerdict(progress).ledger;
         return new Run.Checked(
                 ledger.checks(),
                 ledger.violation() == null ? Optional.empty() : collector().violation(ledger));
@@ -229,6 +230,29 @@ public final class SimulatedRun {
 
     /** The stop reason, check outcomes and metrics of a finished run. */
     private record Ending(String stopped, CheckLedger ledger, ReportedMetrics measured) {}
+
+    /** Executes the run, and longer ones if only they can decide whether a stall at its end is a violation. */
+    private Ending runToVerdict(ProgressListener progress) {
+        Ending ending = end(() -> advance(progress));
+        if (ending.ledger.violation() != null
+                || !checks().needsLongerRun(scenario().duration())) {
+            return ending;
+        }
+        return ProlongedRuns.persistentStall(scenario(), longer -> attempt(longer, progress))
+                .map(stall -> new Ending("VIOLATION", ending.ledger.failing(atEnd(stall)), ending.measured))
+                .orElse(ending);
+    }
+
+    private ProlongedRuns.Attempt attempt(Scenario longer, ProgressListener progress) {
+        SimulatedRun run = new SimulatedRun(longer, seed(), List.of(), Duration.ZERO);
+        InvariantViolation violation = run.end(() -> run.advance(ProgressListener.polling(progress::poll)))
+                .ledger
+                .violation();
+        return new ProlongedRuns.Attempt(
+                longer.duration(),
+                violation,
+                violation == null && run.checks().needsLongerRun(scenario().duration()));
+    }
 
     private Ending end(Supplier<StopReason> rest) {
         String stopped = "VIOLATION";

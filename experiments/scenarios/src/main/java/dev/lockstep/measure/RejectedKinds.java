@@ -1,0 +1,139 @@
+package dev.lockstep.measure;
+
+import static dev.lockstep.measure.StablePeriod.NEVER;
+
+import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.check.Undecided;
+import dev.lockstep.data.DurationText;
+import dev.lockstep.fault.FaultEvent;
+import dev.lockstep.fault.NodeFault;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.OperationKind;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Finds a kind of operation that a group never serves, and promptly fails while it serves other kinds. Overload cannot
+ * explain that, because no such operation was admitted, and neither can a moderately slow node.
+ */
+final class RejectedKinds {
+
+    private final ProgressLimits limits;
+    private final StablePeriod period;
+
+    /** The kinds that the protocol supports, until their first success. */
+    private final Map<OperationKind, Attempts> unserved = new EnumMap<>(OperationKind.class);
+
+    private boolean hasServed;
+    private boolean wasDisturbed;
+
+    private static final class Attempts {
+        /** Invocation times by operation id, oldest first. */
+        final Map<Long, Long> pending = new LinkedHashMap<>();
+
+        /** The failures that no fault explains. */
+        int failures;
+
+        /** Those since the last that was not prompt, and the time that they span within stable periods. */
+        int rejections;
+
+        long spanNanos;
+        long lastNanos = NEVER;
+        int lastClient;
+        String lastReason = "";
+    }
+
+    RejectedKinds(ProgressLimits limits, StablePeriod period) {
+        this.limits = limits;
+        this.period = period;
+        for (OperationKind kind : OperationKind.values()) {
+            if (Boolean.TRUE.equals(limits.supports(kind))) {
+                unserved.put(kind, new Attempts());
+            }
+        }
+    }
+
+    /** Follows an event that ends a stable period. */
+    void endPeriod(ProtocolEvent event) {
+        wasDisturbed |= !(event instanceof FaultEvent change
+                && change.fault() instanceof NodeFault.Slow slow
+                && slow.hasModerateFactors());
+        unserved.values().forEach(attempts -> attempts.lastNanos = NEVER);
+    }
+
+    /** Follows the invocation or completion of an operation. */
+    void follow(long timeNanos, int client, OperationKind kind, ProtocolEvent event) {
+        hasServed |= event instanceof ClientEvent.Succeeded;
+        Attempts attempts = unserved.get(kind);
+        if (attempts == null) {
+            return;
+        }
+        if (event instanceof ClientEvent.Invoked invoked) {
+            attempts.pending.put(invoked.operationId(), timeNanos);
+        } else if (event instanceof ClientEvent.Failed failed) {
+            fail(timeNanos, client, attempts, failed.operationId(), failed.reason());
+        } else if (event instanceof ClientEvent.Abandoned abandoned) {
+            fail(timeNanos, client, attempts, abandoned.operationId(), abandoned.reason());
+        } else {
+            unserved.remove(kind);
+        }
+    }
+
+    private void fail(long timeNanos, int client, Attempts attempts, long id, String reason) {
+        long oldestNanos = attempts.pending.values().stream().findFirst().orElse(timeNanos);
+        attempts.pending.remove(id);
+        if (!hasServed || (wasDisturbed && (oldestNanos < period.owedNanos() || !period.owesProgressTo(client)))) {
+            return;
+        }
+        attempts.failures++;
+        attempts.lastClient = client;
+        attempts.lastReason = reason;
+        if (timeNanos - oldestNanos > limits.promptFailure().toNanos()) {
+            attempts.rejections = 0;
+            attempts.spanNanos = 0;
+            attempts.lastNanos = NEVER;
+            return;
+        }
+        attempts.rejections++;
+        attempts.spanNanos += Math.max(0, timeNanos - attempts.lastNanos);
+        attempts.lastNanos = timeNanos;
+    }
+
+    /** Returns whether some kind has been rejected in the current period. */
+    boolean isRejecting() {
+        return unserved.values().stream().anyMatch(attempts -> attempts.lastNanos != NEVER);
+    }
+
+    /** Throws if a kind was rejected at least this often, and for longer than its limit. */
+    void requireNone(int minRejections, String remedy) {
+        unserved.forEach((kind, attempts) -> {
+            if (attempts.rejections >= minRejections
+                    && attempts.spanNanos > limits.rejectionLimit().toNanos()) {
+                String limit = "; they were rejected for " + DurationText.formatNanos(attempts.spanNanos)
+                        + ", and the limit is " + DurationText.format(limits.rejectionLimit());
+                throw new InvariantViolation(Watchdog.NAME, describe(kind, attempts) + limit + remedy)
+                        .rule("never-served")
+                        .nodes(attempts.lastClient);
+            }
+        });
+    }
+
+    /** Returns the verdict for failures that are too few, too brief or too slow for a violation. */
+    Optional<Undecided> suspicion() {
+        return unserved.entrySet().stream()
+                .filter(entry -> entry.getValue().failures > 0)
+                .findFirst()
+                .map(entry ->
+                        new Undecided(Watchdog.NAME, "the whole run", 0, describe(entry.getKey(), entry.getValue())));
+    }
+
+    private static String describe(OperationKind kind, Attempts attempts) {
+        return "no " + kind.name().toLowerCase(Locale.ROOT).replace('_', '-')
+                + " ever succeeded, although other operations did: " + attempts.failures + " failed, the last with \""
+                + attempts.lastReason + "\"";
+    }
+}
