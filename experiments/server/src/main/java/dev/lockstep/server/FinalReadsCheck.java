@@ -208,7 +208,7 @@ final class FinalReadsCheck implements Invariant {
             if (status == CheckStatus.UNDECIDED) {
                 undecided.add(new Undecided(
                         name(), "key " + name, 0, "the search for an order of its writes reached its limit"));
-            } else if (isFaultActive() && key.writes.explains(read.value(), true) != CheckStatus.FAILED) {
+            } else if (mayStillArrive(key) && key.writes.explains(read.value(), true) != CheckStatus.FAILED) {
                 mayLag(problem);
             } else {
                 throw violation("a write is lost or altered: " + problem)
@@ -217,6 +217,17 @@ final class FinalReadsCheck implements Invariant {
                         .key(name);
             }
         }
+    }
+
+    /** Returns whether a missing write may be on another server, or delayed by a fault. */
+    private boolean mayStillArrive(Key key) {
+        boolean allAgree = key.lastReads.size() == cluster.replicas()
+                && key.lastReads.values().stream()
+                                .map(FinalRead::value)
+                                .distinct()
+                                .count()
+                        == 1;
+        return isFaultActive() && (!allAgree || observedFaults.mayHideWritesAfter(phaseStartNanos, cluster.replicas()));
     }
 
     /** Records the first of the problems that a lagging replica would explain. */

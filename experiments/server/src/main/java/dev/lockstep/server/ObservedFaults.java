@@ -3,6 +3,7 @@ package dev.lockstep.server;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,6 +52,15 @@ final class ObservedFaults {
         return type.category() == FaultType.Category.CUTS
                 || (type.nodeState() != FaultType.NodeState.UP
                         && FaultType.subjects(fault).contains(NodeTarget.node(server)));
+    }
+
+    /** Returns whether faults may hide an acknowledged write from every server. Links recover late, because of backoff. */
+    boolean mayHideWritesAfter(long timeNanos, int servers) {
+        return (servers > 1 && activeAfter(0).anyMatch(fault -> !(fault instanceof NodeFault)))
+                || activeAfter(timeNanos)
+                        .anyMatch(fault -> fault instanceof NodeFault.Slow slow
+                                ? !slow.hasModerateFactors()
+                                : fault instanceof NodeFault && !(fault instanceof NodeFault.Clock));
     }
 
     private Stream<Fault> activeAfter(long timeNanos) {
