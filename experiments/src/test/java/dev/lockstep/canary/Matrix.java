@@ -34,17 +34,21 @@ final class Matrix {
     }
 
     void add(EntryPoint entry, String row, Callable<Report> cell, Consumer<Report> assertion) {
-        String name = entry + ", " + row;
-        if (!entry.isRealTime()) {
+        add(entry + ", " + row, entry.isRealTime() ? 1 : 0, cell, assertion);
+    }
+
+    /** Adds a cell that counts as {@code weight} cells in real time; 0 if it is simulated. */
+    void add(String name, int weight, Callable<Report> cell, Consumer<Report> assertion) {
+        if (weight == 0) {
             simulated.add(dynamicTest(name, () -> assertion.accept(cell.call())));
             return;
         }
         FutureTask<Report> report = new FutureTask<>(() -> {
-            permits.acquire();
+            permits.acquire(weight);
             try {
                 return cell.call();
             } finally {
-                permits.release();
+                permits.release(weight);
             }
         });
         unstarted.add(new Thread(report, name));

@@ -1,0 +1,298 @@
+package dev.lockstep.canary;
+
+import static dev.lockstep.scenario.CheckStatus.FAILED;
+import static dev.lockstep.scenario.CheckStatus.PASSED;
+import static dev.lockstep.scenario.CheckStatus.UNDECIDED;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.sampling.SampleSize;
+import dev.lockstep.scenario.CheckStatus;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import java.util.function.Function;
+import org.example.logstore.LogStore;
+import org.example.logstore.LogStore.Damage;
+import org.example.logstore.LogStore.Extent;
+import org.example.logstore.LogStore.Failure;
+import org.example.logstore.LogStore.Victims;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Generated defects of a whole server and of a threaded library, on every host. */
+@Tag("slow")
+@Tag("canary")
+class GuestMatrixTest {
+
+    /** Selects columns by a regular expression. */
+    private static final String HOSTS = System.getProperty("canary.hosts", ".*");
+
+    private static final String SLOW_DISK = "{slow: {node: 0, at: 0s, diskFactor: 2}}";
+
+    @TempDir
+    private static Path classes;
+
+    @TempDir
+    private Path directory;
+
+    /** What could hide a defect of recovery, or look like one. */
+    private enum Condition {
+        CALM,
+        TIMEOUTS,
+        CONCURRENCY,
+        LASTING_SLOWNESS,
+        REPLICA_STAYS_DOWN,
+        TIMEOUTS_CONCURRENCY_AND_SLOWNESS;
+
+        boolean has(Condition part) {
+            return this == part || (this == TIMEOUTS_CONCURRENCY_AND_SLOWNESS && part != REPLICA_STAYS_DOWN);
+        }
+    }
+
+    /** Writes to a store, followed by a restart. */
+    private record Load(Condition condition, boolean appends, boolean isLinearizable) {}
+
+    /** A scenario, the settings of the store, and the verdicts that they may get. */
+    private record Cell(String name, String settings, String fields, Set<CheckStatus> verdicts) {
+        Cell(String name, String settings, String fields, CheckStatus verdict) {
+            this(name, settings, fields, EnumSet.of(verdict));
+        }
+    }
+
+    @BeforeAll
+    static void install() throws IOException {
+        GuestHost.install(classes, true);
+    }
+
+    @AfterAll
+    static void deleteCapsules() throws IOException {
+        Matrix.deleteCapsules();
+    }
+
+    @TestFactory
+    List<DynamicTest> aDefectOfRecoveryFailsExactlyIfItBreaksTheClaim() {
+        return tests(16, "final-reads|linearizability", host -> {
+            List<Cell> cells = new ArrayList<>();
+            for (Load load : loads(host)) {
+                for (Damage damage : Damage.values()) {
+                    for (Extent extent : Extent.values()) {
+                        cells.add(restart(host, load, damage + " " + extent, verdict(load, damage, extent)));
+                    }
+                }
+            }
+            return cells;
+        });
+    }
+
+    @TestFactory
+    List<DynamicTest> aCorrectRecoveryPasses() {
+        return tests(
+                4,
+                "",
+                host -> loads(host).stream()
+                        .map(load -> restart(host, load, "CORRECT", PASSED))
+                        .toList());
+    }
+
+    @TestFactory
+    List<DynamicTest> writesThatKeepFailingFailEvenAShortRun() {
+        return tests(8, "progress", host -> {
+            List<Cell> cells = new ArrayList<>();
+            for (Victims victims : Victims.values()) {
+                for (Failure failure : Failure.values()) {
+                    addFailingWrites(cells, host, victims, failure);
+                }
+            }
+            return cells;
+        });
+    }
+
+    /** The only key belongs to group 0. Nothing is owed after the faults, but the other group has not passed. */
+    @TestFactory
+    List<DynamicTest> aDeadGroupWithoutOperationsDoesNotPass() {
+        return tests(2, "progress", host -> {
+            String fields = """
+                    nodes: 2
+                    clients: 2
+                    groups: 2
+                    workload: {openLoop: {rate: 20, operations: {keys: {count: 1}}}}
+                    duration: 4s
+                    """ + (host.hasMachines() ? "machines: {count: 2}\n" : "");
+            return host == GuestHost.SERVER_ON_PROCESSES // it rejects groups
+                    ? List.of()
+                    : List.of(
+                            new Cell("idle group", "CORRECT", fields, PASSED),
+                            new Cell(
+                                    "dead group",
+                                    "CORRECT",
+                                    fields + "faults: [{kill: {node: 1, at: 1s}}]",
+                                    UNDECIDED));
+        });
+    }
+
+    /** A library has no final reads, so only linearizability or its own invariants constrain its values. */
+    private static List<Load> loads(GuestHost host) {
+        List<Load> loads = new ArrayList<>();
+        for (Condition condition : Condition.values()) {
+            for (boolean appends : List.of(true, false)) {
+                loads.add(new Load(condition, appends, true));
+                if (host.isServer()) {
+                    loads.add(new Load(condition, appends, false));
+                }
+            }
+        }
+        return loads;
+    }
+
+    private static CheckStatus verdict(Load load, Damage damage, Extent extent) {
+        boolean hitsLastWrite = extent != Extent.OLDER_HALF && extent != Extent.ONE_OLD_RECORD;
+        boolean changesAValue = load.appends || damage == Damage.REORDER || hitsLastWrite != (damage == Damage.REPEAT);
+        boolean isAnotherOrder = switch (damage) {
+            case LOSE -> !load.appends && extent == Extent.NEWER_HALF;
+            case REPEAT -> !load.appends;
+            case REORDER -> true;
+            case ALTER -> false;
+        };
+        if (!changesAValue || (isAnotherOrder && !load.isLinearizable)) {
+            return PASSED;
+        }
+        boolean mayBeOnTheDeadReplica =
+                damage == Damage.LOSE && !load.isLinearizable && load.condition == Condition.REPLICA_STAYS_DOWN;
+        return mayBeOnTheDeadReplica ? UNDECIDED : FAILED;
+    }
+
+    /** Only the final reads see what a server has recovered. With groups, only the last one restarts. */
+    private static Cell restart(GuestHost host, Load load, String defect, CheckStatus verdict) {
+        Condition condition = load.condition;
+        int replicas = host.hasMachines() || condition.has(Condition.REPLICA_STAYS_DOWN) ? 3 : 1;
+        List<String> faults = new ArrayList<>();
+        faults.add("{kill: {node: %d, at: 4500ms, restartAfter: 100ms}}".formatted((host.groups() - 1) * replicas));
+        if (condition.has(Condition.LASTING_SLOWNESS)) {
+            faults.add(host.isRealTime() ? "{degrade: {at: 0s, delay: 2ms}}" : SLOW_DISK);
+        } else if (condition.has(Condition.REPLICA_STAYS_DOWN)) {
+            faults.add("{kill: {node: 2, at: 2s}}");
+        }
+        String keys = "keys: {count: " + 2 * host.groups() + "}";
+        String arrivals = condition.has(Condition.CONCURRENCY)
+                ? "closedLoop: {outstanding: 4, thinkTime: 250ms"
+                : "openLoop: {arrivals: CONSTANT, rate: " + 25 * host.groups();
+        String writes = "{%s, stop: 4s, operations: {%s, readShare: 0, writes: {put: %d, append: %d}}}}"
+                .formatted(arrivals, keys, load.appends ? 0 : 1, load.appends ? 1 : 0);
+        String reads = "{openLoop: {start: 6s, arrivals: CONSTANT, rate: %d, operations: {%s, readShare: 1}}}"
+                .formatted(25 * host.groups(), keys);
+        String fields = cluster(host, replicas)
+                + "workload: %s\nfaults: %s\nduration: 7s\n"
+                        .formatted(host.isServer() ? writes : "{phases: [" + writes + ", " + reads + "]}", faults)
+                + (load.isLinearizable ? "" : "checks: {linearizability: false}\n");
+        String settings = defect + (condition.has(Condition.TIMEOUTS) ? " " + LogStore.TIMEOUTS : "");
+        return new Cell(defect + ", " + load, settings, fields, verdict);
+    }
+
+    private static void addFailingWrites(List<Cell> cells, GuestHost host, Victims victims, Failure failure) {
+        String settings = victims + " " + failure;
+        for (int seconds : host.isRealTime() ? List.of(15) : List.of(failure == Failure.HANGS ? 5 : 3, 15)) {
+            for (boolean isSlow : host.isRealTime() ? List.of(false) : List.of(false, true)) {
+                List<String> faults = new ArrayList<>(isSlow ? List.of(SLOW_DISK) : List.of());
+                if (victims == Victims.WRITE_AFTER_A_RESTART) {
+                    faults.add("{kill: {node: 0, at: 1500ms, restartAfter: 100ms}}");
+                }
+                String fields = cluster(host, host.hasMachines() ? 3 : 1) + """
+                        workload: {closedLoop: {thinkTime: 100ms, operations: {keys: {count: 8}, writes: {put: 1, append: 1}}}}
+                        faults: %s
+                        duration: %ds
+                        """.formatted(faults, seconds);
+                String name = settings + " for " + seconds + " s" + (isSlow ? " on a slow disk" : "");
+                cells.add(new Cell(
+                        name, settings, fields, verdicts(victims, failure, seconds, isSlow || host.isRealTime())));
+            }
+        }
+    }
+
+    /**
+     * Returns the verdicts on failing writes.
+     *
+     * @param isLimitUnreachable whether the progress limit never expires: a slow node owes no progress, and a run in real
+     *     time is not prolonged
+     */
+    private static Set<CheckStatus> verdicts(
+            Victims victims, Failure failure, int seconds, boolean isLimitUnreachable) {
+        boolean isShort = seconds < 8;
+        if (victims == Victims.EVERY_THIRD_WRITE) {
+            // a run may end while all its clients wait, or before the first success of some kind
+            return failure == Failure.HANGS || isShort ? EnumSet.of(PASSED, UNDECIDED) : EnumSet.of(PASSED);
+        } else if (victims == Victims.WRITE_IN_THE_FIRST_EIGHT_SECONDS) {
+            return EnumSet.of(isShort ? UNDECIDED : PASSED);
+        }
+        boolean isNeverServed = victims == Victims.EVERY_WRITE || victims == Victims.EVERY_APPEND;
+        if (!isLimitUnreachable || (isNeverServed && failure != Failure.HANGS)) {
+            return EnumSet.of(FAILED);
+        }
+        // a known gap: a few failures under a fault, after or among successes, raise no suspicion
+        return isShort && !isNeverServed ? EnumSet.of(FAILED, UNDECIDED, PASSED) : EnumSet.of(FAILED, UNDECIDED);
+    }
+
+    private static String cluster(GuestHost host, int replicas) {
+        return "groups: %d\nnodes: %d\nclients: %d\n"
+                        .formatted(host.groups(), replicas * host.groups(), 2 * host.groups())
+                + (host.hasMachines() ? "machines: {count: 3, cores: 2}\n" : "");
+    }
+
+    /**
+     * Runs the cells of each column, or a random sample of them.
+     *
+     * @param sample the number of cells of a column that takes wall-clock time, in the complete matrix
+     * @param checks the checks that may fail
+     */
+    private List<DynamicTest> tests(int sample, String checks, Function<GuestHost, List<Cell>> column) {
+        Matrix matrix = new Matrix();
+        Random random = new Random(SampleSize.firstSeed());
+        for (GuestHost host : GuestHost.values()) {
+            List<Cell> cells = new ArrayList<>(column.apply(host));
+            Collections.shuffle(cells, random);
+            boolean waits = host.isRealTime() || host.isWatched();
+            int size = Matrix.IS_COMPLETE ? (waits ? sample : cells.size()) : (waits ? 0 : sample / 2);
+            int weight = host.isRealTime() ? (host.isServer() ? 2 : 1) : 0;
+            for (Cell cell : cells.stream().limit(size).toList()) {
+                int seed = 1 + random.nextInt(1_000_000);
+                String fields = "seed: " + seed + "\n" + cell.fields;
+                if (host.name().matches(HOSTS)) {
+                    matrix.add(
+                            host + ", " + cell.name,
+                            weight,
+                            () -> host.test(
+                                    classes, Files.createTempDirectory(directory, "cell"), cell.settings, fields),
+                            report -> assertVerdict(
+                                    cell.verdicts, checks, host + ", " + cell.name + "\n" + fields, report));
+                }
+            }
+        }
+        return matrix.tests();
+    }
+
+    private static void assertVerdict(Set<CheckStatus> expected, String checks, String cell, Report report) {
+        CheckStatus unlessFailed = report.text().contains("UNDECIDED") ? UNDECIDED : PASSED;
+        CheckStatus actual = report.failed() ? FAILED : unlessFailed;
+        assertThat(actual).as("%s%n%s", cell, report.text()).isIn(expected);
+        assertThat(report.text())
+                .as(cell)
+                .containsPattern(
+                        switch (actual) {
+                            // the table of checks is that of the real run, whereas the exit code includes its
+                            // simulation
+                            case FAILED ->
+                                "(" + checks + ") +" + (expected.size() == 1 ? "failed" : "(failed|undecided)");
+                            case UNDECIDED -> "UNDECIDED.*(" + checks + ")";
+                            default -> "all checks held";
+                        });
+    }
+}
