@@ -17,6 +17,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.example.logstore.LogStore;
 import org.example.logstore.LogStore.Damage;
 import org.example.logstore.LogStore.Extent;
@@ -28,6 +30,8 @@ import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Generated defects of a whole server and of a threaded library, on every host. */
 @Tag("slow")
@@ -115,6 +119,22 @@ class GuestMatrixTest {
             }
             return cells;
         });
+    }
+
+    /** A workload that stops cannot be prolonged. */
+    @ParameterizedTest
+    @CsvSource({"start: 1s, fails with duration=30s", "stop: 9s, no put ever succeeded"})
+    void theCapsuleOfAServerWhoseWritesThrowReplays(String period, String message) throws Exception {
+        String fields =
+                cluster(GuestHost.SERVER, 1) + "duration: 15s\nworkload: {openLoop: {rate: 10, " + period + "}}";
+        Report run = GuestHost.SERVER.test(classes, directory, Victims.EVERY_WRITE + " " + Failure.THROWS, fields);
+        Matcher capsule = Pattern.compile("capsule-canary[\\w.-]+").matcher(run.text());
+        assertThat(capsule.find()).as(run.text()).isTrue();
+
+        Report replay = Commands.lockstep("replay", capsule.group());
+
+        assertThat(replay.failed()).as(replay.text()).isTrue();
+        assertThat(replay.text()).contains(message);
     }
 
     /** The only key belongs to group 0. Nothing is owed after the faults, but the other group has not passed. */

@@ -38,7 +38,7 @@ final class RejectedKinds {
         /** The failures that no fault explains. */
         int failures;
 
-        /** Those since the last that was not prompt, and the time that they span within stable periods. */
+        /** The latest prompt ones in a serving group, and the time that they span within stable periods. */
         int rejections;
 
         long spanNanos;
@@ -86,13 +86,13 @@ final class RejectedKinds {
     private void fail(long timeNanos, int client, Attempts attempts, long id, String reason) {
         long oldestNanos = attempts.pending.values().stream().findFirst().orElse(timeNanos);
         attempts.pending.remove(id);
-        if (!hasServed || (wasDisturbed && (oldestNanos < period.owedNanos() || !period.owesProgressTo(client)))) {
+        if (wasDisturbed && (oldestNanos < period.owedNanos() || !period.owesProgressTo(client))) {
             return;
         }
         attempts.failures++;
         attempts.lastClient = client;
         attempts.lastReason = reason;
-        if (timeNanos - oldestNanos > limits.promptFailure().toNanos()) {
+        if (!hasServed || timeNanos - oldestNanos > limits.promptFailure().toNanos()) {
             attempts.rejections = 0;
             attempts.spanNanos = 0;
             attempts.lastNanos = NEVER;
@@ -125,7 +125,7 @@ final class RejectedKinds {
     /** Returns the verdict for failures that are too few, too brief or too slow for a violation. */
     Optional<Undecided> suspicion() {
         return unserved.entrySet().stream()
-                .filter(entry -> entry.getValue().failures > 0)
+                .filter(entry -> hasServed && entry.getValue().failures > 0)
                 .findFirst()
                 .map(entry ->
                         new Undecided(Watchdog.NAME, "the whole run", 0, describe(entry.getKey(), entry.getValue())));

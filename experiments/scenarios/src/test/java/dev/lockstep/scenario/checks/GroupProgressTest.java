@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.scenario.NeglectfulProtocol;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -55,6 +56,21 @@ class GroupProgressTest {
                 .singleElement()
                 .asString()
                 .contains("in group 1");
+    }
+
+    @Test
+    void anIdleGroupWithoutAQuorumIsUndecided() {
+        RunResult result = Runner.run(Scenario.fromYaml("""
+                protocol: raft
+                nodes: 6
+                clients: 2
+                groups: 2
+                workload: {openLoop: {rate: 10, operations: {keys: {count: 1}}}}
+                faults: [{crash: {node: 3, at: 1s}}, {crash: {node: 4, at: 1s}}]
+                duration: 4s
+                """), 1);
+
+        assertThat(result.undecided()).singleElement().asString().contains("group 1", "no quorum");
     }
 
     @Test
