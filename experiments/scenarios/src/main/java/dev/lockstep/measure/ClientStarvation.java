@@ -147,6 +147,9 @@ public final class ClientStarvation {
 
     private void complete(long timeNanos, int client, int kind, long invokedNanos, ProtocolEvent completion) {
         boolean isSuccess = completion instanceof ClientEvent.Succeeded;
+        if (!isSuccess) {
+            limits.sampleLoad();
+        }
         complete(timeNanos, invokedNanos, isSuccess, of(client, ALL));
         if (kind != ALL) {
             complete(timeNanos, invokedNanos, isSuccess, of(client, kind));

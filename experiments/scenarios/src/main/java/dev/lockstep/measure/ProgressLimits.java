@@ -33,6 +33,9 @@ public interface ProgressLimits {
     /** Returns how long a group may reject a kind of operation that it never serves. */
     Duration rejectionLimit();
 
+    /** Called at each failed operation, so that {@link #overload} can tell how busy the nodes were meanwhile. */
+    void sampleLoad();
+
     /**
      * Returns when links, disks and CPUs have recovered from the faults that end by {@code time}. The result is never
      * before {@code time}.

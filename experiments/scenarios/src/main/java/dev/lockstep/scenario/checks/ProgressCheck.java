@@ -63,6 +63,11 @@ final class ProgressCheck implements ProgressLimits {
 
     private final Invariant invariant;
     private @Nullable Simulation simulation;
+    private final DiskUtilization disks = new DiskUtilization();
+
+    /** Known once the nodes have started. A simulation with guests runs on one thread. */
+    private final Supplier<Boolean> hasGuests =
+            Suppliers.memoize(() -> simulation != null && simulation.hooks().dependsOnJdk());
 
     ProgressCheck(CheckedRun run, Duration watchdog, MachineSaturation saturation) {
         this.run = run;
@@ -189,13 +194,19 @@ final class ProgressCheck implements ProgressLimits {
 
     /** Only guests are prolonged: their timeouts are long compared with their runs. */
     private boolean canBeProlonged() {
-        return simulation != null
-                && simulation.hooks().dependsOnJdk()
+        return hasGuests.get()
                 && !run.isStepped()
                 && scenario.workload().stop() == null
                 && scenario.controllers() == null
                 && scenario.checks().liveness() == null
                 && !scenario.checks().hasSetWatchdog();
+    }
+
+    @Override
+    public void sampleLoad() {
+        if (simulation != null && hasGuests.get()) {
+            disks.sample(simulation, scenario.nodes());
+        }
     }
 
     @Override
@@ -236,6 +247,9 @@ final class ProgressCheck implements ProgressLimits {
             return !isLight && run.succeededOperations() > 0 ? "overload cannot be ruled out on real threads" : null;
         }
         String saturated = saturation(interval);
+        if (saturated == null) {
+            saturated = disks.describe(interval, faulty);
+        }
         if (saturated != null) {
             return saturated;
         }
