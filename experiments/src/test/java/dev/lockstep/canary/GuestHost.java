@@ -10,6 +10,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.URI;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,12 +78,12 @@ enum GuestHost {
     /**
      * Runs the store.
      *
-     * @param installed the directory of its classes
+     * @param installed loads its classes from one directory; cells share it, so that they are rewritten only once
      * @param directory an empty directory for the files of the run
      * @param fields the scenario, except for its protocol and options
      */
-    Report test(Path installed, Path directory, String settings, String fields) throws Exception {
-        Path classes = isWatched() ? directory.resolve("classes") : installed;
+    Report test(URLClassLoader installed, Path directory, String settings, String fields) throws Exception {
+        Path classes = isWatched() ? directory.resolve("classes") : Path.of(installed.getURLs()[0].toURI());
         String system = isServer()
                 ? "protocol: server\noptions: {jars: ['%s'], mainClass: %s, arguments: ['${id}', '%s'], client: {className: %s}}\n"
                         .formatted(
@@ -93,7 +94,7 @@ enum GuestHost {
                 : "protocol: log-library\noptions: {settings: '%s'}\n".formatted(settings);
         Path file = Files.writeString(directory.resolve("canary.yaml"), "name: canary\n" + system + fields);
         List<String> words = new ArrayList<>(List.of(isRealTime() ? "real" : "run", file.toString()));
-        if (!isServer()) {
+        if (this == LIBRARY_WATCHED) {
             words.addAll(List.of("--with", classes.toString()));
         }
         if (this == SERVER_ON_PROCESSES) {
@@ -104,7 +105,14 @@ enum GuestHost {
             words.add("--watch");
             return afterRecompiling(classes, words.toArray(String[]::new));
         }
-        return Commands.lockstep(words.toArray(String[]::new));
+        Thread thread = Thread.currentThread();
+        ClassLoader previous = thread.getContextClassLoader();
+        thread.setContextClassLoader(isServer() ? previous : installed);
+        try {
+            return Commands.lockstep(words.toArray(String[]::new));
+        } finally {
+            thread.setContextClassLoader(previous);
+        }
     }
 
     /** Watches the store without its defects, and returns the run that follows once they are compiled in. */

@@ -8,6 +8,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.CheckStatus;
 import java.io.IOException;
+import java.net.URL;
+import java.net.URLClassLoader;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -43,8 +45,7 @@ class GuestMatrixTest {
 
     private static final String SLOW_DISK = "{slow: {node: 0, at: 0s, diskFactor: 2}}";
 
-    @TempDir
-    private static Path classes;
+    private static URLClassLoader classes;
 
     @TempDir
     private Path directory;
@@ -74,12 +75,14 @@ class GuestMatrixTest {
     }
 
     @BeforeAll
-    static void install() throws IOException {
-        GuestHost.install(classes, true);
+    static void install(@TempDir Path installed) throws IOException {
+        GuestHost.install(installed, true);
+        classes = new URLClassLoader(new URL[] {installed.toUri().toURL()}, GuestMatrixTest.class.getClassLoader());
     }
 
     @AfterAll
-    static void deleteCapsules() throws IOException {
+    static void cleanUp() throws IOException {
+        classes.close();
         Matrix.deleteCapsules();
     }
 
