@@ -3,6 +3,7 @@ package dev.lockstep.server;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.network.LinkSet;
 import dev.lockstep.protocol.Cluster;
@@ -51,6 +52,15 @@ final class ObservedFaults {
                         bounded.stream().filter(one -> one.endNanos > timeNanos).map(Bounded::fault))
                 .flatMap(fault -> FaultType.within(fault, idsInRun).stream())
                 .toList();
+    }
+
+    /** Returns whether faults may hide an acknowledged write from every server. Links recover late, because of backoff. */
+    boolean mayHideWritesAfter(long timeNanos, List<Integer> idsInRun, int servers) {
+        return (servers > 1 && activeAfter(0, idsInRun).stream().anyMatch(fault -> !(fault instanceof NodeFault)))
+                || activeAfter(timeNanos, idsInRun).stream()
+                        .anyMatch(fault -> fault instanceof NodeFault.Slow slow
+                                ? !slow.hasModerateFactors()
+                                : fault instanceof NodeFault && !(fault instanceof NodeFault.Clock));
     }
 
     /** Returns whether faults stop a server, or cut it off from a client or from all servers that responded. */

@@ -63,6 +63,11 @@ final class ProgressCheck implements ProgressLimits {
 
     private final Invariant invariant;
     private @Nullable Simulation simulation;
+    private final DiskUtilization disks = new DiskUtilization();
+
+    /** Known once the nodes have started. A simulation with guests runs on one thread. */
+    private final Supplier<Boolean> hasGuests =
+            Suppliers.memoize(() -> simulation != null && simulation.hooks().dependsOnJdk());
 
     ProgressCheck(CheckedRun run, Duration watchdog, MachineSaturation saturation) {
         this.run = run;
@@ -166,6 +171,45 @@ final class ProgressCheck implements ProgressLimits {
     }
 
     @Override
+    public Duration promptFailure() {
+        return timeouts.get().round.minus(timeouts.get().environment.hop()).dividedBy(2);
+    }
+
+    /** The usual limit applies if the user has chosen it, or if the run will be long enough to reach it. */
+    @Override
+    public Duration rejectionLimit() {
+        if (scenario.checks().hasSetWatchdog() || scenario.checks().liveness() != null || canBeProlonged()) {
+            return limit();
+        }
+        Duration startUp = Collections.max(List.of(MIN_LIMIT.dividedBy(2), suspicious(), recoveryBound(Duration.ZERO)));
+        return Comparators.min(startUp, limit());
+    }
+
+    /** Returns whether the run has ended during a wait that began before this time, and that a longer run would decide. */
+    boolean needsLongerRun(Duration before) {
+        long endNanos = simulation == null ? 0 : simulation.nowNanos();
+        return canBeProlonged()
+                && starvations.stream().anyMatch(check -> check.hasOpenWait(before.toNanos(), endNanos));
+    }
+
+    /** Only guests are prolonged: their timeouts are long compared with their runs. */
+    private boolean canBeProlonged() {
+        return hasGuests.get()
+                && !run.isStepped()
+                && scenario.workload().stop() == null
+                && scenario.controllers() == null
+                && scenario.checks().liveness() == null
+                && !scenario.checks().hasSetWatchdog();
+    }
+
+    @Override
+    public void sampleLoad() {
+        if (simulation != null && hasGuests.get()) {
+            disks.sample(simulation, scenario.nodes());
+        }
+    }
+
+    @Override
     public Duration settledAfter(Duration time) {
         return run.healing().settledAfter(time);
     }
@@ -203,6 +247,9 @@ final class ProgressCheck implements ProgressLimits {
             return !isLight && run.succeededOperations() > 0 ? "overload cannot be ruled out on real threads" : null;
         }
         String saturated = saturation(interval);
+        if (saturated == null) {
+            saturated = disks.describe(interval, faulty);
+        }
         if (saturated != null) {
             return saturated;
         }
