@@ -27,8 +27,7 @@ import java.time.Duration;
  *
  * <p>The second R covers a faulty designated replier, after which the client asks all replicas for the full result.
  *
- * <p>The bound is for one request. It does not include the time to drain a backlog that exceeds the {@link RetryPolicy}'s
- * budget.
+ * <p>The bound is for one request. Checks add the time to drain a backlog: see {@link dev.lockstep.protocol.SingleRequestBound}.
  *
  * <p>MACs add five message delays (TOCS §4.5): view-change messages are acknowledged to the new primary, and a backup
  * may have to fetch a referenced message from the primary and then ask other replicas to vouch for it.
@@ -38,8 +37,19 @@ final class LivenessBound {
     private static final int HOPS = 8;
     private static final int HOPS_WITH_MACS = 13;
     private static final int ROUNDS = 4;
+    private static final int SMALL_BATCH_BYTES = 4_096;
+    private static final int SHORT_LOG_REQUESTS = 64;
+    private static final int FEW_IN_FLIGHT = 16;
 
     private LivenessBound() {}
+
+    /** Returns whether so few requests fit in the log or in flight that each retransmission stalls a backlog. */
+    static boolean drainsSlowly(PbftOptions options) {
+        BatchingOptions batching = options.batching();
+        long batch = batching.maxBytes() < SMALL_BATCH_BYTES ? 1 : batching.maxRequests();
+        return batch * options.log().watermarkDistance() < SHORT_LOG_REQUESTS
+                || batch * batching.concurrentBatches() < FEW_IN_FLIGHT;
+    }
 
     static Duration of(PbftOptions options, Quorums quorums, Synchrony synchrony) {
         Duration hop = synchrony.hop();

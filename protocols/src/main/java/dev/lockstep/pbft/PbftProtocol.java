@@ -40,6 +40,7 @@ import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.Roles;
+import dev.lockstep.protocol.SingleRequestBound;
 import dev.lockstep.protocol.SizedProtocol;
 import dev.lockstep.protocol.Sizing;
 import dev.lockstep.protocol.Synchrony;
@@ -51,9 +52,11 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The PBFT protocol plug-in: a replicated key-value store that tolerates Byzantine replicas. */
-public final class PbftProtocol implements Protocol<PbftOptions>, BuiltInStore<PbftOptions>, SizedProtocol {
+public final class PbftProtocol
+        implements Protocol<PbftOptions>, SingleRequestBound, BuiltInStore<PbftOptions>, SizedProtocol {
 
     /** Creates the plug-in; called by {@link java.util.ServiceLoader}. */
     public PbftProtocol() {}
@@ -198,6 +201,20 @@ public final class PbftProtocol implements Protocol<PbftOptions>, BuiltInStore<P
     @Override
     public int quorum(PbftOptions options, Cluster cluster) {
         return options.quorums(cluster.replicas()).quorum();
+    }
+
+    @Internal
+    @Override
+    public boolean mayRecoverSlowly(Record options) {
+        return LivenessBound.drainsSlowly((PbftOptions) options);
+    }
+
+    @Internal
+    @Override
+    public @Nullable String whyRequestsMayWait(Record options) {
+        return ((PbftOptions) options).optimizations().digestReplies()
+                ? "a lagging designated replier costs a retry timeout (options.optimizations.digestReplies)"
+                : null;
     }
 
     @Override

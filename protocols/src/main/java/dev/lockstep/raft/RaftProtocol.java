@@ -24,6 +24,7 @@ import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.QuorumRule;
 import dev.lockstep.protocol.Roles;
+import dev.lockstep.protocol.SingleRequestBound;
 import dev.lockstep.protocol.SizedProtocol;
 import dev.lockstep.protocol.Sizing;
 import dev.lockstep.protocol.Synchrony;
@@ -34,9 +35,9 @@ import dev.lockstep.raft.invariants.MembersCatchUp;
 import dev.lockstep.raft.invariants.QuiescenceIsWatched;
 import dev.lockstep.raft.invariants.RaftInvariants;
 import dev.lockstep.raft.invariants.RaftLiveness;
+import dev.lockstep.raft.invariants.RaftQuorumRule;
 import dev.lockstep.raft.invariants.RaftStability;
 import dev.lockstep.raft.invariants.SteadyLeadership;
-import dev.lockstep.raft.invariants.WitnessQuorums;
 import dev.lockstep.raft.measures.AppliedOrder;
 import dev.lockstep.raft.measures.AppliedWrites;
 import dev.lockstep.raft.measures.LeadershipMeasure;
@@ -62,7 +63,14 @@ import org.jspecify.annotations.Nullable;
  * The Raft protocol plug-in: a replicated key-value store with leader election, log replication and client sessions.
  */
 public final class RaftProtocol
-        implements Protocol<RaftOptions>, BuiltInStore<RaftOptions>, AttachedClients, SizedProtocol {
+        implements Protocol<RaftOptions>,
+                BuiltInStore<RaftOptions>,
+                AttachedClients,
+                SizedProtocol,
+                SingleRequestBound {
+
+    private static final int NARROW_PIPELINE_ENTRIES = 16;
+    private static final int NARROW_PIPELINE_BYTES = 4_096;
 
     /** Creates the plug-in. Called by {@link java.util.ServiceLoader}. */
     public RaftProtocol() {}
@@ -351,8 +359,36 @@ public final class RaftProtocol
     }
 
     @Override
-    public @Nullable QuorumRule quorumRule(RaftOptions options, Cluster cluster) {
-        return options.witnesses().isEmpty() ? null : new WitnessQuorums(options, cluster);
+    public QuorumRule quorumRule(RaftOptions options, Cluster cluster) {
+        return new RaftQuorumRule(options, cluster, options.membership().initial(cluster));
+    }
+
+    @Internal
+    @Override
+    public boolean shedsLoad(Record options) {
+        return ((RaftOptions) options).requests().maxUncommitted() > 0;
+    }
+
+    @Internal
+    @Override
+    public boolean mayRecoverSlowly(Record options) {
+        ReplicationOptions replication = ((RaftOptions) options).replication();
+        return shedsLoad(options)
+                || replication.pipelineEntries() < NARROW_PIPELINE_ENTRIES
+                || replication.pipelineBytes() < NARROW_PIPELINE_BYTES;
+    }
+
+    @Internal
+    @Override
+    public @Nullable String whyRequestsMayWait(Record options) {
+        RaftOptions raft = (RaftOptions) options;
+        if (shedsLoad(options)) {
+            return "the leader sheds load (options.requests.maxUncommitted)";
+        }
+        return raft.snapshots().chunkBytes() < SnapshotOptions.DEFAULTS.chunkBytes()
+                        && (raft.requests().forwarding() || !raft.giveUpAfter().isZero())
+                ? "a snapshot in small chunks may be outdated when it arrives (options.snapshots.chunkBytes)"
+                : null;
     }
 
     @Override

@@ -56,8 +56,8 @@ class ConvergesWithinTest {
         check.finish(125);
         assertThat(check.undecided())
                 .singleElement()
-                .satisfies(undecided ->
-                        assertThat(undecided.reason()).isEqualTo("some nodes know no peers and cannot discover any"));
+                .satisfies(undecided -> assertThat(undecided.reason())
+                        .isEqualTo("some nodes know no peers and cannot discover any, or have given up on each other"));
         agreement.isPossible = true;
         check.observe(130, 0, Tick.QUIET);
         assertThatThrownBy(() -> check.observe(131, 0, Tick.QUIET)).isInstanceOf(InvariantViolation.class);

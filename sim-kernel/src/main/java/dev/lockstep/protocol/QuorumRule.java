@@ -1,7 +1,9 @@
 package dev.lockstep.protocol;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import java.util.BitSet;
+import java.util.List;
 
 /**
  * Defines which replicas can currently form a quorum, for protocols in which counting them is not sufficient. The
@@ -28,4 +30,13 @@ public interface QuorumRule {
 
     /** Returns an explanation, for reports, of why enough connected replicas may still not form a quorum. */
     String obstacle();
+
+    /**
+     * Returns the events that suffice to decide {@link #isQuorum} for a replica that already leads; all events by default.
+     * Availability metrics pass only these to their instance of the rule.
+     */
+    @Internal
+    default List<Class<? extends ProtocolEvent>> membershipEvents() {
+        return List.of(ProtocolEvent.class);
+    }
 }

@@ -179,21 +179,41 @@ public abstract class ReplicationProtocol<O extends Record> implements Protocol<
         return List.of(electionTimeout(options), clientTimeout(options));
     }
 
-    /** Returns the smallest number of replicas that is certain to include a majority of the initial voters. */
+    /**
+     * Returns the smallest number of replicas that is certain to include a majority of the initial voters. An override
+     * returns the number of voters that progress requires. After a membership change, it is called with a cluster that
+     * has one replica for each voter.
+     */
     @Override
     public int quorum(O options, Cluster cluster) {
+        return defaultQuorum(options, cluster);
+    }
+
+    private int defaultQuorum(O options, Cluster cluster) {
         int voters = initialVoters(options, cluster);
         return cluster.replicas() - voters + voters / 2 + 1;
     }
 
+    private Membership membership(O options, Cluster cluster) {
+        int initial = initialVoters(options, cluster);
+        return new Membership(cluster.replicas(), initial, voters -> {
+            Cluster current = voters == initial ? cluster : new Cluster(voters, cluster.clients());
+            int declared = quorum(options, current);
+            if (declared <= 0 || declared == defaultQuorum(options, current)) {
+                return voters / 2 + 1;
+            }
+            return voters == initial ? Math.min(declared, voters) : declared;
+        });
+    }
+
     @Override
     public QuorumRule quorumRule(O options, Cluster cluster) {
-        return new Membership(cluster.replicas(), initialVoters(options, cluster));
+        return membership(options, cluster);
     }
 
     @Override
     public LivenessRule livenessRule(O options, Cluster cluster) {
-        return new Membership(cluster.replicas(), initialVoters(options, cluster));
+        return membership(options, cluster);
     }
 
     @Override

@@ -13,12 +13,28 @@ class MembershipTest {
 
     private static final int CLIENT = 5;
 
-    private final Membership membership = new Membership(5, 3);
+    private final Membership membership = new Membership(5, 3, voters -> voters / 2 + 1);
 
     private boolean isQuorum(int... replicas) {
         BitSet connected = new BitSet();
         IntStream.of(replicas).forEach(connected::set);
         return connected.stream().anyMatch(leader -> membership.isQuorum(connected, leader, 0));
+    }
+
+    @Test
+    void theConfigurationOfARemovedServerIsSuperseded() {
+        membership.follow(0, new MembersChanged(List.of(0)));
+
+        assertThat(isQuorum(0)).isTrue();
+        assertThat(isQuorum(1, 2)).isFalse();
+    }
+
+    @Test
+    void aDeclaredQuorumReplacesTheMajority() {
+        Membership larger = new Membership(7, 7, voters -> 5);
+
+        assertThat(larger.isQuorum(BitSet.valueOf(new long[] {0b1111}), 0, 5)).isFalse();
+        assertThat(larger.isQuorum(BitSet.valueOf(new long[] {0b11111}), 0, 5)).isTrue();
     }
 
     @Test

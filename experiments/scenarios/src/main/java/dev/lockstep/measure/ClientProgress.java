@@ -32,13 +32,15 @@ final class ClientProgress {
     private final Failures reads = new Failures("reads", MIN_FAILURES_OF_KIND);
     private final Failures writes = new Failures("writes", MIN_FAILURES_OF_KIND);
     private final boolean servesReads;
+    private final Backlog backlog;
     private final boolean completesEveryOperation;
     private long succeededNanos = -1;
     private long failedNanos = -1;
 
     private record Pending(long id, long invokedNanos, boolean isRead) {}
 
-    ClientProgress(boolean servesReads, boolean completesEveryOperation) {
+    ClientProgress(boolean servesReads, boolean completesEveryOperation, Backlog backlog) {
+        this.backlog = backlog;
         this.completesEveryOperation = completesEveryOperation;
         this.servesReads = servesReads;
     }
@@ -57,6 +59,7 @@ final class ClientProgress {
         }
         Failures kind = completed.isRead ? reads : writes;
         if (event instanceof ClientEvent.Succeeded) {
+            backlog.succeeded(completed.invokedNanos, timeNanos);
             succeededNanos = timeNanos;
             all.count = 0;
             kind.count = 0;
@@ -84,9 +87,10 @@ final class ClientProgress {
 
     /** Returns a wait that has exceeded the limit since progress became required, or null. */
     @Nullable
-    Wait overdue(long owedNanos, long nowNanos, long limitNanos) {
+    Wait overdue(long owedNanos, long nowNanos, long limitNanos, boolean excusesBacklog) {
         for (Pending operation : pending.values()) {
-            if (nowNanos - Math.max(operation.invokedNanos, owedNanos) <= limitNanos) {
+            if (nowNanos - Math.max(operation.invokedNanos, owedNanos) <= limitNanos
+                    || (excusesBacklog && backlog.isDrainingAheadOf(operation.invokedNanos, nowNanos))) {
                 break;
             }
             // A client need not retry an operation that was lost earlier, unless the protocol guarantees it or the

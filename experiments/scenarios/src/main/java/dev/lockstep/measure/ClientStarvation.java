@@ -76,6 +76,8 @@ public final class ClientStarvation {
 
     private long invoked;
     private long servedPromptly;
+    private long lastSuccessNanos;
+    private long lastWriteNanos;
 
     /**
      * The number of consecutive lost operations that the network and the faults of this period cannot plausibly
@@ -148,6 +150,10 @@ public final class ClientStarvation {
             }
         }
         servedPromptly += isSuccess && timeNanos - invokedNanos <= PROMPT_NANOS ? 1 : 0;
+        if (isSuccess) {
+            lastSuccessNanos = timeNanos;
+            lastWriteNanos = kind == OperationKind.GET.ordinal() ? lastWriteNanos : timeNanos;
+        }
     }
 
     private void complete(long timeNanos, long invokedNanos, boolean isSuccess, UnservedOperations operations) {
@@ -196,11 +202,12 @@ public final class ClientStarvation {
     }
 
     /**
-     * Computes the loss threshold, assuming that a client may send up to half of its operations to a minority that is
-     * down.
+     * Computes the loss threshold, assuming that a client may send half of its operations to replicas that are down, or
+     * more if most replicas are.
      */
     private int implausibleLosses() {
-        double loss = 1 - limits.deliveryProbability() * (period.hasFaults() ? 0.5 : 1);
+        double healthy = 1 - period.faultyReplicas().cardinality() / (double) cluster.replicas();
+        double loss = 1 - limits.deliveryProbability() * (period.hasFaults() ? Math.min(0.5, healthy) : 1);
         return loss >= 1
                 ? Integer.MAX_VALUE
                 : (int) Math.max(1, Math.ceil(StrictMath.log(NEGLIGIBLE) / StrictMath.log(loss)));
@@ -231,9 +238,20 @@ public final class ClientStarvation {
             String detail = describe(operations, untilNanos) + ", although " + period.describe()
                     + (fromNanos > operations.sinceNanos ? " from " + DurationText.formatNanos(fromNanos) + " on" : "")
                     + "; the limit is " + DurationText.format(period.limit(wereOthersServed));
-            worst = new Starvation(
-                    operations.client, fromNanos, nanos, rulesOutOverload, period.faultyReplicas(), detail);
+            if (mayBeShed(operations, untilNanos)) {
+                undecided = undecidedSince(fromNanos, 0, detail + ", but replicas shed load while they served others");
+            } else {
+                worst = new Starvation(
+                        operations.client, fromNanos, nanos, rulesOutOverload, period.faultyReplicas(), detail);
+            }
         }
+    }
+
+    /** Returns whether operations may have lost the competition for admission. Reads need not take part in it. */
+    private boolean mayBeShed(UnservedOperations operations, long untilNanos) {
+        long servedNanos =
+                operations.kind == null || operations.kind == OperationKind.GET ? lastSuccessNanos : lastWriteNanos;
+        return limits.shedsLoad() && untilNanos - servedNanos < limits.limit().toNanos();
     }
 
     /**

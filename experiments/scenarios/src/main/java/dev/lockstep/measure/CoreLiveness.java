@@ -41,8 +41,9 @@ public final class CoreLiveness implements Invariant {
      * @param settled the time at which links have recovered from those faults; not before {@code from}
      * @param isOptional whether the check counts as not run, rather than undecided, if the run ends while progress is
      *     not required
+     * @param backlog the operations whose success restarts the deadline of another
      */
-    public record Demand(Duration from, Duration settled, Duration limit, boolean isOptional) {}
+    public record Demand(Duration from, Duration settled, Duration limit, boolean isOptional, Backlog.Order backlog) {}
 
     private final Cluster group;
     private final boolean isOptional;
@@ -79,8 +80,9 @@ public final class CoreLiveness implements Invariant {
         limitNanos = demand.limit.toNanos();
         isOptional = demand.isOptional;
         faults = new LastingFaults(group, idInRun, demand.from.toNanos());
-        clients = Stream.generate(
-                        () -> new ClientProgress(guarantees.servesReads(), guarantees.completesEveryOperation()))
+        Backlog backlog = new Backlog(demand.backlog, limitNanos);
+        clients = Stream.generate(() ->
+                        new ClientProgress(guarantees.servesReads(), guarantees.completesEveryOperation(), backlog))
                 .limit(group.clients())
                 .toArray(ClientProgress[]::new);
         positions = new long[group.replicas()];
@@ -148,7 +150,7 @@ public final class CoreLiveness implements Invariant {
      * count as progress.
      */
     private @Nullable String openQuestion() {
-        InvariantViolation suspicion = overdue(endNanos, limitNanos / 2);
+        InvariantViolation suspicion = overdue(endNanos, limitNanos / 2, false);
         if (suspicion != null) {
             return "the run ended before a deadline: " + suspicion.detail();
         }
@@ -180,7 +182,7 @@ public final class CoreLiveness implements Invariant {
         }
         nextSampleNanos = nowNanos + 1 + limitNanos / SAMPLES_PER_LIMIT;
         followPositions(nowNanos);
-        InvariantViolation violation = overdue(nowNanos, limitNanos);
+        InvariantViolation violation = overdue(nowNanos, limitNanos, true);
         if (violation != null) {
             throw violation.withDetail(violation.detail() + ", although " + describeCore() + " has been healthy since "
                     + time(owedNanos) + "; checks.liveness.within is " + time(limitNanos));
@@ -206,9 +208,9 @@ public final class CoreLiveness implements Invariant {
         }
     }
 
-    private @Nullable InvariantViolation overdue(long nowNanos, long allowedNanos) {
+    private @Nullable InvariantViolation overdue(long nowNanos, long allowedNanos, boolean excusesBacklog) {
         for (int client : core.clients().stream().toArray()) {
-            ClientProgress.Wait wait = progressOf(client).overdue(owedNanos, nowNanos, allowedNanos);
+            ClientProgress.Wait wait = progressOf(client).overdue(owedNanos, nowNanos, allowedNanos, excusesBacklog);
             if (wait != null) {
                 return violation("client " + client + " " + wait.symptom() + " since " + time(wait.sinceNanos()))
                         .rule(wait.rule())

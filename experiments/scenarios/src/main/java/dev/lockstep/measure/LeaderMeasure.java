@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,7 +37,8 @@ public final class LeaderMeasure implements Measure {
     private final GroupIds ids;
     private final Roles roles;
     private final Class<?>[] roleEvents;
-    private final int quorum;
+    private final List<Quorum> quorums;
+    private final Class<?>[] membershipEvents;
     private final int[] leaders;
     private final LeaderReach reach;
     private final UnavailableGroups unavailable;
@@ -45,13 +48,16 @@ public final class LeaderMeasure implements Measure {
      * Creates the observer of one run.
      *
      * @param roles a new tracker with a leader role. This observer feeds it, so that both may be deferred together
-     * @param quorum the size of a quorum in one group, or 0 for a majority
+     * @param quorum creates the quorum of one group; an unknown size means a majority
      */
-    public LeaderMeasure(GroupIds ids, Roles roles, int quorum, Duration duration, Duration measureFrom) {
+    public LeaderMeasure(GroupIds ids, Roles roles, Supplier<Quorum> quorum, Duration duration, Duration measureFrom) {
         this.ids = ids;
         this.roles = roles;
         this.roleEvents = roles.interests().toArray(new Class<?>[0]);
-        this.quorum = quorum == 0 ? ids.one().majority() : quorum;
+        this.quorums = Stream.generate(() -> quorum.get().orSize(ids.one().majority()))
+                .limit(ids.groups())
+                .toList();
+        this.membershipEvents = quorums.get(0).membershipEvents().toArray(new Class<?>[0]);
         this.leaders = new int[ids.groups()];
         Arrays.fill(leaders, NO_NODE);
         this.reach = new LeaderReach(ids);
@@ -63,10 +69,11 @@ public final class LeaderMeasure implements Measure {
     public List<Class<? extends ProtocolEvent>> interests() {
         List<Class<? extends ProtocolEvent>> all = new ArrayList<>(roles.interests());
         all.addAll(List.of(NodeLifecycle.class, FaultEvent.class));
+        all.addAll(quorums.get(0).membershipEvents());
         if (machines != null) {
             all.add(ClientEvent.Succeeded.class);
         }
-        return all;
+        return all.stream().distinct().toList();
     }
 
     @Override
@@ -77,7 +84,11 @@ public final class LeaderMeasure implements Measure {
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         advanceTo(timeNanos);
-        boolean concernsRoles = concernsRoles(event);
+        boolean concernsMembers = node >= 0 && isAny(membershipEvents, event);
+        if (concernsMembers) {
+            quorums.get(ids.groupOf(node)).follow(ids.within(node), event);
+        }
+        boolean concernsRoles = isAny(roleEvents, event);
         if (concernsRoles) {
             roles.observe(timeNanos, node, event);
         }
@@ -89,7 +100,7 @@ public final class LeaderMeasure implements Measure {
             machines.succeeded(ids.groupOf(node), timeNanos);
         } else if (event instanceof NodeLifecycle lifecycle && ids.all().isReplica(node)) {
             follow(node, lifecycle);
-        } else if (concernsRoles && node != NO_NODE) {
+        } else if (concernsMembers || (concernsRoles && node != NO_NODE)) {
             update(ids.groupOf(node));
         }
     }
@@ -101,8 +112,8 @@ public final class LeaderMeasure implements Measure {
         }
     }
 
-    private boolean concernsRoles(ProtocolEvent event) {
-        for (Class<?> type : roleEvents) {
+    private static boolean isAny(Class<?>[] types, ProtocolEvent event) {
+        for (Class<?> type : types) {
             if (type.isInstance(event)) {
                 return true;
             }
@@ -136,7 +147,7 @@ public final class LeaderMeasure implements Measure {
             machines.leaderChanged(group, leaders[group], leader);
         }
         leaders[group] = leader;
-        unavailable.update(group, leader != NO_NODE && reach.reachesQuorum(leader, quorum));
+        unavailable.update(group, leader != NO_NODE && reach.reachesQuorum(leader, quorums.get(group)));
     }
 
     @Override

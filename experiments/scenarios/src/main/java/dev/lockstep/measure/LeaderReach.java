@@ -88,19 +88,16 @@ final class LeaderReach {
     }
 
     /** Returns whether a leader responds, and has links in both directions to a quorum of its group. */
-    boolean reachesQuorum(int leader, int quorum) {
+    boolean reachesQuorum(int leader, Quorum quorum) {
         if (!responds(leader)) {
             return false;
         }
-        if (quorum == 1) {
-            return !isIsolated(leader);
-        }
         int first = ids.inRun(ids.groupOf(leader), 0);
-        int reached = 1;
-        for (int peer = first; peer < first + ids.one().replicas() && reached < quorum; peer++) {
-            reached += peer != leader && responds(peer) && areLinked(leader, peer) ? 1 : 0;
+        BitSet reached = new BitSet();
+        for (int peer = first; peer < first + ids.one().replicas(); peer++) {
+            reached.set(peer - first, peer == leader || (responds(peer) && areLinked(leader, peer)));
         }
-        return reached >= quorum;
+        return quorum.isLedBy(leader - first, reached) && (reached.cardinality() > 1 || !isIsolated(leader));
     }
 
     /** A leader that is a quorum by itself still needs a link to another node of its group, if there is one. */

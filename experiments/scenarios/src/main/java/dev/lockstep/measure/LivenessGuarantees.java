@@ -4,7 +4,6 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.LivenessRule;
 import dev.lockstep.protocol.PermanentFault;
-import dev.lockstep.protocol.QuorumRule;
 import java.util.BitSet;
 import java.util.EnumSet;
 import java.util.Set;
@@ -13,37 +12,36 @@ import org.jspecify.annotations.Nullable;
 /**
  * The liveness guarantees that a protocol declares, for one group in one run.
  *
- * @param quorum the quorum size, or 0 if unknown, in which case every replica must be in the core
+ * @param quorum if its size is unknown, every replica must be in the core
  * @param completesEveryOperation whether clients retry even operations that were lost before the core healed
  */
 @Internal
 public record LivenessGuarantees(
-        int quorum,
+        Quorum quorum,
         int survivedByzantine,
         boolean servesReads,
         boolean completesEveryOperation,
         Set<PermanentFault> tolerated,
-        @Nullable QuorumRule quorumRule,
+
         @Nullable LivenessRule rule) {
 
     /** Returns a copy without the rules, which are needed only for faults and administrative actions. */
     public LivenessGuarantees withoutRules() {
         return new LivenessGuarantees(
-                quorum, survivedByzantine, servesReads, completesEveryOperation, tolerated, null, null);
+                quorum.withoutRule(), survivedByzantine, servesReads, completesEveryOperation, tolerated, null);
     }
 
     /** Returns a copy that guarantees no progress under any fault. */
     public LivenessGuarantees toleratingNothing() {
         Set<PermanentFault> none = EnumSet.noneOf(PermanentFault.class);
-        return new LivenessGuarantees(quorum, 0, servesReads, completesEveryOperation, none, quorumRule, rule);
+        return new LivenessGuarantees(quorum, 0, servesReads, completesEveryOperation, none, rule);
     }
 
     void follow(long timeNanos, int node, ProtocolEvent event) {
         if (rule != null) {
             rule.follow(timeNanos, node, event);
-        } else if (quorumRule != null) {
-            quorumRule.follow(node, event);
         }
+        quorum.follow(node, event);
     }
 
     /** Returns why a core is currently not required to make progress, or null if it is. */
@@ -65,24 +63,22 @@ public record LivenessGuarantees(
                 }
             }
         }
-        return rule == null ? whyNoQuorum(core, wasAdministered) : rule.obstacle(core);
+        if (rule != null) {
+            String obstacle = rule.obstacle(core);
+            return obstacle != null || quorum.rule() == null ? obstacle : whyNoQuorum(core.replicas());
+        }
+        return wasAdministered && core.replicas().cardinality() < quorum.replicas()
+                ? "an administrative action may have changed the members, and the protocol has no liveness rule"
+                : whyNoQuorum(core.replicas());
     }
 
-    private @Nullable String whyNoQuorum(GroupHealth.HealthyCore core, boolean wasAdministered) {
-        BitSet members = core.replicas();
-        int replicas = core.faults().size();
-        int required = quorum == 0 ? replicas : quorum;
-        if (members.cardinality() < required) {
-            return "the core " + members + " is smaller than a quorum of " + required;
-        }
-        if (wasAdministered && members.cardinality() < replicas) {
-            return "an administrative action may have changed the members, and the protocol has no liveness rule";
-        }
-        QuorumRule leaders = quorumRule;
-        if (leaders == null) {
+    private @Nullable String whyNoQuorum(BitSet core) {
+        Quorum required = quorum.orSize(quorum.replicas());
+        if (required.existsIn(core)) {
             return null;
         }
-        boolean hasLeader = members.stream().anyMatch(leader -> leaders.isQuorum(members, leader, required));
-        return hasLeader ? null : leaders.obstacle();
+        return core.cardinality() < required.size()
+                ? "the core " + core + " is smaller than a quorum of " + required.size()
+                : required.obstacle(core.cardinality());
     }
 }

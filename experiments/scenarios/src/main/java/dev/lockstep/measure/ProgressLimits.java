@@ -42,6 +42,9 @@ public interface ProgressLimits {
     /** Returns whether the protocol's guarantees still hold after administrative actions. */
     boolean survivesAdministration();
 
+    /** Returns whether replicas reject excess requests, without being fair to clients. */
+    boolean shedsLoad();
+
     /**
      * Returns whether operations of this kind must be served, or null if the protocol does not declare it and may
      * reject them.

@@ -9,10 +9,10 @@ import dev.lockstep.network.LinkCount;
 import dev.lockstep.network.LinkSet;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Cluster;
-import dev.lockstep.protocol.QuorumRule;
 import java.util.BitSet;
 import java.util.List;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -82,16 +82,19 @@ public final class QuorumConnectivity {
         return maxConnected;
     }
 
-    /** Returns whether some client can exchange messages with a replica that receives from a quorum. */
-    boolean servesAClient(int quorum) {
-        return servesAClient(quorum, null);
+    /** Returns why no replica receives from a quorum, or null if one does. */
+    public @Nullable String whyNoQuorum(Quorum quorum) {
+        return IntStream.range(0, replicas)
+                        .anyMatch(node -> quorum.isLedBy(node, sendersTo(node).get(0, replicas)))
+                ? null
+                : quorum.obstacle(maxConnected());
     }
 
-    /** Like {@link #servesAClient(int)}, but counts only the quorums that the protocol's rule admits. */
-    boolean servesAClient(int quorum, @Nullable QuorumRule rule) {
+    /** Returns whether some client can exchange messages with a replica that receives from a quorum. */
+    boolean servesAClient(Quorum quorum) {
         for (int node = 0; node < replicas; node++) {
             BitSet senders = sendersTo(node);
-            if (!isQuorum(senders, node, quorum, rule)) {
+            if (!quorum.isLedBy(node, senders.get(0, replicas))) {
                 continue;
             }
             for (int client = senders.nextSetBit(replicas); client >= 0; client = senders.nextSetBit(client + 1)) {
@@ -110,12 +113,6 @@ public final class QuorumConnectivity {
         senders.andNot(down);
         reversedCuts.removeReceivers(node, senders);
         return senders.get(node) ? senders : new BitSet();
-    }
-
-    private boolean isQuorum(BitSet senders, int leader, int quorum, @Nullable QuorumRule rule) {
-        return rule == null
-                ? replicasAmong(senders) >= quorum
-                : rule.isQuorum(senders.get(0, replicas), leader, quorum);
     }
 
     private int replicasAmong(BitSet nodes) {

@@ -15,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Queue;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A bounded liveness check: every operation invoked after the last fault has healed must succeed within a time bound.
@@ -28,6 +29,25 @@ public final class Recovery implements Invariant {
     @Internal
     public static final String NAME = "recovery";
 
+    /**
+     * What a deadline that is derived from the protocol's bound allows for.
+     *
+     * @param backlog the operations whose success restarts the deadline of another
+     * @param failuresUntil operations invoked before this time may fail, because their clients give up during recovery
+     * @param laterFailures why a later failure is undecided instead of a violation, or null
+     */
+    @Internal
+    public record Allowance(
+            Backlog.Order backlog,
+            Duration failuresUntil,
+            @Nullable String laterFailures) {
+
+        /** For a deadline that the scenario sets. */
+        public static final Allowance NONE = new Allowance(Backlog.Order.NONE, Duration.ZERO, null);
+    }
+
+    private final Allowance allowance;
+    private final Backlog backlog;
     private final long healedNanos;
     private final long boundNanos;
     private final OperationTable<Invocation> pending = new OperationTable<>();
@@ -51,6 +71,7 @@ public final class Recovery implements Invariant {
     private long invoked;
     private long succeeded;
     private long endNanos;
+    private long excusedFailures;
 
     /**
      * Creates the check for one run.
@@ -59,12 +80,14 @@ public final class Recovery implements Invariant {
      * @param bound the maximum latency of an operation invoked from then on
      */
     public Recovery(Duration healed, Duration bound) {
-        this(healed, bound, new AnySuccess());
+        this(healed, bound, Allowance.NONE, new AnySuccess());
     }
 
     /** Creates the check for one of several groups, which share {@code anySuccess}. */
     @Internal
-    public Recovery(Duration healed, Duration bound, AnySuccess anySuccess) {
+    public Recovery(Duration healed, Duration bound, Allowance allowance, AnySuccess anySuccess) {
+        this.allowance = allowance;
+        this.backlog = new Backlog(allowance.backlog, bound.toNanos());
         this.anySuccess = anySuccess;
         this.healedNanos = healed.toNanos();
         this.boundNanos = bound.toNanos();
@@ -119,13 +142,25 @@ public final class Recovery implements Invariant {
             pending.put(operation);
             due.add(operation);
         } else if (event instanceof ClientEvent.Succeeded success) {
-            if (pending.remove(success.operationId()) != null && !byzantine.get(node)) {
+            Invocation operation = pending.remove(success.operationId());
+            backlog.succeeded(operation == null ? healedNanos : operation.invokedNanos, timeNanos);
+            if (operation != null && !byzantine.get(node)) {
                 succeeded++;
                 anySuccess.record();
             }
-        } else if (event instanceof ClientEvent completion
-                && pending.get(completion.operationId()) != null
-                && !byzantine.get(node)) {
+        } else if (event instanceof ClientEvent completion && !byzantine.get(node)) {
+            followFailure(node, completion);
+        }
+    }
+
+    private void followFailure(int node, ClientEvent completion) {
+        Invocation operation = pending.remove(completion.operationId());
+        if (operation == null || operation.invokedNanos < allowance.failuresUntil.toNanos()) {
+            return;
+        }
+        if (allowance.laterFailures != null) {
+            excusedFailures++;
+        } else {
             throw violation("operation " + completion.operationId()
                             + " did not succeed though all faults had healed at "
                             + DurationText.formatNanos(healedNanos) + ": " + completion)
@@ -143,12 +178,20 @@ public final class Recovery implements Invariant {
 
     @Override
     public List<Undecided> undecided() {
+        String about = "operations invoked after " + DurationText.formatNanos(healedNanos);
+        if (excusedFailures > 0) {
+            return List.of(new Undecided(
+                    NAME, about, excusedFailures, "some did not succeed, but " + allowance.laterFailures));
+        } else if (!due.isEmpty() && due.element().invokedNanos < endNanos - boundNanos) {
+            return List.of(
+                    new Undecided(NAME, about, pending.size(), "a backlog was still draining when the run ended"));
+        }
         if (succeeded > 0 || hasNoCorrectClient() || (anySuccess.hasOccurred() && isIdle())) {
             return List.of();
         }
         String reason =
                 "none succeeded or reached its deadline before the run ended at " + DurationText.formatNanos(endNanos);
-        String about = "operations invoked after " + DurationText.formatNanos(healedNanos);
+
         return List.of(new Undecided(name(), about, invoked, reason));
     }
 
@@ -164,10 +207,14 @@ public final class Recovery implements Invariant {
         for (Invocation head = due.peek();
                 head != null && head.invokedNanos < timeNanos - boundNanos;
                 head = due.peek()) {
-            due.remove();
-            if (pending.remove(head.id()) != null && !byzantine.get(head.client)) {
+            if (pending.get(head.id()) != null && !byzantine.get(head.client)) {
+                if (backlog.isDrainingAheadOf(head.invokedNanos, timeNanos)) {
+                    return;
+                }
                 throw late(head);
             }
+            due.remove();
+            pending.remove(head.id());
         }
     }
 

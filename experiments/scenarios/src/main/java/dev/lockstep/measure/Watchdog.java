@@ -10,7 +10,6 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
-import dev.lockstep.protocol.QuorumRule;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
@@ -43,8 +42,7 @@ public final class Watchdog implements Invariant {
     private long totalInFlight;
     private long waitingSinceNanos;
 
-    private final int quorum;
-    private final @Nullable QuorumRule rule;
+    private final Quorum quorum;
     private final QuorumConnectivity connectivity;
     private final @Nullable ClientStarvation starvation;
     private final AnySuccess anySuccess;
@@ -74,13 +72,18 @@ public final class Watchdog implements Invariant {
      * @param quorum the number of replicas required for progress; 0 if unknown
      */
     public Watchdog(Cluster cluster, Duration timeout, int quorum) {
-        this(cluster, timeout, quorum, null, IntUnaryOperator.identity(), null, new AnySuccess());
+        this(
+                cluster,
+                timeout,
+                new Quorum(cluster.replicas(), quorum, null),
+                IntUnaryOperator.identity(),
+                null,
+                new AnySuccess());
     }
 
     /**
      * Creates the check for one of several groups.
      *
-     * @param rule decides which replicas can form a quorum; null if any can
      * @param localId maps a run-wide node id to its group-local id, or to -1 if the node belongs to another group
      * @param starvation the per-client check; null to check only the group as a whole
      * @param anySuccess shared by the checks of all groups
@@ -89,8 +92,7 @@ public final class Watchdog implements Invariant {
     public Watchdog(
             Cluster group,
             Duration timeout,
-            int quorum,
-            @Nullable QuorumRule rule,
+            Quorum quorum,
             IntUnaryOperator localId,
             @Nullable ClientStarvation starvation,
             AnySuccess anySuccess) {
@@ -100,7 +102,7 @@ public final class Watchdog implements Invariant {
         this.timeoutNanos = timeout.toNanos();
         this.inFlight = new long[group.clients()];
         this.quorum = quorum;
-        this.rule = rule;
+
         this.connectivity = new QuorumConnectivity(group, localId);
     }
 
@@ -133,8 +135,8 @@ public final class Watchdog implements Invariant {
         if (starvation != null) {
             starvation.observe(timeNanos, node, event, operation);
         }
-        if (rule != null) {
-            rule.follow(node, event);
+        if (quorum.rule() != null) {
+            quorum.follow(node, event);
             if (!isReachable && event.isProgress()) {
                 updateReachability(timeNanos);
             }
@@ -224,14 +226,12 @@ public final class Watchdog implements Invariant {
     }
 
     private String whyUnreachable() {
-        int connected = connectivity.maxConnected();
-        if (rule != null && connectivity.servesAClient(quorum)) {
-            return "no connected replica could lead (" + rule.obstacle() + ")";
+        String obstacle = connectivity.whyNoQuorum(quorum);
+        if (obstacle == null) {
+            return "no client could reach a quorum";
         }
-        return connected >= quorum
-                ? "no client could reach a quorum"
-                : "no quorum (at most " + connected + " of " + cluster.replicas() + " replicas connected, " + quorum
-                        + " required)";
+        return (connectivity.maxConnected() < quorum.size() ? "no quorum (" : "no connected replica could lead (")
+                + obstacle + ")";
     }
 
     private void followClient(long timeNanos, int node, ProtocolEvent event, boolean isRead) {
@@ -265,7 +265,7 @@ public final class Watchdog implements Invariant {
     }
 
     private void followFault(long timeNanos, FaultEvent event) {
-        boolean needsQuorum = quorum > 1 || cluster.replicas() == 1;
+        boolean needsQuorum = quorum.size() > 1 || quorum.rule() != null || cluster.replicas() == 1;
         if (!needsQuorum || cluster.clients() == 0) {
             return;
         }
@@ -283,13 +283,13 @@ public final class Watchdog implements Invariant {
      * depends on it.
      */
     private void applyRule(long timeNanos) {
-        if (rule != null && totalInFlight > 0 && isReachable) {
+        if (quorum.rule() != null && totalInFlight > 0 && isReachable) {
             updateReachability(timeNanos);
         }
     }
 
     private void updateReachability(long timeNanos) {
-        if (isReachable != connectivity.servesAClient(quorum, rule)) {
+        if (isReachable != connectivity.servesAClient(quorum)) {
             isReachable = !isReachable;
             reachabilityChangedNanos = timeNanos;
         }

@@ -5,7 +5,9 @@ import dev.lockstep.check.Invariant;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.groups.GroupedProtocol;
 import dev.lockstep.host.Observer;
+import dev.lockstep.measure.Backlog;
 import dev.lockstep.measure.LivenessGuarantees;
+import dev.lockstep.measure.Quorum;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.NodeFactory;
 import dev.lockstep.protocol.AdministrativeAction;
@@ -20,8 +22,9 @@ import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Operation;
 import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.protocol.Protocol;
-import dev.lockstep.protocol.QuorumRule;
 import dev.lockstep.protocol.Roles;
+import dev.lockstep.protocol.SingleRequestBound;
+import dev.lockstep.protocol.SlowRecovery;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.scenario.syntax.JsonTrees;
 import java.time.Duration;
@@ -187,9 +190,7 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
 
     /** Returns whether the surviving nodes make progress regardless of how many have crashed permanently. */
     public boolean needsNoQuorum() {
-        int groups = protocol instanceof GroupedProtocol<?> grouped ? grouped.groups() : 1;
-        // a single replica is its own quorum
-        return quorum() == 1 && cluster.replicas() > groups;
+        return quorum() == 1 && newQuorum().isAnyReplica();
     }
 
     /** Returns whether the protocol can generate administrative actions. */
@@ -287,9 +288,31 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
         return protocol.quorum(options, cluster);
     }
 
-    /** Returns a new quorum rule for one group, or null if any set of {@link #quorum} replicas is a quorum. */
-    public @Nullable QuorumRule quorumRule() {
-        return protocol.quorumRule(options, cluster);
+    /** Returns the quorum of one group, starting with the initial membership. */
+    public Quorum newQuorum() {
+        int groups = protocol instanceof GroupedProtocol<?> grouped ? grouped.groups() : 1;
+        return new Quorum(cluster.replicas() / groups, quorum(), protocol.quorumRule(options, cluster));
+    }
+
+    /** Returns the waiting time that the {@link #livenessBound} omits. */
+    public Backlog.Order backlogOrder() {
+        if (ungrouped() instanceof SingleRequestBound bound) {
+            return bound.shedsLoad(options) ? Backlog.Order.ANY : Backlog.Order.OLDEST_FIRST;
+        }
+        return Backlog.Order.NONE;
+    }
+
+    /** Returns whether a correct run may miss a fixed deadline, or leave a liveness check undecided. */
+    public boolean mayRecoverSlowly() {
+        return (ungrouped() instanceof SlowRecovery slow && slow.mayRecoverSlowly(options))
+                || whyClientsMayTimeOut() != null;
+    }
+
+    /** Returns why a client may give up although there is no fault, or null. */
+    public @Nullable String whyClientsMayTimeOut() {
+        return clientsGiveUp() && ungrouped() instanceof SingleRequestBound bound
+                ? bound.whyRequestsMayWait(options)
+                : null;
     }
 
     /** Returns the permanent faults that the protocol tolerates outside a healthy quorum, in a fixed order. */
@@ -302,12 +325,11 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
     /** Returns the liveness guarantees of one group, with new rule instances for one run. */
     public LivenessGuarantees guarantees() {
         return new LivenessGuarantees(
-                quorum(),
+                newQuorum(),
                 survivedByzantine(),
                 protocol.servesReads(),
                 livenessBound(INSTANT) != null,
                 toleratedFaults(),
-                quorumRule(),
                 protocol.livenessRule(options, cluster));
     }
 

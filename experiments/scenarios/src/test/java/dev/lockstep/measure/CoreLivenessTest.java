@@ -45,8 +45,8 @@ class CoreLivenessTest {
     private final CoreLiveness check = new CoreLiveness(
             CLUSTER,
             IntUnaryOperator.identity(),
-            new LivenessGuarantees(2, 0, true, false, EnumSet.of(PermanentFault.CRASH), null, rule),
-            new CoreLiveness.Demand(Duration.ZERO, Duration.ZERO, Duration.ofSeconds(10), false));
+            new LivenessGuarantees(new Quorum(3, 2, null), 0, true, false, EnumSet.of(PermanentFault.CRASH), rule),
+            new CoreLiveness.Demand(Duration.ZERO, Duration.ZERO, Duration.ofSeconds(10), false, Backlog.Order.NONE));
 
     private void invoke(int second, int client, long id) {
         check.observe(second * SECOND, client, new ClientEvent.Invoked(id, new KeyValueOperation.Get("k")));

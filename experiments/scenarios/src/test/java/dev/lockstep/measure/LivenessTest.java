@@ -44,6 +44,38 @@ class LivenessTest {
                     .hasMessageContaining("operation 1 of client 3, invoked at 12s, had not succeeded 2s later");
         }
 
+        private Recovery withBacklog(Backlog.Order order, int... served) {
+            Recovery check = new Recovery(
+                    Duration.ZERO,
+                    Duration.ofSeconds(2),
+                    new Recovery.Allowance(order, Duration.ZERO, null),
+                    new AnySuccess());
+            for (int id = 0; id < 4; id++) {
+                check.observe(id, 3, invoked(id));
+            }
+            for (int i = 0; i < served.length; i++) {
+                check.observe(2L * (i + 1) * SECOND_NANOS, 3, succeeded(served[i]));
+            }
+            return check;
+        }
+
+        @Test
+        void aDrainingBacklogIsUndecidedAndAStalledOneFails() {
+            Recovery check = withBacklog(Backlog.Order.OLDEST_FIRST, 0, 1, 2);
+            check.finish(7 * SECOND_NANOS);
+
+            assertThat(check.undecided()).singleElement().asString().contains("still draining");
+            assertThatThrownBy(() -> check.finish(9 * SECOND_NANOS)).hasMessageContaining("operation 3");
+        }
+
+        @Test
+        void laterOperationsExcuseAWaitOnlyWithLoadShedding() {
+            assertThatThrownBy(() -> withBacklog(Backlog.Order.OLDEST_FIRST, 1, 2))
+                    .hasMessageContaining("operation 0");
+            Recovery shedding = withBacklog(Backlog.Order.ANY, 1, 2, 3);
+            assertThatThrownBy(() -> shedding.finish(9 * SECOND_NANOS)).hasMessageContaining("operation 0");
+        }
+
         @Test
         void theEndOfTheRunIsADeadlineToo() {
             recovery.observe(11 * SECOND_NANOS, 3, invoked(0));

@@ -19,11 +19,12 @@ import java.util.regex.PatternSyntaxException;
  * @param variables the values of the user's own placeholders
  * @param files the text of each file that is written before a server starts, by path
  * @param resources the name of each class path resource that is copied to every server and client, by path
- * @param quorum the number of servers needed for progress; 0 means a majority
+ * @param quorum the number of voters needed for progress; 0 means a majority
  * @param finalReads the length of the phase in which every server is read; zero disables it
  * @param preemption the inverse of the probability of a thread switch at each opportunity; 0 for never
  * @param shortTransfers the inverse of the probability that a read or write transfers only a part; 0 for never
  * @param durableNewFiles whether the sync of a new file also guarantees its directory entry
+ * @param voters the servers of each group that count towards a quorum; empty means all
  */
 @Internal
 public record ServerOptions(
@@ -41,7 +42,8 @@ public record ServerOptions(
         int preemption,
         int socketBufferBytes,
         int shortTransfers,
-        boolean durableNewFiles) {
+        boolean durableNewFiles,
+        List<Integer> voters) {
 
     static final ServerOptions DEFAULTS = new ServerOptions(
             List.of(),
@@ -58,7 +60,8 @@ public record ServerOptions(
             0,
             256 * 1024,
             0,
-            true);
+            true,
+            List.of());
 
     /**
      * The clients.
@@ -114,6 +117,7 @@ public record ServerOptions(
         properties = sorted(properties);
         files = sorted(files);
         resources = sorted(resources);
+        voters = List.copyOf(voters);
         OptionChecks.requireAtLeast("quorum", quorum, 0);
         OptionChecks.requireNotNegative("finalReads", finalReads);
         OptionChecks.requireAtLeast("preemption", preemption, 0);
@@ -141,7 +145,8 @@ public record ServerOptions(
                 preemption,
                 socketBufferBytes,
                 shortTransfers,
-                durableNewFiles);
+                durableNewFiles,
+                voters);
     }
 
     private static Map<String, String> sorted(Map<String, String> map) {

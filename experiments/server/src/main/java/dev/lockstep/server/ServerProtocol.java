@@ -13,6 +13,7 @@ import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.protocol.Protocol;
+import dev.lockstep.protocol.QuorumRule;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.scenario.ProcessCluster;
 import dev.lockstep.server.child.Frames;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** Runs a whole server, unmodified. Servers and clients are processes that have only sockets, files and a log. */
 @Internal
@@ -59,7 +61,9 @@ public final class ServerProtocol
                 throw new IllegalArgumentException("variables." + name + " must not redefine a built-in placeholder");
             }
         }
-        if (options.quorum() > cluster.replicas()) {
+        if (!options.voters().isEmpty()) {
+            new FixedVoters(options.voters()).validate(options.quorum(), cluster);
+        } else if (options.quorum() > cluster.replicas()) {
             throw new IllegalArgumentException(
                     "quorum=" + options.quorum() + " must be at most nodes=" + cluster.replicas());
         }
@@ -77,6 +81,7 @@ public final class ServerProtocol
         requireSame("client", options.client(), ofReplica.client());
         requireSame("log", options.log(), ofReplica.log());
         requireSame("quorum", options.quorum(), ofReplica.quorum());
+        requireSame("voters", options.voters(), ofReplica.voters());
         requireSame("finalReads", options.finalReads(), ofReplica.finalReads());
         String templates = List.of(
                         ofReplica.jars(),
@@ -240,15 +245,24 @@ public final class ServerProtocol
 
     @Override
     public int quorum(ServerOptions options, Cluster cluster) {
-        return options.quorum() == 0 ? cluster.majority() : options.quorum();
+        int voters = options.voters().isEmpty()
+                ? cluster.replicas()
+                : options.voters().size();
+        return options.quorum() == 0 ? voters / 2 + 1 : options.quorum();
+    }
+
+    @Override
+    public @Nullable QuorumRule quorumRule(ServerOptions options, Cluster cluster) {
+        return options.voters().isEmpty() ? null : new FixedVoters(options.voters());
     }
 
     /** A bound client is not served while its own server is down. */
     @Override
     public Set<PermanentFault> toleratedFaults(ServerOptions options, Cluster cluster) {
-        return options.client().bound()
-                ? EnumSet.noneOf(PermanentFault.class)
-                : Protocol.super.toleratedFaults(options, cluster);
+        boolean hasQuorums = quorum(options, cluster) > 1 || !options.voters().isEmpty();
+        return hasQuorums && !options.client().bound()
+                ? EnumSet.of(PermanentFault.CRASH)
+                : EnumSet.noneOf(PermanentFault.class);
     }
 
     /** The server's own timeouts are unknown. Its failover fits into the client's, so its heartbeats are much shorter. */

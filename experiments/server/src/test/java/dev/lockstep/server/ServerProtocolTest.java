@@ -117,6 +117,23 @@ final class ServerProtocolTest {
     }
 
     @Test
+    void progressIsOwedExactlyWhileTheVotersHaveAQuorum() {
+        // the toy server never replaces its primary
+        String[] noQuorum = {"options.voters=[0]", "faults=[{crash: {node: 0, at: 1s}}]", "duration=40s"};
+        String[] quorum = {"options.voters=[2]", "faults=[{crash: {node: [0, 1], at: 1s}}]", "duration=40s"};
+
+        assertThat(check(Runner.run(toy(noQuorum), 1), "progress").reason()).contains("only options.voters=[0]");
+        assertThat(violation(Runner.run(toy(quorum), 1)).invariant()).isEqualTo("progress");
+    }
+
+    @Test
+    void votersAreServersOfOneGroup() {
+        assertThatThrownBy(() -> toy("options.voters=[0, 0]")).hasMessageContaining("distinct servers from 0 to 2");
+        assertThatThrownBy(() -> toy("options.voters=[0]", "options.quorum=2"))
+                .hasMessageContaining("number of voters");
+    }
+
+    @Test
     void aForbiddenLineFailsItsOwnCheck() {
         Violation violation = violation(withBug("alarm"));
 

@@ -1,6 +1,7 @@
 package dev.lockstep.scorecard;
 
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.measure.Quorum;
 import dev.lockstep.scenario.Capabilities;
 import dev.lockstep.scenario.Checks;
 import dev.lockstep.scenario.Scenario;
@@ -26,8 +27,8 @@ public record Contender(Scenario scenario) {
      * quorum.
      */
     public OptionalInt toleratedCrashes() {
-        int quorum = scenario.deployment().quorum();
-        return quorum == 0 ? OptionalInt.empty() : OptionalInt.of(scenario.nodes() - quorum);
+        Quorum quorum = scenario.deployment().newQuorum();
+        return quorum.size() == 0 ? OptionalInt.empty() : OptionalInt.of(quorum.toleratedCrashes());
     }
 
     public int toleratedByzantine() {

@@ -14,12 +14,14 @@ import org.jspecify.annotations.Nullable;
  * time, and a disturbance in time linear in the number of replicas.
  *
  * <p>Members that do not know of each other cannot converge. A restarted member knows only the initial members; if they
- * have all left, it can reach no peer and no peer contacts it.
+ * have all left, it can reach no peer and no peer contacts it. Without reconnection, neither can two members that
+ * consider each other absent.
  */
 final class AccurateViews implements Agreement {
 
     private final int replicas;
     private final int initialGroupSize;
+    private final boolean reconnects;
     /**
      * For each replica, the peers that it considers absent. Allocated when its view first differs from the initial
      * membership.
@@ -42,6 +44,7 @@ final class AccurateViews implements Agreement {
 
     AccurateViews(SwimOptions options, Cluster cluster) {
         replicas = cluster.replicas();
+        reconnects = !options.reconnectInterval().isZero();
         initialGroupSize = options.initialGroupSize(cluster);
         absentTo = new BitSet[replicas];
         absent.set(0, replicas);
@@ -152,7 +155,22 @@ final class AccurateViews implements Agreement {
 
     @Override
     public boolean isPossible() {
-        return contacts.areConnected(liveMembers);
+        return !isSplit() && contacts.areConnected(liveMembers);
+    }
+
+    /** Returns whether two live members consider each other absent, and will not try to reconnect. */
+    boolean isSplit() {
+        return !reconnects
+                && wrong > 0
+                && liveMembers.stream()
+                        .anyMatch(node -> absentPeers(node).stream()
+                                .anyMatch(peer -> peer != node
+                                        && liveMembers.get(peer)
+                                        && absentPeers(peer).get(node)));
+    }
+
+    private BitSet absentPeers(int node) {
+        return differing.get(node) ? absentTo[node] : initialView();
     }
 
     @Override

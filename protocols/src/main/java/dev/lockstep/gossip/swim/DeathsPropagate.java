@@ -14,6 +14,7 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that gossip spreads a death faster than probing would. In a synchronous system, once the first member declares
@@ -44,8 +45,12 @@ final class DeathsPropagate implements Invariant {
     private long nextNanos = NEVER;
     private long deaths;
 
+    /** Null with reconnection, which repairs a split group. */
+    private final @Nullable AccurateViews views;
+
     DeathsPropagate(SwimOptions options, Cluster cluster, Synchrony synchrony) {
         sinceNanos = synchrony.since().toNanos();
+        views = options.reconnectInterval().isZero() ? new AccurateViews(options, cluster) : null;
         boundNanos = options.period().toNanos()
                 * options.transmissions(cluster.replicas())
                 * options.lifeguard().maxHealthMultiplier();
@@ -85,6 +90,9 @@ final class DeathsPropagate implements Invariant {
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (timeNanos > nextNanos) {
             checkDeadlines(timeNanos);
+        }
+        if (views != null) {
+            views.observe(node, event);
         }
         if (node < 0 || node >= absentAt.length) {
             return;
@@ -143,7 +151,8 @@ final class DeathsPropagate implements Invariant {
                 && changed.incarnation() >= incarnations[member]
                 && timeNanos >= sinceNanos
                 && !up.get(member)
-                && dueNanos[member] == NEVER) {
+                && dueNanos[member] == NEVER
+                && !isSplit()) {
             dueNanos[member] = timeNanos + boundNanos;
             nextNanos = Math.min(nextNanos, dueNanos[member]);
         }
@@ -168,12 +177,17 @@ final class DeathsPropagate implements Invariant {
     }
 
     private void requireSpread(int member) {
-        if (!hasSpread(member)) {
+        if (!hasSpread(member) && !isSplit()) {
             throw violation("only " + informed(member) + " of " + up.cardinality() + " members consider member "
                             + member + " dead, " + boundNanos / NANOS_PER_SECOND + " s after the first one declared it")
                     .rule("death-not-disseminated")
                     .nodes(member);
         }
+    }
+
+    /** Gossip cannot cross a split, which leaves {@code views-converge} undecided. */
+    private boolean isSplit() {
+        return views != null && views.isSplit();
     }
 
     private boolean hasSpread(int member) {

@@ -6,6 +6,7 @@ import dev.lockstep.gossip.DeliversWhatWasPublished;
 import dev.lockstep.gossip.FaultSymptom;
 import dev.lockstep.gossip.NodeAudit;
 import dev.lockstep.gossip.Stability;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.protocol.AdministrativeAction;
@@ -18,6 +19,7 @@ import dev.lockstep.protocol.OperationKind;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.protocol.SizedProtocol;
 import dev.lockstep.protocol.Sizing;
+import dev.lockstep.protocol.SlowRecovery;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,7 +28,7 @@ import java.util.List;
 import java.util.Set;
 
 /** The SWIM protocol. Replicas are members, and clients submit joins, leaves and user events. */
-public final class SwimProtocol implements Protocol<SwimOptions>, SizedProtocol {
+public final class SwimProtocol implements Protocol<SwimOptions>, SizedProtocol, SlowRecovery {
 
     /** Creates the protocol. Called by {@link java.util.ServiceLoader}. */
     public SwimProtocol() {}
@@ -79,6 +81,12 @@ public final class SwimProtocol implements Protocol<SwimOptions>, SizedProtocol 
         return draw.happens("join", 0.5) && contact != node
                 ? new MembershipChange.Join(node, contact)
                 : new MembershipChange.Leave(node);
+    }
+
+    @Internal
+    @Override
+    public boolean mayRecoverSlowly(Record options) {
+        return ((SwimOptions) options).reconnectInterval().isZero();
     }
 
     @Override

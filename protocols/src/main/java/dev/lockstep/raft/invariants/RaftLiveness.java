@@ -20,13 +20,12 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Defines when Raft must make progress although some servers remain faulty. */
+/** Defines when a {@linkplain RaftQuorumRule quorum} must make progress although some servers remain faulty. */
 @Internal
 public final class RaftLiveness implements LivenessRule {
 
     private final RaftOptions options;
     private final StabilityTracker tracker;
-    private final WitnessQuorums witnesses;
 
     /** For each server, the commit index, or the index of the last installed snapshot if that is higher. */
     private final long[] commitIndexes;
@@ -36,7 +35,7 @@ public final class RaftLiveness implements LivenessRule {
         this.options = options;
         tracker =
                 new StabilityTracker(options, cluster.replicas(), initial, new Synchrony(Duration.ZERO, Duration.ZERO));
-        witnesses = new WitnessQuorums(options, cluster);
+
         commitIndexes = new long[cluster.replicas()];
     }
 
@@ -70,9 +69,7 @@ public final class RaftLiveness implements LivenessRule {
     @Override
     public void follow(long timeNanos, int node, ProtocolEvent event) {
         tracker.updateMembers(node, event);
-        if (!options.witnesses().isEmpty()) {
-            witnesses.follow(node, event);
-        }
+
         if (event instanceof RaftEvent.CommitAdvanced advanced) {
             commitIndexes[node] = advanced.commitIndex();
         } else if (event instanceof RaftEvent.SnapshotInstalled installed) {
@@ -91,15 +88,15 @@ public final class RaftLiveness implements LivenessRule {
         }
         for (int server : members.stream().toArray()) {
             Configuration configuration = tracker.configurationOf(server);
-            if (!Majorities.isQuorum(configuration, members)) {
+            // the outdated configuration of a removed server or a spare does not matter
+            boolean mayLead = leader == NOBODY || Majorities.isVoter(tracker.configurationOf(leader), server);
+            if (mayLead && !Majorities.isQuorum(configuration, members)) {
                 return "the core is no majority of the configuration " + configuration + " of server " + server;
             } else if (mayBeDisrupted(configuration, members)) {
                 return "without pre-votes or stickiness, a removed server may depose every leader";
             }
         }
-        if (members.stream().noneMatch(server -> canLead(server, members))) {
-            return options.witnesses().isEmpty() ? "no server of the core is a voter" : witnesses.obstacle();
-        }
+
         List<Integer> endpoints = options.requests().members();
         return endpoints.isEmpty() || endpoints.stream().anyMatch(members::get)
                 ? null
@@ -130,12 +127,5 @@ public final class RaftLiveness implements LivenessRule {
                 && core.stream()
                         .anyMatch(server -> !Majorities.isVoter(configuration, server)
                                 && Majorities.isVoter(tracker.configurationOf(server), server));
-    }
-
-    private boolean canLead(int server, BitSet core) {
-        BitSet supporters = new BitSet();
-        core.stream().filter(member -> witnesses.counts(member, server)).forEach(supporters::set);
-        Configuration configuration = tracker.configurationOf(server);
-        return Majorities.isVoter(configuration, server) && Majorities.isQuorum(configuration, supporters);
     }
 }

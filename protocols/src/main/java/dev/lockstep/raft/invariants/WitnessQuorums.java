@@ -49,10 +49,14 @@ public final class WitnessQuorums implements QuorumRule {
 
     @Override
     public boolean counts(int member, int leader) {
-        boolean isAhead = lastTerms[member] == lastTerms[leader]
-                ? lastIndexes[member] > lastIndexes[leader]
-                : lastTerms[member] > lastTerms[leader];
-        return !options.isWitness(leader) && !(options.isWitness(member) && isAhead);
+        return !options.isWitness(leader) && !(options.isWitness(member) && isAhead(member, leader));
+    }
+
+    /** Returns whether a server's log is more up to date than another's. */
+    boolean isAhead(int server, int other) {
+        return lastTerms[server] == lastTerms[other]
+                ? lastIndexes[server] > lastIndexes[other]
+                : lastTerms[server] > lastTerms[other];
     }
 
     @Override

@@ -9,6 +9,7 @@ import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
+import dev.lockstep.measure.Quorum;
 import dev.lockstep.measure.QuorumConnectivity;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.FaultWindow;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Computes when the faults of a plan are active, and when their effects on links end. */
 public final class FaultTimes {
@@ -166,9 +168,9 @@ public final class FaultTimes {
     /**
      * Returns the reason why {@link #healed} is empty. It names a permanent loss of the quorum if that can be proven.
      *
-     * @param quorum the number of replicas required for progress, or 0 if that is unknown
+     * @param quorum null if the membership is unknown
      */
-    static String whyNotHealed(FaultPlan plan, Cluster cluster, int quorum) {
+    static String whyNotHealed(FaultPlan plan, Cluster cluster, @Nullable Quorum quorum) {
         FaultEnds ends = new FaultEnds(plan);
         List<Fault> endless = plan.faults().stream()
                 .filter(fault -> fault.isHealed() && ends.of(fault) == null)
@@ -177,31 +179,30 @@ public final class FaultTimes {
         if (endless.isEmpty()) {
             return "more replicas may be Byzantine than the protocol tolerates";
         }
-        if (maxConnected(endless, cluster) < quorum) {
+        if (quorum != null && whyNoQuorum(endless, cluster, quorum) != null) {
             // a fault never increases connectivity, so binary search finds the one that breaks the quorum
             int enough = 0;
             int tooMany = endless.size();
             while (tooMany - enough > 1) {
                 int middle = (enough + tooMany) / 2;
-                if (maxConnected(endless.subList(0, middle), cluster) < quorum) {
+                if (whyNoQuorum(endless.subList(0, middle), cluster, quorum) != null) {
                     tooMany = middle;
                 } else {
                     enough = middle;
                 }
             }
             return "no quorum since "
-                    + DurationText.format(endless.get(tooMany - 1).at()) + " (at most "
-                    + maxConnected(endless.subList(0, tooMany), cluster) + " of " + cluster.replicas()
-                    + " replicas connected, " + quorum + " required)";
+                    + DurationText.format(endless.get(tooMany - 1).at()) + " ("
+                    + whyNoQuorum(endless.subList(0, tooMany), cluster, quorum) + ")";
         }
         return "a fault never heals: " + endless.get(0).text();
     }
 
-    /** Returns the largest number of replicas that stay connected while all of these faults are active. */
-    private static int maxConnected(List<Fault> faults, Cluster cluster) {
+    /** Returns why there is no quorum while all of these faults are active, or null. */
+    private static @Nullable String whyNoQuorum(List<Fault> faults, Cluster cluster, Quorum quorum) {
         QuorumConnectivity connectivity = new QuorumConnectivity(cluster);
         faults.forEach(connectivity::begin);
-        return connectivity.maxConnected();
+        return connectivity.whyNoQuorum(quorum);
     }
 
     /**

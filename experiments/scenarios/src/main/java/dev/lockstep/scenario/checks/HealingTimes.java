@@ -2,12 +2,17 @@ package dev.lockstep.scenario.checks;
 
 import com.google.common.base.Suppliers;
 import com.google.common.collect.Comparators;
+import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.FaultType;
 import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.RunPlan;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -55,12 +60,14 @@ public final class HealingTimes {
         if (isStepped) {
             return "a step test has no fault plan from which the healing time could be derived";
         }
-        boolean isQuorumKnown =
-                plan.administration().isEmpty() && scenario.controllers() == null && scenario.groups() == 1;
+        boolean isQuorumKnown = plan.administration().isEmpty()
+                && scenario.controllers() == null
+                && scenario.groups() == 1
+                && scenario.deployment().quorum() > 0;
         return FaultTimes.whyNotHealed(
                 plan.faults(),
                 scenario.cluster(),
-                isQuorumKnown ? scenario.deployment().quorum() : 0);
+                isQuorumKnown ? scenario.deployment().newQuorum() : null);
     }
 
     /**
@@ -85,6 +92,17 @@ public final class HealingTimes {
      */
     Optional<Duration> healedExceptOneLink() {
         return FaultTimes.withoutLastLinkCut(plan.faults()).flatMap(this::healed);
+    }
+
+    /** Like {@link #healed()}, but ignores a last {@code heal} that ends no fault. */
+    Optional<Duration> lastEffect() {
+        List<Fault> faults = new ArrayList<>(plan.faults().faults());
+        faults.stream()
+                .filter(fault -> FaultType.of(fault) == FaultType.HEAL)
+                .max(Comparator.comparing(Fault::at))
+                .ifPresent(faults::remove);
+        return healed().map(time ->
+                Comparators.min(time, healed(new FaultPlan(faults)).orElse(time)));
     }
 
     /** Returns when some of the faults have healed, as {@link #healed()} does for all. */

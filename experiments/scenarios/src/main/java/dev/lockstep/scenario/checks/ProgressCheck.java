@@ -7,10 +7,12 @@ import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.NodeFailures;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.AnySuccess;
+import dev.lockstep.measure.Backlog;
 import dev.lockstep.measure.ClientStarvation;
 import dev.lockstep.measure.GroupNodes;
 import dev.lockstep.measure.LivenessGuarantees;
 import dev.lockstep.measure.ProgressLimits;
+import dev.lockstep.measure.Quorum;
 import dev.lockstep.measure.UnservedInterval;
 import dev.lockstep.measure.Watchdog;
 import dev.lockstep.protocol.OperationKind;
@@ -83,9 +85,9 @@ final class ProgressCheck implements ProgressLimits {
     }
 
     private Invariant watchdogPerGroup() {
-        int quorum = deployment.quorum();
+
         return groups.perGroup(group -> {
-            Watchdog check = watchdogOf(group, quorum);
+            Watchdog check = watchdogOf(group);
             watchdogs.add(check);
             // a starved client is reported at the end, with the period for which it has already consulted overload()
             return saturation.guard(
@@ -98,12 +100,12 @@ final class ProgressCheck implements ProgressLimits {
         return List.copyOf(watchdogs);
     }
 
-    private Watchdog watchdogOf(int group, int quorum) {
+    private Watchdog watchdogOf(int group) {
+        Quorum quorum = deployment.newQuorum();
         return new Watchdog(
                 groups.one(),
                 watchdog,
-                quorum,
-                deployment.quorumRule(),
+                staysHealthy() && deployment.usesBuiltInStore() ? quorum.withoutRule() : quorum,
                 node -> groups.groupOf(node) == group ? groups.within(node) : -1,
                 scenario.clients() == 0 ? null : starvationOf(group),
                 anySuccess);
@@ -125,16 +127,20 @@ final class ProgressCheck implements ProgressLimits {
      * stays healthy.
      */
     private LivenessGuarantees guarantees() {
-        boolean staysHealthy = run.plan().faults().faults().isEmpty()
-                && run.plan().administration().isEmpty()
-                && scenario.controllers() == null
-                && scenario.checks().nodeFailurePolicy() == NodeFailures.VIOLATION
-                && !run.isStepped();
+
         LivenessGuarantees guarantees = deployment.guarantees();
         if (ReplicaSettings.differInOptions(scenario)) {
             return guarantees.withoutRules().toleratingNothing();
         }
-        return staysHealthy ? guarantees.withoutRules() : guarantees;
+        return staysHealthy() ? guarantees.withoutRules() : guarantees;
+    }
+
+    private boolean staysHealthy() {
+        return run.plan().faults().faults().isEmpty()
+                && run.plan().administration().isEmpty()
+                && scenario.controllers() == null
+                && scenario.checks().nodeFailurePolicy() == NodeFailures.VIOLATION
+                && !run.isStepped();
     }
 
     /** Sets the simulation whose queues are read to detect overload. */
@@ -178,6 +184,11 @@ final class ProgressCheck implements ProgressLimits {
     @Override
     public boolean isClosedLoop() {
         return isClosedLoop;
+    }
+
+    @Override
+    public boolean shedsLoad() {
+        return deployment.backlogOrder() == Backlog.Order.ANY;
     }
 
     @Override

@@ -322,7 +322,7 @@ public final class RunChecks {
             String obstacle =
                     healed.isPresent() ? whyBoundsDoNotApply() : run.healing().whyNotHealed();
             if (recovery != null) {
-                bounds.add(recovery(since, recovery, check -> withAdvice(check, "recovery")));
+                bounds.add(recovery(since, recovery, Recovery.Allowance.NONE, check -> withAdvice(check, "recovery")));
             }
             if (hop != null) {
                 Synchrony synchrony = new Synchrony(since, hop);
@@ -330,7 +330,8 @@ public final class RunChecks {
                         deployment.patience(synchrony), run.scenario().duration());
                 monitor = new SynchronyMonitor(synchrony, longest, run.cluster().replicas(), run.network());
                 Optional.ofNullable(deployment.livenessBound(synchrony))
-                        .map(bound -> recovery(since, bound, UnaryOperator.identity()))
+                        .map(bound ->
+                                recovery(since, bound, DerivedDeadlines.ofRecovery(run), UnaryOperator.identity()))
                         .map(monitor::guard)
                         .ifPresent(bounds::add);
                 convergence = deployment.convergence(synchrony).stream()
@@ -348,10 +349,11 @@ public final class RunChecks {
         }
     }
 
-    private Invariant recovery(Duration since, Duration bound, UnaryOperator<Invariant> wrapper) {
+    private Invariant recovery(
+            Duration since, Duration bound, Recovery.Allowance allowance, UnaryOperator<Invariant> wrapper) {
         AnySuccess anySuccess = new AnySuccess();
-        return groups.perGroup(
-                group -> wrapper.apply(saturation.guard(new Recovery(since, bound, anySuccess), group, bound)));
+        return groups.perGroup(group ->
+                wrapper.apply(saturation.guard(new Recovery(since, bound, allowance, anySuccess), group, bound)));
     }
 
     private void addCoreLiveness() {
@@ -360,7 +362,11 @@ public final class RunChecks {
             return;
         }
         CoreLiveness.Demand demand = new CoreLiveness.Demand(
-                liveness.from(), run.healing().settledAfter(liveness.from()), liveness.within(), liveness.optional());
+                liveness.from(),
+                run.healing().settledAfter(liveness.from()),
+                liveness.within(),
+                liveness.optional(),
+                DerivedDeadlines.ofLiveness(deployment, liveness));
         addGuarded(
                 groups.perGroup(group -> withAdvice(
                         saturation.guard(

@@ -39,7 +39,7 @@ public final class ClusterMeasurements {
         this.leaders = roles.leaderRole() == null
                 ? null
                 : new LeaderMeasure(
-                        GroupIds.of(scenario.groups(), cluster), roles, deployment.quorum(), duration, measureFrom);
+                        GroupIds.of(scenario.groups(), cluster), roles, deployment::newQuorum, duration, measureFrom);
     }
 
     Optional<LeaderMeasure> observer() {

@@ -250,18 +250,16 @@ final class ExcessFaults {
                 .filter(fault -> FaultType.of(fault).nodeState() == FaultType.NodeState.DOWN)
                 .filter(outcomes.endless()::contains)
                 .toList();
-        int size = groups.one().replicas();
-        Set<Integer> lostReplicas = new TreeSet<>();
-        for (NodeFault fault : down) {
-            lostReplicas.add(fault.node().id());
-            if (size - lostReplicas.size() < deployment.quorum()) {
-                return Stream.of(
-                        replicas(down).size() + " of " + size + " replicas are down permanently, leaving no quorum"
-                                + " of " + deployment.quorum() + " since " + DurationText.format(fault.at()) + ": "
-                                + named(down));
-            }
-        }
-        return Stream.empty();
+        int survived = deployment
+                .newQuorum()
+                .survivedFailures(down.stream()
+                        .map(fault -> groups.within(fault.node().id()))
+                        .toList());
+        return survived == down.size()
+                ? Stream.empty()
+                : Stream.of(replicas(down).size() + " of " + groups.one().replicas()
+                        + " replicas are down permanently, leaving no quorum of " + deployment.quorum() + " since "
+                        + DurationText.format(down.get(survived).at()) + ": " + named(down));
     }
 
     /** Returns the effective faults of a group's replicas, in the order in which they began. */

@@ -114,8 +114,14 @@ public final class ClusterGenerator {
         // network keeps losing messages, or if an administrator removes a client's server.
         boolean mayGiveUp =
                 own.clientsGiveUp() || !(checks.hasDeadline() || isLossy || FaultSchedule.isAdministered(draw));
-        Record options =
-                OptionGenerator.of(own, draw, other -> (mayGiveUp || !other.clientsGiveUp()) && checks.applyTo(other));
+        // the user's own deadline was chosen for the user's options
+        boolean mayBeSlow = own.mayRecoverSlowly() || !(checks.hasDeadline() || checks.mustBeDecided());
+        Record options = OptionGenerator.of(
+                own,
+                draw,
+                other -> (mayGiveUp || !other.clientsGiveUp())
+                        && (mayBeSlow || !other.mayRecoverSlowly())
+                        && checks.applyTo(other));
         Scenario generated = cluster(draw, size, pins.options(options, idle, size));
         if (!pins.hasTimeoutOf(base.options()) && new FaultModel(generated).timeoutsCover(HOPS_PER_TIMEOUT)) {
             return generated;
@@ -152,7 +158,10 @@ public final class ClusterGenerator {
                 ? base.clients()
                 : groups * draw.oneOf("clients", List.of(1, 2, 4));
         List<Integer> sizes = base.deployment().needsNoQuorum() ? SIZES_WITHOUT_QUORUM : SIZES;
-        List<Cluster> allowed = (pins.has("nodes") || UpgradeGenerator.hasUpgrade(base)
+        // only a server's own configuration could say whether an additional node votes
+        boolean namesVoters = base.deployment().capabilities().isDefinedByOptions()
+                && base.deployment().newQuorum().rule() != null;
+        List<Cluster> allowed = (pins.has("nodes") || namesVoters || UpgradeGenerator.hasUpgrade(base)
                         ? Stream.of(base.nodes())
                         : sizes.stream().map(size -> groups * size))
                 .map(nodes -> new Cluster(nodes, clients))

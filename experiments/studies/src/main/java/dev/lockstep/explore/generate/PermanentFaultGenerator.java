@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Generates faults that last to the end of a run. They leave a quorum of each group intact, and are of kinds that the
@@ -86,9 +87,13 @@ final class PermanentFaultGenerator {
                 .filter(node -> !faulty.contains(node))
                 .sorted(Comparator.comparingLong(node -> draw.bits("outside " + node)))
                 .toList();
-        int quorum = deployment.quorum();
-        int tolerated = deployment.survivedByzantine() > 0 ? deployment.survivedByzantine() : quorum - 1;
-        int spare = Math.min(tolerated, size - quorum)
+        List<Integer> order = Stream.concat(
+                        faulty.stream().filter(node -> !node.isRole() && node.id() / size == group), correct.stream())
+                .map(node -> node.id() % size)
+                .toList();
+        // partial connectivity needs a core of two
+        int tolerated = deployment.survivedByzantine() > 0 ? deployment.survivedByzantine() : size - 2;
+        int spare = Math.min(tolerated, deployment.newQuorum().survivedFailures(order))
                 - (size - correct.size())
                 - (int) faulty.stream().filter(NodeTarget::isRole).count();
         if (spare < 1) {

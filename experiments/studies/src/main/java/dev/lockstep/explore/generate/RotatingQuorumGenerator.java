@@ -8,6 +8,7 @@ import dev.lockstep.scenario.Deployment;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Generates rounds in each of which a different minority is down. Each new quorum depends on a replica that must first
@@ -32,12 +33,16 @@ final class RotatingQuorumGenerator {
         for (int round = 0; round < MAX_ROUNDS && at.compareTo(times.healAt()) < 0; round++) {
             KeyedDraw draw = new KeyedDraw(seed, "explore", "rotation", round);
             Duration lasts = times.capped(at, times.scale().sample(draw, "lasts", 1, 1.5));
-            int down = draw.happens("all up", ALL_UP) ? 0 : replicas - deployment.quorum();
             int first = (int) draw.below("first", replicas);
+            List<Integer> order = IntStream.range(first, first + replicas)
+                    .mapToObj(replica -> replica % replicas)
+                    .toList();
+            int down =
+                    draw.happens("all up", ALL_UP) ? 0 : deployment.newQuorum().survivedFailures(order);
             for (int i = 0; i < replicas; i++) {
                 if (i < down || draw.happens("restart " + i, RESTART)) {
                     Duration restartAfter = i < down ? lasts : Comparators.min(lasts, times.brief(draw, "down " + i));
-                    NodeTarget node = NodeTarget.node((first + i) % replicas);
+                    NodeTarget node = NodeTarget.node(order.get(i));
                     faults.add(catalog.crashOrKill(draw, node.toString(), node, at, restartAfter));
                 }
             }

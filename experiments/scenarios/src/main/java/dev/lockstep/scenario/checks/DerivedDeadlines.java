@@ -1,0 +1,47 @@
+package dev.lockstep.scenario.checks;
+
+import dev.lockstep.measure.Backlog;
+import dev.lockstep.measure.Recovery;
+import dev.lockstep.protocol.Synchrony;
+import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.Liveness;
+import java.time.Duration;
+import java.util.Collections;
+
+/** Determines what the deadlines that follow from a protocol's liveness bound must allow for, because the bound omits it. */
+final class DerivedDeadlines {
+
+    /** The number of timeouts after the last fault in which a client may still give up, for example during an election. */
+    private static final int GRACE_TIMEOUTS = 10;
+
+    private DerivedDeadlines() {}
+
+    static Recovery.Allowance ofRecovery(CheckedRun run) {
+        Deployment<?> deployment = run.scenario().deployment();
+        if (!deployment.clientsGiveUp()) {
+            return new Recovery.Allowance(deployment.backlogOrder(), Duration.ZERO, null);
+        }
+        Duration grace = Collections.max(FaultModel.timeouts(deployment)).multipliedBy(GRACE_TIMEOUTS);
+        return new Recovery.Allowance(
+                deployment.backlogOrder(),
+                run.healing()
+                        .lastEffect()
+                        .filter(time -> !time.isZero())
+                        .map(grace::plus)
+                        .orElse(Duration.ZERO),
+                run.plan().administration().isEmpty()
+                        ? deployment.whyClientsMayTimeOut()
+                        : "an administrative action may have interrupted the server of their client");
+    }
+
+    /** Allows for a backlog if a check asks for no more than the protocol's bound, as those of generated runs do. */
+    static Backlog.Order ofLiveness(Deployment<?> deployment, Liveness liveness) {
+        if (!liveness.optional() || deployment.backlogOrder() == Backlog.Order.NONE) {
+            return Backlog.Order.NONE;
+        }
+        Duration bound = deployment.livenessBound(new Synchrony(liveness.from(), Duration.ofNanos(1)));
+        return bound != null && liveness.within().compareTo(bound) >= 0
+                ? deployment.backlogOrder()
+                : Backlog.Order.NONE;
+    }
+}

@@ -1,0 +1,79 @@
+package dev.lockstep.scenario.checks;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.scenario.Verdicts;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Progress is owed exactly while the current voters have a quorum. */
+class OwedProgressTest {
+
+    private static final String REMOVAL = "administration=[{at: 2s, action: {removeServer: {server: 1}}}]";
+    private static final String TWO_REMOVALS =
+            "administration=[{at: 2s, action: {removeServer: {server: 4}}}, {at: 4s, action: {removeServer: {server: 3}}}]";
+
+    private static RunResult run(String... changes) {
+        String base =
+                "{protocol: raft, nodes: 3, clients: 1, workload: {openLoop: {rate: 5}}, checks: {watchdog: 10s}, duration: 30s}";
+        return Runner.run(ScenarioTree.parse(base).with(List.of(changes)).bind(), 1);
+    }
+
+    private static void assertNothingIsOwed(RunResult result) {
+        Verdicts.assertPassedExcept(result, "progress");
+        assertThat(result.undecided()).singleElement().asString().contains("current voters");
+    }
+
+    @Test
+    void aRemovedServerDoesNotCount() {
+        assertNothingIsOwed(run(REMOVAL, "faults=[{crash: {node: 2, at: 8s}}]"));
+    }
+
+    @Test
+    void aServerThatMissedItsRemovalDoesNotCount() {
+        assertNothingIsOwed(run(REMOVAL, "faults=[{crash: {node: 1, at: 1s, lasts: 9s}}, {crash: {node: 2, at: 8s}}]"));
+    }
+
+    @Test
+    void sparesDoNotReplaceTheOnlyVoter() {
+        assertNothingIsOwed(run("options.membership.initialServers=1", "faults=[{crash: {node: 0, at: 8s}}]"));
+    }
+
+    @Test
+    void aMajorityOfTheRemainingVotersOwesProgress() {
+        String crashes = "{crash: {node: [2, 3, 4], at: 8s}}";
+        Verdicts.assertPassed(
+                run("nodes=5", TWO_REMOVALS, "faults=[" + crashes + "]", "checks.liveness={from: 8s, within: 15s}"));
+
+        RunResult stalled = run(
+                "nodes=5",
+                TWO_REMOVALS,
+                "faults=[" + crashes + ", {dropMessages: {type: AppendEntries, at: 9s, share: 0.999999}}]");
+        assertThat(stalled.violations()).singleElement().asString().contains("no progress since");
+    }
+
+    @Test
+    void aClientWhoseRequestsAreShedIsUndecided() {
+        RunResult result = run(
+                "clients=40",
+                "options.requests.maxUncommitted=1",
+                "workload.openLoop.rate=300",
+                "disk.fsync=50ms",
+                "duration=50s");
+
+        Verdicts.assertPassedExcept(result, "progress");
+    }
+
+    @Test
+    void aClientMayGiveUpDuringTheElectionAfterAnOutage() {
+        Verdicts.assertPassed(run(
+                "options.giveUpAfter=100ms",
+                "workload.openLoop.rate=20",
+                "checks.synchronousHop=20ms",
+                "duration=60s",
+                "faults=[{crash: {node: [0, 1, 2], at: 3s, lasts: 1s}}]"));
+    }
+}
