@@ -84,30 +84,26 @@ final class RandomFeatures {
         List<Integer> members = voters(options) == cluster.replicas() && draw.happens("all members", HALF)
                 ? List.of()
                 : votersWithData(options);
-        return withLargeChunks(options)
-                .withRequests(new RequestOptions(
-                        true,
-                        members,
-                        options.electionTimeoutMax().multipliedBy(draw.oneOf("request timeout", List.of(2, 5))),
-                        requests.maxUncommitted(),
-                        requests.maxBackoff(),
-                        requests.deduplicateAcrossTerms(),
-                        requests.atMostOnce()));
+        return options.withRequests(new RequestOptions(
+                true,
+                members,
+                options.electionTimeoutMax().multipliedBy(draw.oneOf("request timeout", List.of(2, 5))),
+                requests.maxUncommitted(),
+                requests.maxBackoff(),
+                requests.deduplicateAcrossTerms(),
+                requests.atMostOnce()));
     }
 
     private RaftOptions overloadControl(RaftOptions options) {
         RequestOptions requests = options.requests();
-        // A rejected request could time out even without faults.
-        boolean mayReject = !requests.forwarding() && options.giveUpAfter().isZero();
+
         int backoff = draw.oneOf("backoff", List.of(0, 2, 4));
-        // A client retries its backlog in one burst, of which the leader admits only its limit. With a small limit
-        // and long pauses between bursts, the backlog would outlast the liveness bound.
-        List<Integer> limits = backoff == 0 ? List.of(0, 16, 64) : List.of(0, 512);
+
         return options.withRequests(new RequestOptions(
                 requests.forwarding(),
                 requests.members(),
                 requests.timeout(),
-                mayReject ? draw.oneOf("uncommitted", limits) : requests.maxUncommitted(),
+                draw.oneOf("uncommitted", List.of(0, 1, 1, 2, 16, 64, 512)),
                 options.retryTimeout().multipliedBy(backoff),
                 draw.happens("deduplicate", HALF),
                 requests.atMostOnce()));
@@ -151,22 +147,7 @@ final class RandomFeatures {
 
     private RaftOptions clientTimeout(RaftOptions options) {
         Duration giveUp = options.retryTimeout().multipliedBy(draw.oneOf("give up", List.of(3, 10)));
-        return withLargeChunks(options).withClients(options.retryTimeout(), options.searchInterval(), giveUp);
-    }
-
-    /**
-     * Restores the default chunk size. With small chunks, every snapshot can be outdated by the time it arrives, and
-     * requests to its receiver then time out without any fault.
-     */
-    private static RaftOptions withLargeChunks(RaftOptions options) {
-        SnapshotOptions snapshots = options.snapshots();
-        return options.withSnapshots(new SnapshotOptions(
-                snapshots.everyEntries(),
-                snapshots.everyLogBytes(),
-                snapshots.timesLastSnapshot(),
-                snapshots.trailingEntries(),
-                SnapshotOptions.DEFAULTS.chunkBytes(),
-                snapshots.incremental()));
+        return options.withClients(options.retryTimeout(), options.searchInterval(), giveUp);
     }
 
     private List<Integer> votersWithData(RaftOptions options) {

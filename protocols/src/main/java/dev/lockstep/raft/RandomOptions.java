@@ -13,7 +13,6 @@ import java.util.List;
 final class RandomOptions {
 
     private static final double HALF = 0.5;
-    private static final int MIN_ENTRIES_IN_FLIGHT = 16;
 
     private static final int MAX_PRELOADED_CHUNKS = 40;
     private static final long RECORD_OVERHEAD_BYTES = 16;
@@ -91,23 +90,17 @@ final class RandomOptions {
                 base.elections().preferLongestConnected());
     }
 
-    /**
-     * Returns replication options that pair small batches with a deep pipeline. A cluster that replicates few entries
-     * per round trip would be overwhelmed by client retries after a long outage.
-     */
     private ReplicationOptions replication() {
         int batch = draw.oneOf("batch", List.of(1, 2, 4, 512));
         int batchBytes =
                 draw.mostly("batch bytes", draw.oneOf("batch bytes", List.of(200, 1 << 20, 1 << 20)), List.of(1));
-        boolean hasLargeBatches = batch >= MIN_ENTRIES_IN_FLIGHT && batchBytes == 1 << 20;
+
         return new ReplicationOptions(
                 Duration.ofMillis(draw.oneOf("batch delay", List.of(0, 0, 5))),
                 batch,
                 batchBytes,
-                Math.max(draw.oneOf("pipeline", List.of(1, 4, 16, 4096)), MIN_ENTRIES_IN_FLIGHT / batch),
-                hasLargeBatches && draw.happens("narrow pipeline", HALF)
-                        ? draw.oneOf("pipeline bytes", List.of(1, 1_000))
-                        : 32 << 20,
+                draw.oneOf("pipeline", List.of(1, 4, 16, 4096)),
+                draw.rarely("narrow pipeline") ? draw.oneOf("pipeline bytes", List.of(1, 1_000)) : 32 << 20,
                 draw.oneOf("silent", List.of(0, 1, 3)),
                 draw.happens("parallel", HALF),
                 base.replication().pipelineMessages(),

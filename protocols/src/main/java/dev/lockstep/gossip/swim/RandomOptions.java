@@ -28,7 +28,8 @@ final class RandomOptions {
                         true,
                         base.suspicionMultiplier(),
                         lifeguard(draw),
-                        draw.mostly("reconnect", base.reconnectInterval(), List.of(period.multipliedBy(2))),
+                        draw.mostly(
+                                "reconnect", base.reconnectInterval(), List.of(Duration.ZERO, period.multipliedBy(2))),
                         draw.mostly("members", outside, List.of(1)),
                         gossip(base, draw),
                         extensions(base, draw))

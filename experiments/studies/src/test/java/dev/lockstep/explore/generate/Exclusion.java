@@ -15,17 +15,13 @@ record Exclusion(List<String> protocols, List<String> items, String reason) {
     private static final List<String> ANY = List.of();
     private static final List<String> RAFT = List.of("raft");
     private static final List<String> PBFT = List.of("pbft");
-    private static final List<String> SWIM = List.of("swim");
+
     private static final List<String> EPIDEMICS = List.of("rumor", "anti-entropy", "gossip");
 
     static final List<Exclusion> ALL = List.of(
             of(RAFT, "reads may be stale by design", "options.reads.mode=LOCAL_STALE"),
             of(RAFT, "loses committed entries by design", "options.membership.ownTermFirst=false"),
-            of(
-                    RAFT,
-                    "too slow for the liveness bound",
-                    "options.snapshots.chunkBytes=1",
-                    "options.requests.maxUncommitted=1"),
+            of(RAFT, "too slow for the liveness bound", "options.snapshots.chunkBytes=1"),
             of(
                     RAFT,
                     "generates none of the retries that sessions must deduplicate",
@@ -40,7 +36,6 @@ record Exclusion(List<String> protocols, List<String> items, String reason) {
                     "options.snapshots.incremental=true"),
             of(PBFT, "every crash would count against f", "options.persistence=MEMORY"),
             of(PBFT, "one Byzantine replica could forge a result", "options.clients.replyQuorum=1"),
-            of(SWIM, "views would not converge after a partition", "options.reconnectInterval=0s"),
             of(EPIDEMICS, "requires a topology with regions", "options.peers.selection=SPATIAL"),
             of(
                     ANY,
