@@ -16,10 +16,7 @@ final class RandomOptions {
     static RumorOptions draw(RumorOptions base, Cluster cluster, KeyedDraw draw) {
         boolean isSynchronous = draw.happens("synchronous", 0.5);
         int fanOut = draw.oneOf("fan-out", List.of(1, 2));
-        // if every node contacts all others, the order is fixed and the same node may be rejected forever
-        int limit = fanOut < cluster.replicas() - 1
-                ? draw.mostly("limit", draw.oneOf("limit", List.of(0, 1)), List.of(2))
-                : 0;
+        int limit = draw.mostly("limit", draw.oneOf("limit", List.of(0, 1)), List.of(2));
         Duration retry = base.retryTimeout();
         return new RumorOptions(
                 draw.oneOf("exchange", List.of(RumorOptions.Exchange.values())),

@@ -109,6 +109,14 @@ public final class RumorProtocol implements Protocol<RumorOptions>, SizedProtoco
     public List<Invariant> convergence(RumorOptions options, Cluster cluster, Synchrony synchrony) {
         Duration bound = convergenceBound(options, cluster, synchrony);
         Invariant requests = RequestsEnd.of(cluster, synchrony, options.retryTimeout(), bound);
+        int peers = cluster.replicas() - 1;
+        boolean mayStarve =
+                options.fanOut() >= peers && options.connectionLimit() > 0 && options.connectionLimit() < peers;
+        if (mayStarve && options.removal() == RumorOptions.Removal.NEVER) {
+            String reason =
+                    "every node contacts all others, so options.connectionLimit may reject the same one forever";
+            return List.of(Invariant.notApplicable("everybody-hears", reason), requests);
+        }
         return options.removal() == RumorOptions.Removal.NEVER
                 ? List.of(
                         new ConvergesWithin("everybody-hears", new EverybodyHears(cluster), synchrony, bound), requests)

@@ -2,7 +2,6 @@ package dev.lockstep.raft.invariants;
 
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
-import dev.lockstep.protocol.QuorumRule;
 import dev.lockstep.raft.LogSlice;
 import dev.lockstep.raft.RaftEvent;
 import dev.lockstep.raft.RaftOptions;
@@ -10,10 +9,10 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The quorum rule for clusters with witnesses. A witness cannot lead, and does not vote for a server whose log is
+ * Compares logs for {@link RaftQuorumRule}. A witness cannot lead, and does not vote for a server whose log is
  * behind its own (§5.4.1). Any other voter that is ahead of a candidate could lead instead, so it always counts.
  */
-public final class WitnessQuorums implements QuorumRule {
+final class WitnessQuorums {
 
     private final RaftOptions options;
     private final long[] lastIndexes;
@@ -22,8 +21,7 @@ public final class WitnessQuorums implements QuorumRule {
     /** The term at each snapshot's index, which a recovered server does not report. */
     private final Map<Long, Long> snapshotTerms = new TreeMap<>();
 
-    /** Creates the rule for one run. */
-    public WitnessQuorums(RaftOptions options, Cluster cluster) {
+    WitnessQuorums(RaftOptions options, Cluster cluster) {
         this.options = options;
         lastIndexes = new long[cluster.replicas()];
         lastTerms = new long[cluster.replicas()];
@@ -33,8 +31,7 @@ public final class WitnessQuorums implements QuorumRule {
      * Tracks the last index and term of each log. A truncation is followed by an append in the same step, so it needs
      * no handling.
      */
-    @Override
-    public void follow(int node, ProtocolEvent event) {
+    void follow(int node, ProtocolEvent event) {
         if (event instanceof RaftEvent.EntriesAppended appended) {
             endsWith(node, appended.firstIndex() - 1, 0, appended.entries());
         } else if (event instanceof RaftEvent.SnapshotTaken taken) {
@@ -47,8 +44,7 @@ public final class WitnessQuorums implements QuorumRule {
         }
     }
 
-    @Override
-    public boolean counts(int member, int leader) {
+    boolean counts(int member, int leader) {
         return !options.isWitness(leader) && !(options.isWitness(member) && isAhead(member, leader));
     }
 
@@ -59,8 +55,7 @@ public final class WitnessQuorums implements QuorumRule {
                 : lastTerms[server] > lastTerms[other];
     }
 
-    @Override
-    public String obstacle() {
+    String obstacle() {
         return "a witness never leads, and votes for no server whose log is behind its own";
     }
 

@@ -1,10 +1,15 @@
 package dev.lockstep.scenario.checks;
 
+import dev.lockstep.check.Invariant;
+import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.check.Undecided;
+import dev.lockstep.data.DurationText;
 import dev.lockstep.measure.Backlog;
 import dev.lockstep.measure.Recovery;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.Liveness;
+import dev.lockstep.scenario.ScheduledAction;
 import java.time.Duration;
 import java.util.Collections;
 
@@ -32,6 +37,30 @@ final class DerivedDeadlines {
                 run.plan().administration().isEmpty()
                         ? deployment.whyClientsMayTimeOut()
                         : "an administrative action may have interrupted the server of their client");
+    }
+
+    /** Makes a missed bound undecided if the run has administrative actions, and the bound does not hold after them. */
+    static Invariant guard(CheckedRun run, Invariant check) {
+        Duration first = run.plan().administration().stream()
+                .map(ScheduledAction::at)
+                .min(Duration::compareTo)
+                .orElse(null);
+        if (first == null || run.scenario().deployment().survivesAdministration()) {
+            return check;
+        }
+        return new InterceptingCheck(check) {
+            @Override
+            Undecided intercept(InvariantViolation violation, long nowNanos) {
+                if (nowNanos < first.toNanos()) {
+                    throw violation;
+                }
+                return new Undecided(
+                        name(),
+                        "the period since " + DurationText.format(first),
+                        0,
+                        violation.detail() + ", but these options guarantee no bound after an administrative action");
+            }
+        };
     }
 
     /** Allows for a backlog if a check asks for no more than the protocol's bound, as those of generated runs do. */

@@ -332,9 +332,11 @@ public final class RunChecks {
                 Optional.ofNullable(deployment.livenessBound(synchrony))
                         .map(bound ->
                                 recovery(since, bound, DerivedDeadlines.ofRecovery(run), UnaryOperator.identity()))
+                        .map(check -> DerivedDeadlines.guard(run, check))
                         .map(monitor::guard)
                         .ifPresent(bounds::add);
                 convergence = deployment.convergence(synchrony).stream()
+                        .map(check -> DerivedDeadlines.guard(run, check))
                         .map(monitor::guard)
                         .toList();
             }

@@ -68,6 +68,19 @@ class OwedProgressTest {
     }
 
     @Test
+    void aRemovedServerMayDisruptAClusterWithoutPreVotesOrStickiness() {
+        RunResult result = run(
+                REMOVAL,
+                "options.elections={preVote: false, stickiness: false}",
+                "faults=[{isolate: {node: 1, at: 1s, lasts: 6s}}]",
+                "checks.synchronousHop=20ms",
+                "checks.watchdog=2m",
+                "duration=60s");
+
+        Verdicts.assertPassedExcept(result, "steady-leadership", "progress");
+    }
+
+    @Test
     void aClientMayGiveUpDuringTheElectionAfterAnOutage() {
         Verdicts.assertPassed(run(
                 "options.giveUpAfter=100ms",
