@@ -115,9 +115,11 @@ final class DiskHandlers {
         @Override
         Injection inject(DataFault.RestoreBackup fault, ActiveFault window, FaultInjector injector) {
             int node = fault.node().id();
-            Map<Integer, SyncedData.Backup> byNode =
-                    Objects.requireNonNull(injector.backups().get(window.index()));
-            SyncedData.Backup backup = Objects.requireNonNull(byNode.get(node));
+            Map<Integer, SyncedData.Backup> byNode = injector.backups().get(window.index());
+            // with shuffled ties, a backup of age zero may not have been taken yet
+            SyncedData.Backup backup = byNode == null
+                    ? injector.host().syncedData(node).backup()
+                    : Objects.requireNonNull(byNode.get(node));
             return alter(node, window, injector, data -> data.restore(backup));
         }
 

@@ -31,6 +31,8 @@ public enum RuntimeFeature {
     SEEDED_SHA1PRNG(4),
     /** The built-in protocols limit their retries and the requests in flight, and a PBFT replica catches up under load. */
     FLOW_CONTROL(5),
+    /** A client of the protocol {@code queue} ignores duplicated responses. */
+    QUEUE_DEDUPLICATION(5),
 
     /** The final reads of a whole server also run under faults, and for as long as they make progress. */
     COMPLETE_FINAL_READS(5);

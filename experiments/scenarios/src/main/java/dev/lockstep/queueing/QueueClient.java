@@ -3,10 +3,13 @@ package dev.lockstep.queueing;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.Node;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.Timer;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Invoke;
 import dev.lockstep.protocol.Outcome;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Sends requests and reports their outcomes. An operation that is lost in the network or in a server crash stays
@@ -17,18 +20,26 @@ final class QueueClient implements Node {
     /** The dispatcher, or the only server. */
     private static final int FIRST = 0;
 
+    private final Set<Long> pending = new TreeSet<>();
+
     @Override
     public void start(NodeContext context) {}
 
     @Override
     public void receive(NodeContext context, int from, Message message) {
         if (message instanceof Invoke invoke) {
+            pending.add(invoke.operationId());
             context.send(FIRST, new QueueMessage.Request(invoke.operationId()));
-        } else if (message instanceof QueueMessage.Served served) {
+        } else if (message instanceof QueueMessage.Served served && completes(context, served.operationId())) {
             context.emit(new ClientEvent.Succeeded(served.operationId(), Outcome.DONE));
-        } else if (message instanceof QueueMessage.TurnedAway turnedAway) {
+        } else if (message instanceof QueueMessage.TurnedAway turnedAway
+                && completes(context, turnedAway.operationId())) {
             context.emit(new ClientEvent.Failed(turnedAway.operationId(), "no room"));
         }
+    }
+
+    private boolean completes(NodeContext context, long operationId) {
+        return pending.remove(operationId) || !RuntimeFeature.QUEUE_DEDUPLICATION.isIn(context);
     }
 
     @Override

@@ -26,8 +26,14 @@ final class OptionGenerator {
         KeyedDraw next = draw;
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             Record options = base.randomOptions(next);
-            if (suits.test(base.with(options, base.cluster()))) {
-                return options;
+            try {
+                if (suits.test(base.with(options, base.cluster()))) {
+                    return options;
+                }
+            } catch (IllegalArgumentException conflictsWithUserOptions) {
+                if (base.options().equals(base.protocol().defaultOptions())) {
+                    throw conflictsWithUserOptions;
+                }
             }
             next = new KeyedDraw(draw.bits("options"), "explore", "options", attempt);
         }
