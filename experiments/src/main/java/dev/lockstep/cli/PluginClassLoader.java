@@ -9,6 +9,7 @@ import dev.lockstep.probe.Probes;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.CatalogEntry;
 import dev.lockstep.scenario.Protocols;
+import dev.lockstep.store.ClassFiles;
 import dev.lockstep.threads.RuntimePool;
 import java.io.IOException;
 import java.io.InputStream;

@@ -4,6 +4,7 @@ import dev.lockstep.node.DiagnosticEvent;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import java.time.Duration;
+import java.util.List;
 
 /**
  * Implemented by a protocol that runs a system which its options define. Such a protocol cannot run with its default
@@ -32,6 +33,11 @@ public interface ExternalSystem<O extends Record> {
 
     /** Returns the simplest options that still define the same system. Shrinking moves towards them. */
     O simplest(O options);
+
+    /** Returns the paths of the jars and class directories that the options resolve to. */
+    default List<String> classPathOf(O options) {
+        return List.of();
+    }
 
     /**
      * Returns how long a simulated run continues after the scenario's duration, without load, or zero. Each client

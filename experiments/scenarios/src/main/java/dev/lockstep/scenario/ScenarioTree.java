@@ -2,6 +2,7 @@ package dev.lockstep.scenario;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Iterables;
 import dev.lockstep.data.ClassPathEntries;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
@@ -95,6 +96,14 @@ public final class ScenarioTree {
             return stored;
         }
         return stored.withFixedWorkload();
+    }
+
+    /** Returns the fields as a user wrote them, with the default routing where {@link #ofStored} would assume the former one. */
+    @Internal
+    public static JsonNode withExplicitRouting(JsonNode written) {
+        return written instanceof ObjectNode fields && of(fields).predatesRouting()
+                ? fields.deepCopy().put(ROUTING, Routing.AUTO.name())
+                : written;
     }
 
     /** Returns a tree whose workload does not follow the protocol and the size: its own, or {@link OpenLoop#defaults}. */
@@ -270,26 +279,16 @@ public final class ScenarioTree {
                     + " must be one of: " + Protocols.names());
         }
         Protocol<?> protocol = Protocols.named(name.textValue());
-        JsonNode written = file != null && Capabilities.of(protocol).isDefinedByOptions()
-                ? ClassPathEntries.locate(root.path(OPTIONS), file)
-                : root.path(OPTIONS);
-        Record options = bindOptions(protocol.defaultOptions(), written);
+        ObjectNode rest = withLocatedClasses();
+        Record options = bindOptions(protocol.defaultOptions(), rest.path(OPTIONS));
         // validate later: the options must fit the tree's number of nodes, not the default one
         ScenarioBuilder defaults = Scenario.builder(protocol.name()).options(options);
         Scenario base = (unset == null ? defaults : defaults.workload(OpenLoop.defaults())).unvalidated();
-        ObjectNode rest = root.deepCopy();
         if (seed().isPresent() || root.path(SEED).isNull()) {
             rest.remove(SEED);
         }
         rest.remove(OPTIONS);
         rest.remove(ADMINISTRATION);
-        if (file != null && Capabilities.of(protocol).isDefinedByOptions()) {
-            for (JsonNode override : rest.path("overrides")) {
-                if (override instanceof ObjectNode fields && fields.has(OPTIONS)) {
-                    fields.set(OPTIONS, ClassPathEntries.locate(fields.path(OPTIONS), file));
-                }
-            }
-        }
         MeasuredParts.FIELDS.forEach(field -> MeasuredParts.resolve(rest, field, file));
         if (file != null) {
             RelativeFiles.resolve(rest, file);
@@ -328,6 +327,35 @@ public final class ScenarioTree {
     /** Returns a copy of the tree in the form in which files store it. */
     public JsonNode toJson() {
         return root.deepCopy();
+    }
+
+    /** Like {@link #toJson}, but independent of the scenario file: tables and measurements are embedded, and classes located. */
+    @Internal
+    public JsonNode toSelfContainedJson() {
+        try {
+            ObjectNode fields = withLocatedClasses();
+            MeasuredParts.FIELDS.forEach(field -> MeasuredParts.resolve(fields, field, file));
+            RelativeFiles.embed(fields, Objects.requireNonNullElse(file, Path.of("")));
+            return fields;
+        } catch (InvalidInputException e) {
+            // the base of a sweep may name a missing file that every cell replaces
+            return toJson();
+        }
+    }
+
+    private ObjectNode withLocatedClasses() {
+        ObjectNode copy = root.deepCopy();
+        JsonNode protocol = root.path(PROTOCOL);
+        if (file != null
+                && protocol.isTextual()
+                && Capabilities.of(Protocols.named(protocol.textValue())).isDefinedByOptions()) {
+            for (JsonNode owner : Iterables.concat(List.<JsonNode>of(copy), copy.path("overrides"))) {
+                if (owner instanceof ObjectNode fields && fields.has(OPTIONS)) {
+                    fields.set(OPTIONS, ClassPathEntries.locate(fields.path(OPTIONS), file));
+                }
+            }
+        }
+        return copy;
     }
 
     private static Record bindOptions(Record defaults, JsonNode options) {

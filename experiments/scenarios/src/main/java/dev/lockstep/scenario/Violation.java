@@ -96,10 +96,19 @@ public record Violation(
     /** Returns whether this is what an earlier release reported as a lost write, although the load had already shown it. */
     @Internal
     public boolean supersedes(Violation earlier) {
+        return replacesCheckOf(earlier) && event == earlier.event;
+    }
+
+    /** Returns whether this violates the same check as an earlier violation, or the check that now reports it. */
+    @Internal
+    public boolean isOfSameCheckAs(Violation earlier) {
+        return invariant.equals(earlier.invariant) || replacesCheckOf(earlier);
+    }
+
+    private boolean replacesCheckOf(Violation earlier) {
         return invariant.equals(LinearizableClients.NAME)
                 && earlier.invariant.equals(ExternalSystem.FINAL_READS)
-                && earlier.facts.rule().equals(ExternalSystem.WRITE_LOST)
-                && event == earlier.event;
+                && earlier.facts.rule().equals(ExternalSystem.WRITE_LOST);
     }
 
     private boolean hasStacks() {

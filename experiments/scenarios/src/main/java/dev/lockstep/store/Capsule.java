@@ -16,6 +16,7 @@ import dev.lockstep.scenario.Violation;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -36,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param checkpoints intermediate fingerprints, which locate the point where a replay diverges
  * @param anchors the start times of faults and administrative actions relative to role changes, for replays against
  *     modified code; null, and omitted from the file, if there are none
+ * @param classes hashes of the classes under test; null for a built-in protocol, and in older files
  */
 public record Capsule(
         String format,
@@ -48,7 +50,8 @@ public record Capsule(
         Violation violation,
         String fingerprint,
         List<CheckpointText> checkpoints,
-        @Nullable List<Anchor> anchors)
+        @Nullable List<Anchor> anchors,
+        @Internal @Nullable Map<String, String> classes)
         implements RecordedRun {
 
     private static final FileFormat FORMAT = new FileFormat("lockstep-capsule", 1);
@@ -59,8 +62,37 @@ public record Capsule(
     private static final Pattern FORMAT_FIELD = Pattern.compile("\"format\"\\s*:\\s*\"" + FORMAT.name() + "\"");
 
     /** Adds the runtime revision to the scenario of a file that predates it. */
+    @Internal
     public Capsule {
         scenario = StoredRevision.ofRun(scenario, lockstepVersion);
+    }
+
+    /** Creates a capsule that does not identify its classes. */
+    public Capsule(
+            String format,
+            int formatVersion,
+            String lockstepVersion,
+            JsonNode scenario,
+            long seed,
+            FaultPlan faults,
+            @Nullable JsonNode administration,
+            Violation violation,
+            String fingerprint,
+            List<CheckpointText> checkpoints,
+            @Nullable List<Anchor> anchors) {
+        this(
+                format,
+                formatVersion,
+                lockstepVersion,
+                scenario,
+                seed,
+                faults,
+                administration,
+                violation,
+                fingerprint,
+                checkpoints,
+                anchors,
+                null);
     }
 
     /** Creates a capsule without anchors. */
@@ -126,7 +158,8 @@ public record Capsule(
                 violation,
                 run.fingerprint(),
                 run.checkpoints(),
-                Anchoring.of(run));
+                Anchoring.of(run),
+                ClassHashes.of(run.scenario()));
     }
 
     /** Returns a copy of this capsule with the given anchors. */
@@ -142,7 +175,8 @@ public record Capsule(
                 violation,
                 fingerprint,
                 checkpoints,
-                List.copyOf(anchors));
+                List.copyOf(anchors),
+                classes);
     }
 
     /**
@@ -212,7 +246,7 @@ public record Capsule(
      */
     @Internal
     public void writeTo(Path file) {
-        AtomicFiles.write(file, LockstepMapper.json().write(this) + "\n");
+        AtomicFiles.write(file, ProjectPaths.json(this, file.resolveSibling("")));
     }
 
     /**
@@ -245,6 +279,16 @@ public record Capsule(
         return Jdk.in(lockstepVersion)
                 .filter(jdk -> !jdk.equals(Jdk.current()))
                 .map(jdk -> jdk.difference("the capsule"));
+    }
+
+    /** Returns a message that names what has changed, if the classes under test are not those of this capsule. */
+    @Internal
+    public Optional<String> classDifference() {
+        Map<String, String> now = classes == null ? null : ClassHashes.of(resolvedScenario());
+        return classes == null || now == null || classes.equals(now)
+                ? Optional.empty()
+                : Optional.of("the classes differ from those that the capsule was written with: "
+                        + String.join(", ", ClassHashes.changes(classes, now)));
     }
 
     /**

@@ -3,6 +3,7 @@ package dev.lockstep.store;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.syntax.FormatHeader;
 import java.nio.file.Path;
 
@@ -20,6 +21,12 @@ public record FileFormat(String name, int version) {
      * @throws InvalidInputException if the file is unreadable, truncated, in another format, or of a newer version
      */
     public <T extends Record> T read(Path file, Class<T> type) {
+        return read(file, file, type);
+    }
+
+    /** Reads a file as if it were at another location, so that shards from several checkouts name the same classes. */
+    @Internal
+    public <T extends Record> T read(Path file, Path location, Class<T> type) {
         String text = AtomicFiles.read(file);
         JsonNode tree;
         try {
@@ -29,6 +36,8 @@ public record FileFormat(String name, int version) {
                     "file=" + file + " must be a " + name + ", but is truncated or not valid JSON: " + e.getMessage(),
                     e);
         }
+        requireKnown(file, tree);
+        ProjectPaths.resolve(tree, location);
         return bind("file=" + file, tree, type);
     }
 

@@ -41,6 +41,7 @@ public record Replay(RunResult result, List<String> differences) {
         }
         if (!differences.isEmpty()) {
             capsule.jdkDifference().ifPresent(differences::add);
+            capsule.classDifference().ifPresent(differences::add);
         }
         if (!differences.isEmpty() && isOfAnotherRelease(capsule)) {
             differences.add("the capsule was written by lockstep " + Jdk.release(capsule.lockstepVersion())

@@ -78,7 +78,7 @@ public record RunFile(
      */
     public Path write(Path directory) {
         Path file = directory.resolve(NAME);
-        AtomicFiles.write(file, LockstepMapper.json().write(this) + "\n");
+        AtomicFiles.write(file, ProjectPaths.json(this, file.resolveSibling("")));
         return file;
     }
 

@@ -198,6 +198,11 @@ public final class ServerProtocol
                 .node());
     }
 
+    @Override
+    public List<String> classPathOf(ServerOptions options) {
+        return classPath(options).stream().map(Path::toString).toList();
+    }
+
     private static List<Path> classPath(ServerOptions options) {
         return ClassPathEntries.resolve(
                 "options.jars", Placeholders.of(options.variables()).expand("jars", options.jars()));

@@ -37,6 +37,7 @@ public final class DebugCommand extends Subcommand {
     @Override
     protected int execute() {
         Capsule capsule = Capsule.read(file);
+        capsule.classDifference().ifPresent(difference -> session.messages().println("note: " + difference));
         PrintStream out = session.out();
         Violation violation = capsule.violation();
         Debugger debugger = Debugger.of(capsule);

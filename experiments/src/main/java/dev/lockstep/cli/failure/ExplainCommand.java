@@ -68,6 +68,7 @@ public final class ExplainCommand extends Subcommand {
         picture.validate();
         int logLimit = logLimit();
         Capsule capsule = Capsule.read(file);
+        capsule.classDifference().ifPresent(difference -> session.messages().println("note: " + difference));
         capsule.requireCompatibleJdk();
         PrintStream out = session.out();
         Recording recording;

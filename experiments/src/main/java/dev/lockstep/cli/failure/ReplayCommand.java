@@ -16,6 +16,7 @@ import dev.lockstep.store.Capsule;
 import dev.lockstep.store.Replay;
 import java.io.PrintStream;
 import java.nio.file.Path;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -83,6 +84,8 @@ public final class ReplayCommand extends Subcommand {
                 + (capsule.showsAssertion() ? "all checks hold up to" : "violation of " + violation.invariant() + " at")
                 + " event " + violation.event() + ", " + DurationText.formatNanos(violation.timeNanos())
                 + " of virtual time, fingerprint " + capsule.fingerprint());
+        Optional<String> otherClasses = capsule.classDifference();
+        otherClasses.ifPresent(difference -> out.println("note: " + difference));
         out.flush();
         LastingReplay lasting;
         try (ProgressDisplay progress = ProgressDisplay.ofRun(session)) {
@@ -100,7 +103,9 @@ public final class ReplayCommand extends Subcommand {
             return ExitCode.FAILED;
         }
         out.println(summary(lasting));
-        replay.differences().forEach(difference -> out.println("  " + difference));
+        replay.differences().stream()
+                .filter(difference -> !otherClasses.equals(Optional.of(difference)))
+                .forEach(difference -> out.println("  " + difference));
         return lasting.outcome().isFailure() ? ExitCode.FAILED : ExitCode.HELD;
     }
 

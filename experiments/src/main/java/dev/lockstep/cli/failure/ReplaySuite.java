@@ -31,13 +31,15 @@ final class ReplaySuite {
      * @param check the check that originally failed, or null if the capsule cannot be read
      * @param reproducedBy the {@link LastingReplay.Outcome} in lower case, or null if the capsule could not be replayed
      * @param problem the reason it could not be replayed, or null
+     * @param otherClasses how the classes under test differ from those of the capsule, or null
      */
     record Line(
             String file,
             boolean fails,
             @Nullable String check,
             @Nullable String reproducedBy,
-            @Nullable String problem) {
+            @Nullable String problem,
+            @Nullable String otherClasses) {
 
         static Line of(Path file) {
             try {
@@ -49,9 +51,10 @@ final class ReplaySuite {
                         outcome.isFailure(),
                         capsule.violation().invariant(),
                         outcome.words(),
-                        null);
+                        null,
+                        capsule.classDifference().orElse(null));
             } catch (InvalidInputException e) {
-                return new Line(file.toString(), false, null, null, e.getMessage());
+                return new Line(file.toString(), false, null, null, e.getMessage(), null);
             }
         }
 
@@ -62,7 +65,8 @@ final class ReplaySuite {
         private String text() {
             return problem != null
                     ? "UNREADABLE  " + problem.replaceAll("\\s*\\R\\s*", " ")
-                    : (fails ? "FAILS       " : "holds       ") + file + "   " + check + ": " + reproducedBy;
+                    : (fails ? "FAILS       " : "holds       ") + file + "   " + check + ": " + reproducedBy
+                            + (otherClasses == null ? "" : "; " + otherClasses);
         }
     }
 

@@ -68,6 +68,7 @@ public final class ShrinkCommand extends Subcommand {
         OptionValues.requirePositive("--runs", runs);
         ShrinkLimits limits = new ShrinkLimits(runs, budget(), workers.count());
         Capsule capsule = Capsule.read(file);
+        capsule.classDifference().ifPresent(difference -> session.messages().println("note: " + difference));
         capsule.requireCompatibleJdk();
         if (capsule.showsAssertion()) {
             throw new InvalidInputException("file=" + file

@@ -3,11 +3,11 @@ package dev.lockstep.bench;
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.cost.Costs;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.FileFormat;
 import dev.lockstep.store.Jdk;
+import dev.lockstep.store.ProjectPaths;
 import dev.lockstep.store.StoredRevision;
 import dev.lockstep.sweep.Arms;
 import dev.lockstep.sweep.Seeds;
@@ -79,7 +79,7 @@ public record Baseline(
 
     /** Writes the baseline to a file atomically. */
     public void write(Path file) {
-        AtomicFiles.write(file, LockstepMapper.json().write(this) + "\n");
+        AtomicFiles.write(file, ProjectPaths.json(this, file.resolveSibling("")));
     }
 
     /** Returns the scenarios of the baseline, ready to be run again. */

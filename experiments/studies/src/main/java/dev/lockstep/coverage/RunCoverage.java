@@ -3,6 +3,7 @@ package dev.lockstep.coverage;
 import com.google.common.collect.Sets;
 import dev.lockstep.coverage.CoverageSummary.Branches;
 import dev.lockstep.coverage.CoverageSummary.Items;
+import dev.lockstep.data.ClassPathEntries;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.node.ContentHash;
@@ -117,7 +118,8 @@ public final class RunCoverage {
         }
         if (value instanceof Record group) {
             addOptions(path + ".", group);
-        } else if (value != null) {
+        } else if (value != null && !path.equals(ClassPathEntries.OPTION)) {
+            // a class path would seem to vary between checkouts
             numbers.put(path, value instanceof Duration time ? DurationText.format(time) : value.toString());
         }
     }

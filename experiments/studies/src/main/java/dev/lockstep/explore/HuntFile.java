@@ -16,6 +16,7 @@ import dev.lockstep.store.Capsule;
 import dev.lockstep.store.FileFormat;
 import dev.lockstep.store.FileNames;
 import dev.lockstep.store.LockstepVersion;
+import dev.lockstep.store.ProjectPaths;
 import dev.lockstep.store.ScenarioIdentity;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.Shard;
@@ -299,6 +300,12 @@ public record HuntFile(
         return FORMAT.read(file, HuntFile.class);
     }
 
+    /** Reads the file of a shard, and looks for its classes in the project of the first shard's directory. */
+    @Internal
+    public static HuntFile readShard(Path file, Path firstShard) {
+        return FORMAT.read(file, firstShard.resolve(file.getFileName()), HuntFile.class);
+    }
+
     /**
      * Reads the file of the given exploration.
      *
@@ -357,7 +364,7 @@ public record HuntFile(
 
     /** Writes the file atomically. */
     public void write(Path file) {
-        AtomicFiles.write(file, LockstepMapper.json().write(this) + "\n");
+        AtomicFiles.write(file, ProjectPaths.json(this, file.resolveSibling("")));
     }
 
     /**

@@ -71,18 +71,13 @@ public record LastingReplay(
     }
 
     private static boolean failsSameCheck(Capsule capsule, RunResult result) {
-        return !result.held()
-                && result.violations()
-                        .get(0)
-                        .invariant()
-                        .equals(capsule.violation().invariant());
+        return !result.held() && result.violations().get(0).isOfSameCheckAs(capsule.violation());
     }
 
     private static Optional<Capsule> failing(Capsule capsule, Scenario scenario) {
         Run run = Runner.prepare(scenario, capsule.seed());
         return run.findViolation(ProgressListener.NONE)
-                .filter(violation ->
-                        violation.invariant().equals(capsule.violation().invariant()))
+                .filter(violation -> violation.isOfSameCheckAs(capsule.violation()))
                 .map(violation -> Capsule.of(run, violation));
     }
 }

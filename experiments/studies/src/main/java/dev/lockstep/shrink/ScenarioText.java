@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.Trigger;
@@ -18,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** Formats a scenario as minimal YAML, omitting default values. */
@@ -33,20 +35,34 @@ public final class ScenarioText {
     private ScenarioText() {}
 
     /** Returns the YAML including the name. Falls back to the full YAML if the minimal form does not round-trip. */
-    static String whole(Scenario scenario) {
-        String text = "name: " + flow(TextNode.valueOf(scenario.name())) + "\n" + of(scenario);
-        return Scenario.fromYaml(text).equals(scenario)
-                ? text
-                : scenario.toYaml().strip();
+    static String whole(Scenario scenario, Consumer<JsonNode> rewritePaths) {
+        JsonNode fields = tree(scenario);
+        rewritePaths.accept(fields);
+        String name = "name: " + flow(TextNode.valueOf(scenario.name())) + "\n";
+        return describes(name + of(scenario), scenario)
+                ? name + of(scenario, fields)
+                : LockstepMapper.yaml().write(fields).strip();
+    }
+
+    private static boolean describes(String yaml, Scenario scenario) {
+        try {
+            return Scenario.fromYaml(yaml).equals(scenario);
+        } catch (InvalidInputException lacksRequiredField) {
+            return false;
+        }
     }
 
     /** Returns the minimal YAML, without the name. */
     public static String of(Scenario scenario) {
+        return of(scenario, tree(scenario));
+    }
+
+    private static String of(Scenario scenario, JsonNode fields) {
         Scenario base = Scenario.builder(scenario.protocol())
                 .name(scenario.name())
                 .workload(defaults(scenario.workload()))
                 .unvalidated();
-        JsonNode shown = difference(tree(scenario), tree(base));
+        JsonNode shown = difference(fields, tree(base));
         List<String> lines = new ArrayList<>();
         lines.add("protocol: " + scenario.protocol());
         for (Map.Entry<String, JsonNode> field : shown.properties()) {
@@ -94,7 +110,9 @@ public final class ScenarioText {
         for (Map.Entry<String, JsonNode> field : value.properties()) {
             JsonNode before = base.path(field.getKey());
             if (!field.getValue().equals(before)) {
-                different.set(field.getKey(), difference(field.getValue(), before));
+                // the parameters of a distribution have no defaults, and this is the only default one with several
+                boolean isIndivisible = field.getKey().equals("logNormal");
+                different.set(field.getKey(), isIndivisible ? field.getValue() : difference(field.getValue(), before));
             }
         }
         return different;

@@ -5,6 +5,7 @@ import dev.lockstep.node.Internal;
 import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.FileNames;
+import dev.lockstep.store.ProjectPaths;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -50,13 +51,17 @@ public record ShrunkFiles(Path capsule, Path scenario, Path test) {
     }
 
     private static ShrunkFiles write(Path capsule, Path scenario, String run, Capsule shrunk) {
+        Path directory = capsule.resolveSibling("");
         AtomicFiles.write(
                 scenario,
                 "# violates " + shrunk.violation().invariant().replaceAll("\\R", " ") + "\nseed: " + shrunk.seed()
-                        + "\n" + ScenarioText.whole(shrunk.resolvedScenario()) + "\n");
-        TestSource test = TestSource.of(run, shrunk);
+                        + "\n"
+                        + ScenarioText.whole(
+                                shrunk.resolvedScenario(), tree -> ProjectPaths.forScenarioFile(tree, directory))
+                        + "\n");
+        TestSource test = TestSource.of(run, shrunk, directory);
         if (isTaken(capsule.resolveSibling(test.className() + ".java"), test)) {
-            test = TestSource.of(run + "-" + FileNames.hash(run), shrunk);
+            test = TestSource.of(run + "-" + FileNames.hash(run), shrunk, directory);
         }
         Path source = capsule.resolveSibling(test.className() + ".java");
         AtomicFiles.write(source, test.text());

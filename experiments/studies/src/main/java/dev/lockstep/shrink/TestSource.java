@@ -7,6 +7,8 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScheduledAction;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.store.FileNames;
+import dev.lockstep.store.ProjectPaths;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -28,6 +30,7 @@ record TestSource(String className, String text) {
     private static final String TEXT = """
         import static org.junit.jupiter.api.Assertions.assertEquals;
 
+        import dev.lockstep.scenario.CheckStatus;
         import dev.lockstep.scenario.RunResult;
         import dev.lockstep.scenario.Runner;
         import dev.lockstep.scenario.Scenario;
@@ -44,6 +47,8 @@ record TestSource(String className, String text) {
                 RunResult result = Runner.run(scenario, %dL);
 
                 assertEquals(List.of(), result.violations());
+                // An undecided check is not a pass. The scenario may need a longer duration to decide it.
+                assertEquals(CheckStatus.PASSED, result.status(), () -> result.checks().toString());
             }
         }
         """;
@@ -52,12 +57,14 @@ record TestSource(String className, String text) {
      * Generates the test for a capsule.
      *
      * @param run the base name from which the class name is derived
+     * @param directory the directory to which the test is written
      */
-    static TestSource of(String run, Capsule capsule) {
+    static TestSource of(String run, Capsule capsule, Path directory) {
         Scenario scenario = capsule.resolvedScenario();
         String check = capsule.violation().invariant();
         String className = className(run);
-        String yaml = JavaText.expression(ScenarioText.whole(scenario), INDENT);
+        String yaml = JavaText.expression(
+                ScenarioText.whole(scenario, tree -> ProjectPaths.forTest(tree, directory)), INDENT);
         return new TestSource(
                 className,
                 String.format(

@@ -41,7 +41,7 @@ public final class ShardedSweep implements KeptRuns {
         Map<Path, StoredSweep> sweeps = new LinkedHashMap<>();
         for (Path directory : directories) {
             try {
-                sweeps.put(directory, StoredSweep.read(directory));
+                sweeps.put(directory, StoredSweep.read(directory, directories.get(0)));
             } catch (InvalidInputException e) {
                 problems.add(String.valueOf(e.getMessage()));
             }
@@ -51,7 +51,7 @@ public final class ShardedSweep implements KeptRuns {
         }
         Map<Shard, Path> byNumber = sorted(sweeps);
         StoredSweep first = sweeps.values().iterator().next();
-        SweepPlan plan = first.wholePlan();
+        SweepPlan plan = first.wholePlan(directories.get(0));
         String version = first.lockstepVersion();
         if (sweeps.values().stream().allMatch(sweep -> sweep.lockstepVersion().equals(version))) {
             return new ShardedSweep(

@@ -83,7 +83,7 @@ final class StoredRowReader implements KeptRuns {
     }
 
     /** Returns the reproduction file of a failed run, or null if no check failed or the file was deleted. */
-    private @Nullable Capsule capsule(int index) throws IOException {
+    private @Nullable Capsule capsule(int index) {
         Cell cell = plan.cellOf(index);
         String name = cell.scenario().name();
         Path capsules = SweepFolder.capsules(directory);
@@ -91,7 +91,7 @@ final class StoredRowReader implements KeptRuns {
         if (!Files.exists(file)) {
             file = Capsule.file(capsules, FileNames.legacy(name), "cell-" + cell.index(), plan.seedOf(index));
         }
-        return Files.exists(file) ? LockstepMapper.json().read(Files.readString(file), Capsule.class) : null;
+        return Files.exists(file) ? Capsule.read(file) : null;
     }
 
     private static double[] parseTiming(@Nullable String line) {

@@ -71,6 +71,15 @@ public record StoredSweep(
 
     /** Returns the description of a plan, marked as incomplete. */
     static StoredSweep of(SweepPlan plan) {
+        return of(plan, plan.base().toSelfContainedJson());
+    }
+
+    /** Returns the description that earlier releases stored, which names the files that the scenario includes. */
+    static StoredSweep withFileNames(SweepPlan plan) {
+        return of(plan, plan.base().toJson());
+    }
+
+    private static StoredSweep of(SweepPlan plan, JsonNode base) {
         CellChoice choice = plan.choice().isPlain() ? null : plan.choice();
         String shard = plan.shard().equals(Shard.WHOLE) ? null : plan.shard().text();
         return new StoredSweep(
@@ -82,14 +91,13 @@ public record StoredSweep(
                 plan.runs(),
                 plan.seeds().text(),
                 plan.axes(),
-                baseOf(plan),
+                baseOf(plan, (ObjectNode) base),
                 choice,
                 shard);
     }
 
     /** Returns the base scenario, with {@code auto} as its workload if a cell has adapted the default. */
-    private static JsonNode baseOf(SweepPlan plan) {
-        ObjectNode base = (ObjectNode) plan.base().toJson();
+    private static JsonNode baseOf(SweepPlan plan, ObjectNode base) {
         List<Workload> defaults = plan.cells().stream()
                 .map(Cell::scenario)
                 .filter(DefaultWorkload::isUsedBy)
@@ -121,6 +129,10 @@ public record StoredSweep(
                 format, formatVersion, version, isComplete, cells, runs, seeds, axes, scenario, choice, shard);
     }
 
+    List<String> changesTo(StoredSweep requested) {
+        return PlanChanges.between(identityAgainst(requested), requested.identityAgainst(this));
+    }
+
     /** Returns the fields that determine the sweep's runs, normalized for comparison with another sweep. */
     ObjectNode identityAgainst(StoredSweep other) {
         ObjectNode fields = (ObjectNode)
@@ -134,6 +146,10 @@ public record StoredSweep(
     @Internal
     public StoredSweep {
         axes = List.copyOf(axes);
+        // release df2b22c had the current default, but did not store it
+        if (lockstepVersion.equals(LockstepVersion.current()) || lockstepVersion.contains("+df2b22c")) {
+            scenario = ScenarioTree.withExplicitRouting(scenario);
+        }
     }
 
     /**
@@ -142,23 +158,30 @@ public record StoredSweep(
      * @throws InvalidInputException if the file is missing, corrupted or in a newer format
      */
     public static StoredSweep read(Path directory) {
+        return read(directory, directory);
+    }
+
+    /** Reads a shard, and looks for its classes in the project of the first one. */
+    static StoredSweep read(Path directory, Path firstShard) {
         Path file = directory.resolve(SweepFolder.SWEEP_JSON);
         if (!Files.isRegularFile(file)) {
             throw new InvalidInputException("directory=" + directory
                     + " must be the output of 'lockstep sweep --out' or 'lockstep compare --out', but has no "
                     + SweepFolder.SWEEP_JSON);
         }
-        return FORMAT.read(file, StoredSweep.class);
+        return FORMAT.read(file, firstShard.resolve(SweepFolder.SWEEP_JSON), StoredSweep.class);
     }
 
     /**
-     * Reconstructs the plan of the whole sweep, across all shards.
+     * Reconstructs the plan of the whole sweep, across all shards. Files that it names are also searched next to its
+     * directory.
      *
      * @throws InvalidInputException if this version cannot reconstruct the plan, for example because a protocol is
      *     unavailable
      */
-    SweepPlan wholePlan() {
-        Sweep sweep = Sweep.of(ScenarioTree.ofStored(scenario)).seeds(Seeds.parse(seeds));
+    SweepPlan wholePlan(Path directory) {
+        Sweep sweep =
+                Sweep.of(ScenarioTree.ofStored(scenario).readFrom(directory)).seeds(Seeds.parse(seeds));
         if (choice == null || choice.parameters().isEmpty()) {
             axes.forEach(sweep::axis);
         }

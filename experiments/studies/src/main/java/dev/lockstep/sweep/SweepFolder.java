@@ -7,6 +7,7 @@ import dev.lockstep.scenario.RunResult;
 import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.DirectoryLock;
 import dev.lockstep.store.LockstepVersion;
+import dev.lockstep.store.ProjectPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -152,10 +153,9 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
             return requireFree(directory);
         }
         StoredSweep stored = StoredSweep.read(directory);
-        StoredSweep requested = StoredSweep.of(plan);
-        List<String> changes =
-                PlanChanges.between(stored.identityAgainst(requested), requested.identityAgainst(stored));
-        if (!changes.isEmpty()) {
+        List<String> changes = stored.changesTo(StoredSweep.of(plan));
+        if (!changes.isEmpty()
+                && !stored.changesTo(StoredSweep.withFileNames(plan)).isEmpty()) {
             throw new InvalidInputException(
                     "--resume requires the same sweep as in " + directory + ", but " + String.join("; ", changes));
         }
@@ -273,6 +273,6 @@ public final class SweepFolder implements SweepSink, AutoCloseable {
     private void writePlan(boolean isComplete) {
         AtomicFiles.write(
                 directory.resolve(SWEEP_JSON),
-                LockstepMapper.json().write(stored.with(stored.lockstepVersion(), isComplete)) + "\n");
+                ProjectPaths.json(stored.with(stored.lockstepVersion(), isComplete), directory));
     }
 }

@@ -37,6 +37,6 @@ class JavaTextTest {
     @Test
     void anyNameSurvivesAsYaml() {
         Scenario scenario = Scenario.builder("raft").name(AWKWARD).build();
-        assertThat(Scenario.fromYaml(ScenarioText.whole(scenario))).isEqualTo(scenario);
+        assertThat(Scenario.fromYaml(ScenarioText.whole(scenario, paths -> {}))).isEqualTo(scenario);
     }
 }

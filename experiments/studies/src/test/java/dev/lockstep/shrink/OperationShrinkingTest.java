@@ -68,7 +68,7 @@ class OperationShrinkingTest {
                 .shrink(scenario, seed, violation, ShrinkListener.NONE)
                 .capsule();
 
-        Scenario shrunk = Scenario.fromYaml(ScenarioText.whole(capsule.resolvedScenario()));
+        Scenario shrunk = Scenario.fromYaml(ScenarioText.whole(capsule.resolvedScenario(), paths -> {}));
         assertThat(((Script) shrunk.workload()).operations()).hasSizeBetween(3, 6);
         assertThat(Runner.run(shrunk, seed).violations()).containsExactly(capsule.violation());
         Scenario fixed = shrunk.toBuilder()

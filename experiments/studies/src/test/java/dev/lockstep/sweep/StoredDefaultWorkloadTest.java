@@ -33,7 +33,7 @@ class StoredDefaultWorkloadTest {
 
             assertThat(SweepFolder.requireSame(directory, resumed)).isEqualTo(directory);
             assertThat(resumed.cells()).isEqualTo(begun.cells());
-            assertThat(StoredSweep.read(directory).wholePlan().cells()).isEqualTo(begun.cells());
+            assertThat(StoredSweep.read(directory).wholePlan(directory).cells()).isEqualTo(begun.cells());
         }
     }
 }

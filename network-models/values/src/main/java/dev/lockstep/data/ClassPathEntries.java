@@ -20,7 +20,7 @@ import java.util.zip.ZipFile;
  * Resolves the class path that a scenario names in {@code options.jars}. An entry is a jar, a class directory, a glob in
  * the last part of a path such as {@code lib/*.jar}, or Maven coordinates {@code group:artifact:version[:classifier]}.
  *
- * <p>An options record stores {@link #absolute} entries, so that its capsules replay from any directory, and calls
+ * <p>An options record stores {@link #absolute} entries, which files store relative to their project, and calls
  * {@link #resolve} when it is deployed, after replacing any placeholders {@code ${name}}.
  */
 @Internal
@@ -97,18 +97,30 @@ public final class ClassPathEntries {
         if (!isPath(entry)) {
             return entry;
         }
-        int placeholder = entry.indexOf(PLACEHOLDER);
-        String probe = placeholder < 0 ? entry : entry.substring(0, placeholder) + "?*";
+
         for (Path base : List.of(document.resolveSibling(""), Path.of(""))) {
-            if (!matches(field, location(field, probe, base)).isEmpty()) {
+            if (exists(entry, base)) {
                 return location(field, entry, base).toString();
             }
         }
         return entry;
     }
 
+    /** Returns whether a path or glob matches a file, relative to a directory. A placeholder matches any name. */
+    public static boolean exists(String entry, Path base) {
+        int placeholder = entry.indexOf(PLACEHOLDER);
+        String probe = placeholder < 0 ? entry : entry.substring(0, placeholder) + "?*";
+        String field = "options." + OPTION;
+        return !matches(field, location(field, probe, base)).isEmpty();
+    }
+
+    /** Returns a path or glob, made absolute against a directory. */
+    public static String under(Path base, String entry) {
+        return location("options." + OPTION, entry, base).toString();
+    }
+
     /** Returns false for coordinates, and for an entry that is not known until its placeholders are replaced. */
-    private static boolean isPath(String entry) {
+    public static boolean isPath(String entry) {
         return !entry.startsWith(PLACEHOLDER) && !(entry.contains(":") && nameStart(entry) == 0);
     }
 

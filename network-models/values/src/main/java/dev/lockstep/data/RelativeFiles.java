@@ -20,7 +20,10 @@ public final class RelativeFiles {
 
     private final Path document;
 
-    private RelativeFiles(Path document) {
+    private final boolean isEmbedding;
+
+    private RelativeFiles(Path document, boolean isEmbedding) {
+        this.isEmbedding = isEmbedding;
         this.document = document;
     }
 
@@ -32,14 +35,20 @@ public final class RelativeFiles {
      * @throws InvalidInputException if a file is in neither directory; the message names the field and both directories
      */
     public static void resolve(JsonNode tree, Path document) {
-        new RelativeFiles(document).resolve("", "", tree);
+        new RelativeFiles(document, false).resolve("", "", tree);
+    }
+
+    /** Like {@link #resolve(JsonNode, Path)}, but replaces the name of each file with its contents. */
+    public static void embed(JsonNode tree, Path document) {
+        new RelativeFiles(document, true).resolve("", "", tree);
     }
 
     private void resolve(String path, String name, JsonNode tree) {
         if (tree instanceof ObjectNode object) {
             JsonNode file = object.path(FIELD);
             if (OWNERS.contains(name) && file.isTextual() && !TextFiles.isLines(file.textValue())) {
-                object.put(FIELD, find(path + "." + FIELD, file.textValue()));
+                String found = find(path + "." + FIELD, file.textValue());
+                object.put(FIELD, isEmbedding ? TextFiles.read(FIELD, found) : found);
             }
             for (Map.Entry<String, JsonNode> field : object.properties()) {
                 resolve(

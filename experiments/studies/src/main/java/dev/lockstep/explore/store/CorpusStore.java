@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.common.collect.Sets;
 import com.google.common.hash.Hashing;
 import dev.lockstep.data.InvalidInputException;
-import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.explore.HuntPlan;
 import dev.lockstep.explore.PlannedRun;
 import dev.lockstep.scenario.Runner;
@@ -17,6 +16,7 @@ import dev.lockstep.store.AtomicFiles;
 import dev.lockstep.store.FileFormat;
 import dev.lockstep.store.FileNames;
 import dev.lockstep.store.LockstepVersion;
+import dev.lockstep.store.ProjectPaths;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -140,13 +140,15 @@ public final class CorpusStore {
     /** Saves a run that has entered the corpus. */
     public void add(PlannedRun run) {
         if (directory != null && active.add(run) && !files.containsKey(run)) {
-            String text = LockstepMapper.json()
-                    .write(new RunFile(
-                            FORMAT.name(),
-                            FORMAT.version(),
-                            LockstepVersion.current(),
-                            run.seed(),
-                            ScenarioTree.of(run.scenario()).toJson()));
+            String text = ProjectPaths.json(
+                            new RunFile(
+                                    FORMAT.name(),
+                                    FORMAT.version(),
+                                    LockstepVersion.current(),
+                                    run.seed(),
+                                    ScenarioTree.of(run.scenario()).toJson()),
+                            directory)
+                    .strip();
             Path file = directory.resolve(Hashing.farmHashFingerprint64().hashUnencodedChars(text) + SUFFIX);
             AtomicFiles.write(file, text + "\n");
             files.put(run, file);

@@ -48,7 +48,7 @@ public final class ShardedExploration {
 
     private record Part(Path directory, Shard shard, Subject subject, HuntFile file, Trail trail) {
 
-        static Part read(Path directory) {
+        static Part read(Path directory, Path firstShard) {
             List<Path> files = HuntFile.list(directory);
             if (files.size() != 1) {
                 throw new InvalidInputException(
@@ -57,7 +57,7 @@ public final class ShardedExploration {
                                         ? "has " + files.size() + " files hunt-*.json"
                                         : "is no directory"));
             }
-            HuntFile file = HuntFile.read(files.get(0));
+            HuntFile file = HuntFile.readShard(files.get(0), firstShard);
             if (file.shard() == null || file.subject() == null) {
                 throw new InvalidInputException(
                         "directory=" + directory + " must contain a shard, but has an exploration without --shard");
@@ -105,8 +105,8 @@ public final class ShardedExploration {
     public static ShardedExploration open(List<Path> directories) {
         Mistakes problems = new Mistakes();
         List<Part> parts = new ArrayList<>();
-        directories.forEach(
-                directory -> problems.attempt(() -> Part.read(directory)).ifPresent(parts::add));
+        directories.forEach(directory ->
+                problems.attempt(() -> Part.read(directory, directories.get(0))).ifPresent(parts::add));
         if (!problems.isEmpty()) {
             throw problems.exception();
         }

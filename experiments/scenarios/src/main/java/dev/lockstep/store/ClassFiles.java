@@ -1,6 +1,7 @@
-package dev.lockstep.cli;
+package dev.lockstep.store;
 
 import com.google.common.base.Splitter;
+import dev.lockstep.node.Internal;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -22,12 +23,13 @@ import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 
 /** Lists the files from which classes can be loaded. Files that cannot be read, or vanish meanwhile, are skipped. */
-final class ClassFiles {
+@Internal
+public final class ClassFiles {
 
     private ClassFiles() {}
 
     /** Returns the class files in a directory and in its subdirectories that can be packages. */
-    static List<Path> below(Path root) {
+    public static List<Path> below(Path root) {
         List<Path> files = new ArrayList<>();
         SimpleFileVisitor<Path> collector = new SimpleFileVisitor<>() {
             @Override
@@ -59,7 +61,7 @@ final class ClassFiles {
     }
 
     /** Returns whether a class in a jar or directory refers to the given type. */
-    static boolean anyRefersTo(Class<?> type, Path location) {
+    public static boolean anyRefersTo(Class<?> type, Path location) {
         String name = type.getName().replace('.', '/');
         try (FileSystem jar = Files.isDirectory(location) ? null : FileSystems.newFileSystem(location)) {
             for (Path file : below(jar == null ? location : jar.getPath("/"))) {
@@ -78,7 +80,7 @@ final class ClassFiles {
     }
 
     /** Returns the jars and directories, followed by those that the {@code Class-Path} of their manifests adds. */
-    static List<Path> withManifestClassPath(List<Path> locations) {
+    public static List<Path> withManifestClassPath(List<Path> locations) {
         List<Path> all = new ArrayList<>(locations);
         for (int i = 0; i < all.size(); i++) {
             for (Path added : manifestClassPath(all.get(i))) {

@@ -1,0 +1,196 @@
+package dev.lockstep.store;
+
+import com.google.common.base.Splitter;
+import com.google.common.hash.Hashing;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.protocol.ExternalSystem;
+import dev.lockstep.protocol.Protocol;
+import dev.lockstep.scenario.Protocols;
+import dev.lockstep.scenario.ReplicaSettings;
+import dev.lockstep.scenario.Scenario;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import java.util.zip.ZipFile;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Identifies the code under test by the names and checksums of its class files, so that locations and timestamps do not
+ * matter. A whole server has a hash for each jar or directory, and a plug-in for each package that it refers to, directly
+ * or not. Lockstep's own classes are identified by its version.
+ */
+final class ClassHashes {
+
+    private static final String SUFFIX = ".class";
+    private static final int PACKAGE_DEPTH = 3;
+    private static final Pattern CLASS_NAME = Pattern.compile("[\\p{L}_][\\p{L}\\w$]*+(?:/[\\p{L}\\w$]++)*+");
+
+    /** Lockstep, the libraries that it supplies, and test frameworks, which only some class paths have. */
+    private static final Pattern SUPPLIED =
+            Pattern.compile("(java|dev/lockstep|com/fasterxml|com/google/common|net/jqwik"
+                    + "|org/(HdrHistogram|apache/commons/math3|assertj|jspecify|junit|opentest4j|slf4j))/");
+
+    private static final ClassValue<SortedMap<String, String>> OF_PLUGIN = new ClassValue<>() {
+        @Override
+        protected SortedMap<String, String> computeValue(Class<?> protocol) {
+            return reachableFrom(protocol);
+        }
+    };
+
+    private ClassHashes() {}
+
+    /** Returns the hashes by name; null for a built-in protocol, or if the class path cannot be resolved. */
+    static @Nullable Map<String, String> of(Scenario scenario) {
+        try {
+            Protocol<?> protocol = Protocols.named(scenario.protocol());
+            SortedMap<String, String> hashes = new TreeMap<>(OF_PLUGIN.get(protocol.getClass()));
+            if (protocol instanceof ExternalSystem<?> system) {
+                for (Path location : ClassFiles.withManifestClassPath(classPath(system, scenario))) {
+                    // the name of a directory may be that of the checkout
+                    String name =
+                            Files.isDirectory(location) ? "class directories" : String.valueOf(location.getFileName());
+                    hashes.merge(name, hashOf(location), (first, second) -> hash(first + second));
+                }
+            }
+            return hashes.isEmpty() ? null : hashes;
+        } catch (InvalidInputException reportedByTheRun) {
+            return null;
+        }
+    }
+
+    /** Describes each name whose hash differs. */
+    static List<String> changes(Map<String, String> stored, Map<String, String> now) {
+        return Stream.concat(stored.keySet().stream(), now.keySet().stream())
+                .distinct()
+                .sorted()
+                .filter(name -> !Objects.equals(stored.get(name), now.get(name)))
+                .map(name ->
+                        name + (!now.containsKey(name) ? " removed" : stored.containsKey(name) ? " changed" : " added"))
+                .toList();
+    }
+
+    @SuppressWarnings("unchecked")
+    private static <O extends Record> List<Path> classPath(ExternalSystem<O> system, Scenario scenario) {
+        Set<Record> options = new LinkedHashSet<>(List.of(scenario.options()));
+        for (ReplicaSettings replica : ReplicaSettings.ofOverridden(scenario).values()) {
+            replica.deployments().values().forEach(deployment -> options.add(deployment.options()));
+        }
+        return options.stream()
+                .flatMap(one -> system.classPathOf((O) one).stream())
+                .map(Path::of)
+                .distinct()
+                .toList();
+    }
+
+    private static String hashOf(Path location) {
+        SortedMap<String, Long> checksums = new TreeMap<>();
+        try {
+            if (Files.isDirectory(location)) {
+                for (Path file : ClassFiles.below(location)) {
+                    checksums.put(
+                            location.relativize(file).toString().replace(File.separatorChar, '/'),
+                            checksum(Files.readAllBytes(file)));
+                }
+            } else {
+                try (ZipFile jar = new ZipFile(location.toFile())) {
+                    jar.stream()
+                            .filter(entry -> entry.getName().endsWith(SUFFIX))
+                            .forEach(entry -> checksums.put(entry.getName(), entry.getCrc()));
+                }
+            }
+        } catch (IOException e) {
+            return "unreadable";
+        }
+        return hash(checksums.toString());
+    }
+
+    private static SortedMap<String, String> reachableFrom(Class<?> protocol) {
+        SortedMap<String, SortedMap<String, Long>> packages = new TreeMap<>();
+        Set<String> seen = new HashSet<>();
+        Deque<String> pending = new ArrayDeque<>(List.of(protocol.getName()));
+        while (!pending.isEmpty()) {
+            String name = pending.remove().replace('.', '/');
+            if (!seen.add(name) || !isUnderTest(name)) {
+                continue;
+            }
+            try (InputStream in = protocol.getResourceAsStream("/" + name + SUFFIX)) {
+                if (in != null) {
+                    byte[] bytes = in.readAllBytes();
+                    packages.computeIfAbsent(packageOf(name), key -> new TreeMap<>())
+                            .put(name, checksum(bytes));
+                    pending.addAll(references(bytes));
+                }
+            } catch (IOException unreadable) {
+                packages.computeIfAbsent(packageOf(name), key -> new TreeMap<>())
+                        .put(name, -1L);
+            }
+        }
+        SortedMap<String, String> hashes = new TreeMap<>();
+        packages.forEach((name, checksums) -> hashes.put(name, hash(checksums.toString())));
+        return hashes;
+    }
+
+    private static boolean isUnderTest(String name) {
+        return CLASS_NAME.matcher(name).matches()
+                && !SUPPLIED.matcher(name).lookingAt()
+                && ClassLoader.getPlatformClassLoader().getResource(name + SUFFIX) == null;
+    }
+
+    private static String packageOf(String name) {
+        List<String> parts = Splitter.on('/').splitToList(name);
+        return parts.size() == 1
+                ? "the default package"
+                : String.join(".", parts.subList(0, Math.min(PACKAGE_DEPTH, parts.size() - 1)));
+    }
+
+    /** Returns the classes of a constant pool (JVMS §4.4), and its qualified names, which reflection may load. */
+    private static List<String> references(byte[] classFile) throws IOException {
+        DataInputStream in = new DataInputStream(new ByteArrayInputStream(classFile));
+        in.skipNBytes(8);
+        int count = in.readUnsignedShort();
+        Map<Integer, String> strings = new TreeMap<>();
+        Set<Integer> classes = new HashSet<>();
+        for (int i = 1; i < count; i++) {
+            switch (in.readUnsignedByte()) {
+                case 1 -> strings.put(i, in.readUTF());
+                case 7 -> classes.add(in.readUnsignedShort());
+                case 8, 16, 19, 20 -> in.skipNBytes(2);
+                case 15 -> in.skipNBytes(3);
+                case 5, 6 -> {
+                    in.skipNBytes(8);
+                    i++;
+                }
+                default -> in.skipNBytes(4);
+            }
+        }
+        return strings.entrySet().stream()
+                .filter(entry ->
+                        classes.contains(entry.getKey()) || entry.getValue().contains("."))
+                .map(Map.Entry::getValue)
+                .toList();
+    }
+
+    private static long checksum(byte[] bytes) {
+        return Hashing.crc32().hashBytes(bytes).padToLong();
+    }
+
+    private static String hash(String text) {
+        return Hashing.farmHashFingerprint64().hashUnencodedChars(text).toString();
+    }
+}
