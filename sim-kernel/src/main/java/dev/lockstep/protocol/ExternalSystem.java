@@ -34,6 +34,11 @@ public interface ExternalSystem<O extends Record> {
     /** Returns the simplest options that still define the same system. Shrinking moves towards them. */
     O simplest(O options);
 
+    /** Returns the paths of the jars and class directories that the options resolve to. */
+    default List<String> classPathOf(O options) {
+        return List.of();
+    }
+
     /**
      * Returns how long a simulated run continues after the scenario's duration, without load, or zero. Each client
      * receives a {@link LoadEnded} when that phase begins.
