@@ -93,7 +93,7 @@ class GuestMatrixTest {
             for (Load load : loads(host)) {
                 for (Damage damage : Damage.values()) {
                     for (Extent extent : Extent.values()) {
-                        cells.add(restart(host, load, damage + " " + extent, verdict(load, damage, extent)));
+                        cells.add(restart(host, load, damage + " " + extent, verdict(host, load, damage, extent)));
                     }
                 }
             }
@@ -177,7 +177,7 @@ class GuestMatrixTest {
         return loads;
     }
 
-    private static CheckStatus verdict(Load load, Damage damage, Extent extent) {
+    private static CheckStatus verdict(GuestHost host, Load load, Damage damage, Extent extent) {
         boolean hitsLastWrite = extent != Extent.OLDER_HALF && extent != Extent.ONE_OLD_RECORD;
         boolean changesAValue = load.appends || damage == Damage.REORDER || hitsLastWrite != (damage == Damage.REPEAT);
         boolean isAnotherOrder = switch (damage) {
@@ -186,8 +186,11 @@ class GuestMatrixTest {
             case REORDER -> true;
             case ALTER -> false;
         };
-        if (!changesAValue || (isAnotherOrder && !load.isLinearizable)) {
+        if (!changesAValue) {
             return PASSED;
+        } else if (isAnotherOrder && !load.isLinearizable) {
+            boolean isReplicated = host.hasMachines() || load.condition == Condition.REPLICA_STAYS_DOWN;
+            return load.appends ? PASSED : isReplicated ? UNDECIDED : FAILED;
         }
         boolean mayBeOnTheDeadReplica =
                 damage == Damage.LOSE && !load.isLinearizable && load.condition == Condition.REPLICA_STAYS_DOWN;

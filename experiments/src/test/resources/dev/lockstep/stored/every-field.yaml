@@ -145,6 +145,7 @@ server:
   nodes: 1
   options:
     jars: [classes]
+    voters: [0]
     variables: {recovers: true}
     mainClass: Server
     arguments: [7000]

@@ -36,8 +36,7 @@ final class CloudSimPlusHold {
     }
 
     private static SimEvent event(double time) {
-        return new CloudSimEvent(
-                SimEvent.Type.SEND, time, SimEntity.NULL, SimEntity.NULL, CloudSimTag.NONE, null);
+        return new CloudSimEvent(SimEvent.Type.SEND, time, SimEntity.NULL, SimEntity.NULL, CloudSimTag.NONE, null);
     }
 
     /** Holds through its whole API: an entity that schedules an event for each that it processes. */

@@ -18,6 +18,8 @@ import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.server.FinalReadEvent.FinalRead;
 import dev.lockstep.server.FinalReadEvent.FinalReadFailed;
 import dev.lockstep.server.FinalReadEvent.FinalReadsBegan;
+import dev.lockstep.server.UnorderedWrites.MayLack;
+import dev.lockstep.server.UnorderedWrites.Write;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,7 +46,7 @@ final class FinalReadsCheck implements Invariant {
     private final Duration phase;
     private final FinalHistory history;
     private final List<Undecided> undecided = new ArrayList<>();
-    private final Map<Long, KeyValueOperation> pendingWrites = new TreeMap<>();
+    private final Map<Long, Write> pendingWrites = new TreeMap<>();
     private final SortedMap<String, Key> keys = new TreeMap<>();
     private final Map<Integer, String> lastErrors = new TreeMap<>();
     private final BitSet responded = new BitSet();
@@ -58,6 +60,7 @@ final class FinalReadsCheck implements Invariant {
     private long phaseEndNanos;
     private boolean isInterrupted;
     private boolean hasProcessFailed;
+    private boolean hasServerStopped;
     private boolean isLinearizable;
     private boolean isReading;
     private long readsBeganNanos;
@@ -86,6 +89,7 @@ final class FinalReadsCheck implements Invariant {
                 ExternalSystem.FinalPhaseDue.class,
                 FinalReadEvent.class,
                 NodeLifecycle.Failed.class,
+                NodeLifecycle.Crashed.class,
                 FaultEvent.class,
                 LogLine.class);
     }
@@ -94,7 +98,7 @@ final class FinalReadsCheck implements Invariant {
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof ClientEvent operation && !phase.isZero()) {
             history.add(timeNanos, node, operation);
-            record(operation);
+            record(timeNanos, operation);
         } else if (event instanceof ExternalSystem.FinalPhaseDue due) {
             faults = due.faults();
             isLinearizable = due.isLinearizable();
@@ -115,6 +119,8 @@ final class FinalReadsCheck implements Invariant {
             lastErrors.put(failed.server(), failed.reason());
         } else if (event instanceof NodeLifecycle.Failed) {
             hasProcessFailed = true;
+        } else if (event instanceof NodeLifecycle.Crashed) {
+            hasServerStopped |= cluster.isReplica(node);
         } else if (event instanceof LogLine line && cluster.isReplica(node)) {
             logs.computeIfAbsent(node, unused -> new LastLines()).add(line);
             if (line.level().compareTo(LogLine.Level.WARN) >= 0) {
@@ -124,19 +130,19 @@ final class FinalReadsCheck implements Invariant {
         }
     }
 
-    private void record(ClientEvent event) {
+    private void record(long timeNanos, ClientEvent event) {
         long id = event.operationId();
         if (event instanceof ClientEvent.Invoked invoked) {
             if (invoked.operation() instanceof KeyValueOperation write && !write.isReadOnly()) {
-                pendingWrites.put(id, write);
+                pendingWrites.put(id, Write.invoked(write, timeNanos));
                 keys.computeIfAbsent(write.key(), unused -> new Key());
             }
         } else if (!(event instanceof ClientEvent.Abandoned)) {
-            KeyValueOperation write = pendingWrites.remove(id);
+            Write write = pendingWrites.remove(id);
             if (write != null
                     && event instanceof ClientEvent.Succeeded succeeded
                     && succeeded.outcome().applied()) {
-                key(write.key()).writes.add(write, !isReading);
+                key(write.operation().key()).writes.add(isReading ? write : write.acknowledged(timeNanos));
             }
         }
     }
@@ -179,7 +185,9 @@ final class FinalReadsCheck implements Invariant {
         if (isLinearizable) {
             undecided.addAll(history.check(readsBeganNanos, endNanos));
         } else {
-            pendingWrites.values().forEach(write -> key(write.key()).writes.add(write, false));
+            pendingWrites
+                    .values()
+                    .forEach(write -> key(write.operation().key()).writes.add(write));
             keys.forEach(this::requireSomeOrder);
         }
         int silent = responded.nextClearBit(0);
@@ -230,8 +238,9 @@ final class FinalReadsCheck implements Invariant {
 
     private void requireSomeOrder(String name, Key key) {
         for (FinalRead read : key.lastReads.values()) {
-            CheckStatus status = key.writes.explains(read.value(), false);
+            CheckStatus status = key.writes.explains(read.value(), MayLack.OVERWRITTEN_WRITES);
             if (status == CheckStatus.PASSED) {
+                requireLaterWrites(key, read);
                 continue;
             }
             String problem = "key " + name + " is " + shown(read.value(), 0) + " on server " + read.server()
@@ -239,7 +248,8 @@ final class FinalReadsCheck implements Invariant {
             if (status == CheckStatus.UNDECIDED) {
                 undecided.add(new Undecided(
                         name(), "key " + name, 0, "the search for an order of its writes reached its limit"));
-            } else if (mayStillArrive(key) && key.writes.explains(read.value(), true) != CheckStatus.FAILED) {
+            } else if (mayStillArrive(key)
+                    && key.writes.explains(read.value(), MayLack.ANY_WRITES) != CheckStatus.FAILED) {
                 mayLag(problem);
             } else {
                 throw violation("a write is lost or altered: " + problem)
@@ -247,6 +257,29 @@ final class FinalReadsCheck implements Invariant {
                         .nodes(read.server())
                         .key(name);
             }
+        }
+    }
+
+    /** An old value can win a conflict between replicas. On a single server that has restarted, it shows a lost write. */
+    private void requireLaterWrites(Key key, FinalRead read) {
+        if (key.writes.explains(read.value(), MayLack.EARLIER_WRITES) == CheckStatus.PASSED) {
+            return;
+        }
+        String problem = "key " + read.key() + " is " + shown(read.value(), 0) + " on server " + read.server()
+                + ", although a later write was acknowledged";
+        if (cluster.replicas() == 1 && hasServerStopped && !mayStillArrive(key)) {
+            throw violation("a write is lost: " + problem)
+                    .rule(ExternalSystem.WRITE_LOST)
+                    .nodes(read.server())
+                    .key(read.key());
+        } else if (undecided.isEmpty()) {
+            undecided.add(
+                    new Undecided(
+                            name(),
+                            "the servers",
+                            0,
+                            problem
+                                    + "; it is lost unless the store ordered it first, which a workload of appends would show"));
         }
     }
 

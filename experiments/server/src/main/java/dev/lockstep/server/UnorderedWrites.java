@@ -29,68 +29,109 @@ final class UnorderedWrites {
 
     private static final Value EMPTY = Value.of("");
 
-    private final List<Value> puts = new ArrayList<>();
+    private final List<Write> overwrites = new ArrayList<>();
     private final Multiset<Value> appends = LinkedHashMultiset.create();
-    private final Multiset<Value> requiredAppends = LinkedHashMultiset.create();
+    private final List<Write> acknowledgedAppends = new ArrayList<>();
     private final ListMultimap<String, Value> appendsByText = ArrayListMultimap.create();
     private final SortedSet<Integer> appendLengths = new TreeSet<>();
-    private boolean hasDelete;
-    private boolean isOverwritten;
+    /** The latest invocation of an acknowledged overwrite, or -1. */
+    private long overwrittenNanos = -1;
 
     /** A position in a value: the piece that ends there, and the appends that may follow. */
     private record Step(Value piece, int length, long sizeBytes, Iterator<Value> next) {}
 
-    /** Adds a write that must have taken effect if it is acknowledged, and otherwise may have. */
-    void add(KeyValueOperation write, boolean isAcknowledged) {
+    /** A write must have taken effect if it is acknowledged, and otherwise may have. */
+    record Write(KeyValueOperation operation, long invokedNanos, long acknowledgedNanos) {
+        static Write invoked(KeyValueOperation operation, long timeNanos) {
+            return new Write(operation, timeNanos, Long.MAX_VALUE);
+        }
+
+        Write acknowledged(long timeNanos) {
+            return new Write(operation, invokedNanos, timeNanos);
+        }
+
+        boolean isAcknowledged() {
+            return acknowledgedNanos < Long.MAX_VALUE;
+        }
+    }
+
+    /** Adds a write. Acknowledged writes come in the order of their acknowledgements. */
+    void add(Write timed) {
+        KeyValueOperation write = timed.operation;
+        boolean isAcknowledged = timed.isAcknowledged();
         if (write instanceof KeyValueOperation.Append append) {
             Value piece = append.value();
             if (appends.add(piece, 1) == 0) {
                 appendsByText.put(piece.text(), piece);
                 appendLengths.add(piece.length());
             }
-            requiredAppends.add(piece, isAcknowledged ? 1 : 0);
+            if (isAcknowledged) {
+                acknowledgedAppends.add(timed);
+            }
             return;
         }
-        isOverwritten |= isAcknowledged;
-        if (write instanceof KeyValueOperation.Put put) {
-            puts.add(put.value());
-        } else if (write instanceof KeyValueOperation.CompareAndSet swap) {
-            puts.add(swap.update());
-        } else {
-            hasDelete = true;
+        overwrites.add(timed);
+        if (isAcknowledged) {
+            overwrittenNanos = Math.max(overwrittenNanos, timed.invokedNanos);
         }
+    }
+
+    /** The acknowledged writes that a value may lack. */
+    enum MayLack {
+        /** Those that were invoked before its last overwrite was acknowledged. */
+        EARLIER_WRITES,
+        /** Any, if it has an overwrite that can be ordered after them. */
+        OVERWRITTEN_WRITES,
+        /** Any, because its replica lags. */
+        ANY_WRITES
     }
 
     /**
      * Returns whether some order of the writes gives a value; undecided if the search reaches its limit.
      *
      * @param value null if the key is absent
-     * @param mayLag whether acknowledged writes may be missing
      */
-    CheckStatus explains(@Nullable Value value, boolean mayLag) {
-        boolean mayOmitAny = mayLag || hasDelete;
+    CheckStatus explains(@Nullable Value value, MayLack mayLack) {
+        CheckStatus best = explainsFrom(value, null, mayLack == MayLack.ANY_WRITES ? Long.MAX_VALUE : -1);
+        for (int i = overwrites.size() - 1; i >= 0 && best != CheckStatus.PASSED; i--) {
+            Write last = overwrites.get(i);
+            CheckStatus status = explainsFrom(
+                    value,
+                    valueOf(last.operation),
+                    mayLack == MayLack.EARLIER_WRITES ? last.acknowledgedNanos : Long.MAX_VALUE);
+            best = status == CheckStatus.FAILED ? best : status;
+        }
+        return best;
+    }
+
+    /** Returns whether a value is a base followed by appends, with every acknowledged write invoked after a time. */
+    private CheckStatus explainsFrom(@Nullable Value value, @Nullable Value base, long afterNanos) {
+        if (overwrittenNanos > afterNanos
+                || (base != null && (value == null || !value.text().startsWith(base.text())))) {
+            return CheckStatus.FAILED;
+        }
+        Multiset<Value> required = LinkedHashMultiset.create();
+        for (int i = acknowledgedAppends.size() - 1;
+                i >= 0 && acknowledgedAppends.get(i).acknowledgedNanos > afterNanos;
+                i--) {
+            Write later = acknowledgedAppends.get(i);
+            required.add(((KeyValueOperation.Append) later.operation).value(), later.invokedNanos > afterNanos ? 1 : 0);
+        }
         if (value == null) {
-            return mayOmitAny || (!isOverwritten && requiredAppends.isEmpty())
-                    ? CheckStatus.PASSED
-                    : CheckStatus.FAILED;
+            return required.isEmpty() ? CheckStatus.PASSED : CheckStatus.FAILED;
         }
-        List<CheckStatus> results = new ArrayList<>();
-        if (mayOmitAny || !isOverwritten) {
-            results.add(parse(value, null, !mayOmitAny));
+        return parse(value, base, required);
+    }
+
+    private static @Nullable Value valueOf(KeyValueOperation overwrite) {
+        if (overwrite instanceof KeyValueOperation.Put put) {
+            return put.value();
         }
-        String text = value.text();
-        puts.stream()
-                .filter(put -> text.startsWith(put.text()))
-                .distinct()
-                .forEach(put -> results.add(parse(value, put, false)));
-        if (results.contains(CheckStatus.PASSED)) {
-            return CheckStatus.PASSED;
-        }
-        return results.contains(CheckStatus.UNDECIDED) ? CheckStatus.UNDECIDED : CheckStatus.FAILED;
+        return overwrite instanceof KeyValueOperation.CompareAndSet swap ? swap.update() : null;
     }
 
     /** Searches depth-first for appends that extend a put, or an absent key, to the value. */
-    private CheckStatus parse(Value value, @Nullable Value put, boolean needsAllAppends) {
+    private CheckStatus parse(Value value, @Nullable Value put, Multiset<Value> required) {
         String text = value.text();
         Value base = put == null ? EMPTY : put;
         Multiset<Value> used = LinkedHashMultiset.create();
@@ -102,7 +143,7 @@ final class UnorderedWrites {
             if (step.length == text.length()
                     && step.sizeBytes == value.sizeBytes()
                     && (put != null || !used.isEmpty())
-                    && (!needsAllAppends || Multisets.containsOccurrences(used, requiredAppends))) {
+                    && Multisets.containsOccurrences(used, required)) {
                 return CheckStatus.PASSED;
             } else if (step.next.hasNext()) {
                 Value piece = step.next.next();

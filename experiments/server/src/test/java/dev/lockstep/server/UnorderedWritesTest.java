@@ -7,6 +7,8 @@ import dev.lockstep.model.KeyValueModel.Cell;
 import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Value;
 import dev.lockstep.scenario.CheckStatus;
+import dev.lockstep.server.UnorderedWrites.MayLack;
+import dev.lockstep.server.UnorderedWrites.Write;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -23,8 +25,6 @@ final class UnorderedWritesTest {
 
     private static final Cell ABSENT = new Cell(null);
 
-    record Write(KeyValueOperation operation, boolean isAcknowledged) {}
-
     @Provide
     Arbitrary<List<Write>> writes() {
         Arbitrary<Value> values =
@@ -37,7 +37,7 @@ final class UnorderedWritesTest {
                     default -> new KeyValueOperation.Append("k", value);
                 });
         return Combinators.combine(operations, Arbitraries.of(true, false))
-                .as(Write::new)
+                .as((operation, isAcknowledged) -> new Write(operation, 0, isAcknowledged ? 1 : Long.MAX_VALUE))
                 .list()
                 .ofMaxSize(5);
     }
@@ -46,13 +46,13 @@ final class UnorderedWritesTest {
     void itAgreesWithTheModelInEveryOrder(
             @ForAll("writes") List<Write> writes, @ForAll("writes") List<Write> others, @ForAll boolean mayLag) {
         UnorderedWrites unordered = new UnorderedWrites();
-        writes.forEach(write -> unordered.add(write.operation, write.isAcknowledged));
+        writes.forEach(unordered::add);
         Set<Cell> possible = results(ABSENT, writes, mayLag);
         Set<Cell> candidates = results(ABSENT, writes, true);
         candidates.addAll(results(ABSENT, others, true));
 
         for (Cell cell : candidates) {
-            assertThat(unordered.explains(cell.value(), mayLag))
+            assertThat(unordered.explains(cell.value(), mayLag ? MayLack.ANY_WRITES : MayLack.OVERWRITTEN_WRITES))
                     .as("%s", cell)
                     .isEqualTo(possible.contains(cell) ? CheckStatus.PASSED : CheckStatus.FAILED);
         }
@@ -63,12 +63,28 @@ final class UnorderedWritesTest {
         UnorderedWrites unordered = new UnorderedWrites();
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < 20_000; i++) {
-            unordered.add(new KeyValueOperation.Append("k", Value.of(i + ";")), true);
+            unordered.add(new Write(new KeyValueOperation.Append("k", Value.of(i + ";")), i, i));
             text.append(i).append(';');
         }
 
-        assertThat(unordered.explains(Value.of(text.toString()), false)).isEqualTo(CheckStatus.PASSED);
-        assertThat(unordered.explains(Value.of(text + "7;"), false)).isEqualTo(CheckStatus.FAILED);
+        assertThat(unordered.explains(Value.of(text.toString()), MayLack.OVERWRITTEN_WRITES))
+                .isEqualTo(CheckStatus.PASSED);
+        assertThat(unordered.explains(Value.of(text + "7;"), MayLack.OVERWRITTEN_WRITES))
+                .isEqualTo(CheckStatus.FAILED);
+    }
+
+    @Example
+    void inRealTimeAnOverwriteHidesOnlyEarlierAndConcurrentWrites() {
+        UnorderedWrites writes = new UnorderedWrites();
+        writes.add(new Write(new KeyValueOperation.Delete("k"), 0, 1));
+        writes.add(new Write(new KeyValueOperation.Put("k", Value.of("a")), 2, 4));
+        writes.add(new Write(new KeyValueOperation.Put("k", Value.of("b")), 3, 5));
+        writes.add(new Write(new KeyValueOperation.Append("k", Value.of("c")), 6, 7));
+
+        assertThat(writes.explains(null, MayLack.EARLIER_WRITES)).isEqualTo(CheckStatus.FAILED);
+        assertThat(List.of("a", "b", "c", "ac", "bc"))
+                .filteredOn(text -> writes.explains(Value.of(text), MayLack.EARLIER_WRITES) == CheckStatus.PASSED)
+                .containsExactly("ac", "bc");
     }
 
     private static Set<Cell> results(Cell cell, List<Write> remaining, boolean mayLag) {
@@ -79,7 +95,7 @@ final class UnorderedWritesTest {
         for (Write write : remaining) {
             List<Write> rest = new ArrayList<>(remaining);
             rest.remove(write);
-            results.addAll(results(new KeyValueModel().step(cell, write.operation, null), rest, mayLag));
+            results.addAll(results(new KeyValueModel().step(cell, write.operation(), null), rest, mayLag));
         }
         return results;
     }
