@@ -238,8 +238,7 @@ class GuestMatrixTest {
                         duration: %ds
                         """.formatted(faults, seconds);
                 String name = settings + " for " + seconds + " s" + (isSlow ? " on a slow disk" : "");
-                cells.add(new Cell(
-                        name, settings, fields, verdicts(victims, failure, seconds, isSlow || host.isRealTime())));
+                cells.add(new Cell(name, settings, fields, verdicts(victims, failure, seconds, host.isRealTime())));
             }
         }
     }
@@ -247,8 +246,7 @@ class GuestMatrixTest {
     /**
      * Returns the verdicts on failing writes.
      *
-     * @param isLimitUnreachable whether the progress limit never expires: a slow node owes no progress, and a run in real
-     *     time is not prolonged
+     * @param isLimitUnreachable whether the progress limit never expires: a run in real time is not prolonged
      */
     private static Set<CheckStatus> verdicts(
             Victims victims, Failure failure, int seconds, boolean isLimitUnreachable) {
@@ -263,8 +261,7 @@ class GuestMatrixTest {
         if (!isLimitUnreachable || (isNeverServed && failure != Failure.HANGS)) {
             return EnumSet.of(FAILED);
         }
-        // a known gap: a few failures under a fault, after or among successes, raise no suspicion
-        return isShort && !isNeverServed ? EnumSet.of(FAILED, UNDECIDED, PASSED) : EnumSet.of(FAILED, UNDECIDED);
+        return EnumSet.of(FAILED, UNDECIDED);
     }
 
     private static String cluster(GuestHost host, int replicas) {

@@ -194,13 +194,27 @@ public abstract class ReplicationProtocol<O extends Record> implements Protocol<
         return cluster.replicas() - voters + voters / 2 + 1;
     }
 
+    private boolean overridesQuorum() {
+        try {
+            return getClass().getMethod("quorum", Record.class, Cluster.class).getDeclaringClass()
+                    != ReplicationProtocol.class;
+        } catch (NoSuchMethodException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
     private Membership membership(O options, Cluster cluster) {
         int initial = initialVoters(options, cluster);
+        boolean isOverridden = overridesQuorum();
         return new Membership(cluster.replicas(), initial, voters -> {
             Cluster current = voters == initial ? cluster : new Cluster(voters, cluster.clients());
             int declared = quorum(options, current);
-            if (declared <= 0 || declared == defaultQuorum(options, current)) {
-                return voters / 2 + 1;
+            int majority = voters / 2 + 1;
+            if (declared <= 0 || !isOverridden) {
+                return majority;
+            } else if (declared == defaultQuorum(options, current)) {
+                // the override may have called this class, so assume the larger of the two meanings
+                return Math.min(voters, Math.max(declared, majority));
             }
             return voters == initial ? Math.min(declared, voters) : declared;
         });

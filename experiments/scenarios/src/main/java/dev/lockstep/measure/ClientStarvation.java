@@ -360,8 +360,10 @@ public final class ClientStarvation {
     /**
      * Returns whether a client has been unserved from before a time until the end of the run, and could starve in a longer
      * run. Valid after {@link #finish}.
+     *
+     * @param willHeal whether a fault of this run will end in the longer one
      */
-    public boolean hasOpenWait(long beforeNanos, long endNanos) {
+    public boolean hasOpenWait(long beforeNanos, long endNanos, boolean willHeal) {
         return rejectedKinds.isRejecting()
                 || (worst == null
                         && inUse.stream()
@@ -371,7 +373,7 @@ public final class ClientStarvation {
                                 .filter(wait -> wait.invoked > wait.pending
                                         || endNanos - wait.sinceNanos
                                                 > limits.promptFailure().toNanos())
-                                .anyMatch(wait -> period.mayOweProgressTo(wait.client)));
+                                .anyMatch(wait -> willHeal || period.mayOweProgressTo(wait.client)));
     }
 
     /**

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,6 +35,9 @@ public final class ProjectPaths {
     private static final List<String> PROJECT_MARKERS = List.of("pom.xml", "build.gradle", "build.gradle.kts", ".git");
     private static final Pattern ABSOLUTE = Pattern.compile("([A-Za-z]:)?[/\\\\].*");
     private static final Splitter NAMES = Splitter.onPattern("[/\\\\]");
+
+    /** A corpus has many files with the same paths. */
+    private static final Set<String> PRINTED_NOTES = new ConcurrentSkipListSet<>();
 
     private ProjectPaths() {}
 
@@ -94,6 +99,9 @@ public final class ProjectPaths {
             List<String> candidates = tails;
             for (Path base : bases) {
                 if (candidates.stream().allMatch(tail -> ClassPathEntries.exists(tail, base))) {
+                    if (!candidates.equals(entries)) {
+                        noteGuess(entries.get(0), ClassPathEntries.under(base, candidates.get(0)));
+                    }
                     replace(
                             tree,
                             entry -> entries.contains(entry)
@@ -103,6 +111,15 @@ public final class ProjectPaths {
                 }
             }
             tails = withoutCommonName(tails);
+        }
+    }
+
+    /** Files of earlier releases have no hashes that would expose a wrong guess. */
+    private static void noteGuess(String stored, String found) {
+        String note =
+                "note: the stored class path " + stored + " does not exist; assuming that it has moved to " + found;
+        if (PRINTED_NOTES.add(note)) {
+            System.err.println(note);
         }
     }
 

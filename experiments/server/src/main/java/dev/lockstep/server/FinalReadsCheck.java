@@ -262,12 +262,13 @@ final class FinalReadsCheck implements Invariant {
 
     /** An old value can win a conflict between replicas. On a single server that has restarted, it shows a lost write. */
     private void requireLaterWrites(Key key, FinalRead read) {
-        if (key.writes.explains(read.value(), MayLack.EARLIER_WRITES) == CheckStatus.PASSED) {
+        CheckStatus status = key.writes.explains(read.value(), MayLack.EARLIER_WRITES);
+        if (status == CheckStatus.PASSED) {
             return;
         }
         String problem = "key " + read.key() + " is " + shown(read.value(), 0) + " on server " + read.server()
                 + ", although a later write was acknowledged";
-        if (cluster.replicas() == 1 && hasServerStopped && !mayStillArrive(key)) {
+        if (status == CheckStatus.FAILED && cluster.replicas() == 1 && hasServerStopped && !mayStillArrive(key)) {
             throw violation("a write is lost: " + problem)
                     .rule(ExternalSystem.WRITE_LOST)
                     .nodes(read.server())

@@ -54,9 +54,16 @@ final class ObservedFaults {
                 .toList();
     }
 
-    /** Returns whether faults may hide an acknowledged write from every server. Links recover late, because of backoff. */
+    /** Returns whether faults may hide an acknowledged write from every server. Backoff doubles the length of a link fault. */
     boolean mayHideWritesAfter(long timeNanos, List<Integer> idsInRun, int servers) {
-        return (servers > 1 && activeAfter(0, idsInRun).stream().anyMatch(fault -> !(fault instanceof NodeFault)))
+        boolean mayBackOff = Stream.concat(
+                        open.values().stream(),
+                        bounded.stream()
+                                .filter(one -> 2 * one.endNanos - one.fault.at().toNanos() > timeNanos)
+                                .map(Bounded::fault))
+                .anyMatch(fault -> !(fault instanceof NodeFault)
+                        && FaultType.within(fault, idsInRun).isPresent());
+        return (servers > 1 && mayBackOff)
                 || activeAfter(timeNanos, idsInRun).stream()
                         .anyMatch(fault -> fault instanceof NodeFault.Slow slow
                                 ? !slow.hasModerateFactors()

@@ -16,7 +16,7 @@ import java.util.Collections;
 /** Determines what the deadlines that follow from a protocol's liveness bound must allow for, because the bound omits it. */
 final class DerivedDeadlines {
 
-    /** The number of timeouts after the last fault in which a client may still give up, for example during an election. */
+    /** The number of timeouts after the start or the last fault in which a client may still give up, for example during an election. */
     private static final int GRACE_TIMEOUTS = 10;
 
     private DerivedDeadlines() {}
@@ -29,11 +29,7 @@ final class DerivedDeadlines {
         Duration grace = Collections.max(FaultModel.timeouts(deployment)).multipliedBy(GRACE_TIMEOUTS);
         return new Recovery.Allowance(
                 deployment.backlogOrder(),
-                run.healing()
-                        .lastEffect()
-                        .filter(time -> !time.isZero())
-                        .map(grace::plus)
-                        .orElse(Duration.ZERO),
+                run.healing().lastEffect().orElse(Duration.ZERO).plus(grace),
                 run.plan().administration().isEmpty()
                         ? deployment.whyClientsMayTimeOut()
                         : "an administrative action may have interrupted the server of their client");

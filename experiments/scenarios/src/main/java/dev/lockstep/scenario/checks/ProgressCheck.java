@@ -21,6 +21,10 @@ import dev.lockstep.scenario.Deployment;
 import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.workload.OperationKinds;
+import dev.lockstep.workload.Phases;
+import dev.lockstep.workload.Script;
+import dev.lockstep.workload.Trace;
+import dev.lockstep.workload.Workload;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -65,6 +69,7 @@ final class ProgressCheck implements ProgressLimits {
 
     private final Invariant invariant;
     private @Nullable Simulation simulation;
+    private boolean isStoppedEarly;
     private final DiskUtilization disks = new DiskUtilization();
 
     /** Known once the nodes have started. A simulation with guests runs on one thread. */
@@ -181,10 +186,13 @@ final class ProgressCheck implements ProgressLimits {
         return timeouts.get().round.minus(timeouts.get().environment.hop()).dividedBy(2);
     }
 
-    /** The usual limit applies if the user has chosen it, or if the run will be long enough to reach it. */
+    /** The usual limit applies if the user has chosen it or stopped the run, or if the run will be long enough to reach it. */
     @Override
     public Duration rejectionLimit() {
-        if (scenario.checks().hasSetWatchdog() || scenario.checks().liveness() != null || canBeProlonged()) {
+        if (isStoppedEarly
+                || scenario.checks().hasSetWatchdog()
+                || scenario.checks().liveness() != null
+                || canBeProlonged()) {
             return limit();
         }
         Duration startUp = Collections.max(List.of(MIN_LIMIT.dividedBy(2), suspicious(), recoveryBound(Duration.ZERO)));
@@ -194,15 +202,26 @@ final class ProgressCheck implements ProgressLimits {
     /** Returns whether the run has ended during a wait that began before this time, and that a longer run would decide. */
     boolean needsLongerRun(Duration before) {
         long endNanos = simulation == null ? 0 : simulation.nowNanos();
+        boolean isSlowed = ProlongedRuns.isSlowAt(run.plan().faults(), scenario.duration());
         return canBeProlonged()
-                && starvations.stream().anyMatch(check -> check.hasOpenWait(before.toNanos(), endNanos));
+                && starvations.stream().anyMatch(check -> check.hasOpenWait(before.toNanos(), endNanos, isSlowed));
+    }
+
+    void stoppedEarly() {
+        isStoppedEarly = true;
+    }
+
+    private static boolean isEndless(Workload workload) {
+        return workload instanceof Phases all
+                ? all.phases().stream().anyMatch(ProgressCheck::isEndless)
+                : workload.stop() == null && !(workload instanceof Trace || workload instanceof Script);
     }
 
     /** Only guests are prolonged: their timeouts are long compared with their runs. */
     private boolean canBeProlonged() {
         return hasGuests.get()
                 && !run.isStepped()
-                && scenario.workload().stop() == null
+                && isEndless(scenario.workload())
                 && scenario.controllers() == null
                 && scenario.checks().liveness() == null
                 && !scenario.checks().hasSetWatchdog();

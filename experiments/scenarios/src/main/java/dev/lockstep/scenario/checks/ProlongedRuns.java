@@ -4,9 +4,13 @@ import com.google.common.collect.Comparators;
 import com.google.common.primitives.Ints;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.NodeFault;
 import dev.lockstep.measure.Watchdog;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.ExternalSystem;
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
@@ -46,27 +50,67 @@ public final class ProlongedRuns {
     }
 
     /** The outcome of a longer run. */
-    public record Attempt(Duration duration, @Nullable InvariantViolation violation, boolean isTooShort) {}
+    public record Attempt(Duration duration, @Nullable InvariantViolation violation, boolean isTooShort) {
 
-    /** Repeats a scenario whose run has ended in a stall, and returns a violation if a longer run fails for lack of service. */
-    public static Optional<InvariantViolation> persistentStall(Scenario scenario, Function<Scenario, Attempt> run) {
+        /** Returns whether it failed for lack of service. Final reads that passed before may only have met a longer backlog. */
+        public boolean confirmsStall(CheckLedger original) {
+            boolean wasRead = original.checks().stream()
+                    .anyMatch(check ->
+                            check.name().equals(ExternalSystem.FINAL_READS) && check.status() == CheckStatus.PASSED);
+            return violation != null
+                    && (violation.invariant().equals(Watchdog.NAME)
+                            || (!wasRead
+                                    && List.of(ExternalSystem.UNAVAILABLE, ExternalSystem.NOT_RECOVERED)
+                                            .contains(violation.facts().rule())));
+        }
+
+        /** Returns its violation as one of the original run, which had these faults. */
+        public Optional<InvariantViolation> asStall(FaultPlan faults, Duration original) {
+            String conditions = "duration=" + DurationText.format(duration)
+                    + (isSlowAt(faults, original)
+                            ? " even if its slow faults end at " + DurationText.format(original)
+                            : "");
+            return Optional.ofNullable(violation)
+                    .map(found -> new InvariantViolation(
+                                    Watchdog.NAME,
+                                    "the run ends in a stall, and fails with " + conditions + ": " + found.detail())
+                            .rule("stall-persists")
+                            .nodes(Ints.toArray(found.facts().nodes())));
+        }
+    }
+
+    /** Repeats a run that has ended in a stall, with the same faults but without lasting slowness, until it is decided. */
+    public static Attempt prolong(Scenario scenario, FaultPlan faults, Function<Scenario, Attempt> run) {
         Duration length = scenario.duration();
-        Attempt last = doubling(
+        FaultPlan ending = new FaultPlan(faults.faults().stream()
+                .map(fault -> endSlowness(fault, length))
+                .toList());
+        return doubling(
                 length,
                 length.plus(MAX_EXTENSION),
                 new Attempt(length, null, true),
-                longer -> run.apply(scenario.toBuilder().duration(longer).unvalidated()),
+                longer -> run.apply(scenario.toBuilder()
+                        .duration(longer)
+                        .faults(ending)
+                        .randomFaults(null)
+                        .pauses(null)
+                        .unvalidated()),
                 Attempt::isTooShort);
-        return Optional.ofNullable(last.violation)
-                .filter(found -> found.invariant().equals(Watchdog.NAME)
-                        || List.of(ExternalSystem.UNAVAILABLE, ExternalSystem.NOT_RECOVERED)
-                                .contains(found.facts().rule()))
-                .map(found -> new InvariantViolation(
-                                Watchdog.NAME,
-                                "the run ends in a stall, and fails with duration=" + DurationText.format(last.duration)
-                                        + ": " + found.detail())
-                        .rule("stall-persists")
-                        .nodes(Ints.toArray(found.facts().nodes())));
+    }
+
+    static boolean isSlowAt(FaultPlan faults, Duration time) {
+        return faults.faults().stream()
+                .anyMatch(fault -> !endSlowness(fault, time).equals(fault));
+    }
+
+    private static Fault endSlowness(Fault fault, Duration time) {
+        Duration elapsed = time.minus(fault.at());
+        Duration window = fault.window();
+        return fault instanceof NodeFault.Slow slow
+                        && fault.at().compareTo(time) < 0
+                        && (window == null || window.compareTo(elapsed) > 0)
+                ? new NodeFault.Slow(slow.node(), slow.at(), elapsed, slow.cpuFactor(), slow.diskFactor())
+                : fault;
     }
 
     /** Doubles the length of a run, up to {@code longest}, while it is undecided. Returns the last result. */

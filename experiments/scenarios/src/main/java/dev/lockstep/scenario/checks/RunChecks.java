@@ -211,6 +211,9 @@ public final class RunChecks {
     /** Records that the run was stopped before its scheduled end, so that an item in flight may be stuck. */
     public void stoppedEarly() {
         isStoppedEarly = true;
+        if (progress != null) {
+            progress.stoppedEarly();
+        }
     }
 
     /** Returns whether a completed run was too short to decide a wait that began before this time. */

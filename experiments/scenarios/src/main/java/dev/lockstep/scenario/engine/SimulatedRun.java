@@ -2,6 +2,7 @@ package dev.lockstep.scenario.engine;
 
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.InvariantViolation;
+import dev.lockstep.check.Undecided;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.host.Observer;
@@ -238,9 +239,17 @@ public final class SimulatedRun {
                 || !checks().needsLongerRun(scenario().duration())) {
             return ending;
         }
-        return ProlongedRuns.persistentStall(scenario(), longer -> attempt(longer, progress))
-                .map(stall -> new Ending("VIOLATION", ending.ledger.failing(atEnd(stall)), ending.measured))
-                .orElse(ending);
+        FaultPlan faults = components().plan().faults();
+        ProlongedRuns.Attempt last = ProlongedRuns.prolong(scenario(), faults, longer -> attempt(longer, progress));
+        InvariantViolation stall = last.asStall(faults, scenario().duration()).orElse(null);
+        if (stall == null) {
+            return ending;
+        } else if (last.confirmsStall(ending.ledger)) {
+            return new Ending("VIOLATION", ending.ledger.failing(atEnd(stall)), ending.measured);
+        }
+        checks().undecided(new Undecided(stall.invariant(), "the end of the run", 0, stall.detail()));
+        CheckLedger ledger = checks().completed(kernel().hooks().checkActivity(), this::atEnd);
+        return new Ending(ledger.violation() == null ? ending.stopped : "VIOLATION", ledger, ending.measured);
     }
 
     private ProlongedRuns.Attempt attempt(Scenario longer, ProgressListener progress) {
