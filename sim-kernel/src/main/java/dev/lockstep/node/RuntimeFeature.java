@@ -33,7 +33,8 @@ public enum RuntimeFeature {
     FLOW_CONTROL(5),
     /** A client of the protocol {@code queue} ignores duplicated responses. */
     QUEUE_DEDUPLICATION(5),
-
+    /** The timeout of an operation on a whole server restarts when it gets a connection. */
+    TIMEOUT_AFTER_QUEUEING(5),
     /** The final reads of a whole server also run under faults, and for as long as they make progress. */
     COMPLETE_FINAL_READS(5);
 

@@ -291,6 +291,21 @@ final class ServerProtocolTest {
     }
 
     @Test
+    void clientsWithTooFewConnectionsAreStillServed() {
+        RunResult result = Runner.run(
+                toy(
+                        "nodes=1",
+                        "options.client.connections=1",
+                        "network.topology.mesh.delay=50ms",
+                        "workload={openLoop: {rate: 60, operations: {keys: {count: 2}}}}",
+                        "duration=8s"),
+                1);
+
+        assertPassed(result);
+        assertThat(result.operations().succeeded()).isGreaterThan(120);
+    }
+
+    @Test
     void optionsWithoutEffectAreNoted() {
         assertThat(toy().notes()).isEmpty();
         assertThat(toy("options.variables.bgu=exits").notes())

@@ -77,7 +77,7 @@ public final class ClientProcess implements ThreadedGuest {
     public void receive(int from, Message message) throws InterruptedException {
         GuestServices node = Objects.requireNonNull(services);
         if (message instanceof Invoke invoke) {
-            node.emit(execute(invoke));
+            node.emit(execute(invoke, node.runtimeRevision()));
         } else if (message instanceof ExternalSystem.LoadEnded ended) {
             node.emit(new FinalReadEvent.FinalPhaseBegan(ended.faults()));
             if (ended.faults() != ExternalSystem.Faults.ACTIVE
@@ -89,13 +89,13 @@ public final class ClientProcess implements ThreadedGuest {
         }
     }
 
-    private ClientEvent execute(Invoke invoke) throws InterruptedException {
+    private ClientEvent execute(Invoke invoke, int revision) throws InterruptedException {
         if (!(invoke.operation() instanceof KeyValueOperation operation)) {
             return new ClientEvent.Failed(invoke.operationId(), "not a key-value operation");
         }
         if (!operation.isReadOnly()) {
             writtenKeys.add(operation.key());
         }
-        return pool.execute(invoke.operationId(), operation);
+        return pool.execute(invoke.operationId(), operation, !RuntimeFeature.TIMEOUT_AFTER_QUEUEING.isIn(revision));
     }
 }

@@ -33,8 +33,12 @@ final class ConnectionPool {
         permits = new Semaphore(size, true);
     }
 
-    /** Returns how the operation completed. */
-    ClientEvent execute(long id, KeyValueOperation operation) throws InterruptedException {
+    /**
+     * Returns how the operation completed.
+     *
+     * @param countsQueueing whether the wait for a connection uses up the timeout. Under overload, nothing then succeeds
+     */
+    ClientEvent execute(long id, KeyValueOperation operation, boolean countsQueueing) throws InterruptedException {
         long deadlineNanos = System.nanoTime() + config.timeout().toNanos();
         if (!permits.tryAcquire(config.timeout().toNanos(), TimeUnit.NANOSECONDS)) {
             return new ClientEvent.Failed(id, "no free connection");
@@ -43,7 +47,9 @@ final class ConnectionPool {
             Call call = new Call(id, operation, idle.pollFirst());
             Thread thread = new Thread(call, "operation");
             thread.start();
-            TimeUnit.NANOSECONDS.timedJoin(thread, deadlineNanos - System.nanoTime());
+            long remainingNanos = deadlineNanos - System.nanoTime();
+            TimeUnit.NANOSECONDS.timedJoin(
+                    thread, countsQueueing ? remainingNanos : config.timeout().toNanos());
             ClientEvent result = call.finish();
             if (thread.isAlive()) {
                 thread.interrupt();
