@@ -1,6 +1,7 @@
 package dev.lockstep.stored;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.lockstep.explore.HuntFile;
 import dev.lockstep.measure.LinearizableClients;
@@ -94,6 +95,20 @@ class StoredClassesTest {
 
         assertThat(project.lockstep("merge --out=~/all ~/out", other.path("out")))
                 .contains("2 runs");
+    }
+
+    @Test
+    void aSweepIsNeitherResumedNorMergedWithOtherClasses() throws IOException {
+        Project.assumeFullSample();
+        String sweep = "sweep ~/store.yaml --set=clients=1 --seeds=1..2 --shard=%1$d/2 --resume --out=~/out%1$d";
+        Project.compileServer(project.path(""), source -> source);
+        project.lockstep(sweep.formatted(1));
+        Project.compileServer(project.path(""), source -> source.replace("FIXED &&", ""));
+        project.lockstep(sweep.formatted(2));
+
+        assertThatThrownBy(() -> project.lockstep(sweep.formatted(1))).hasMessageContaining("class directories");
+        assertThatThrownBy(() -> project.lockstep("merge ~/out1 ~/out2 --out=~/all"))
+                .hasMessageContaining("class directories");
     }
 
     @Test

@@ -159,7 +159,7 @@ public record Capsule(
                 run.fingerprint(),
                 run.checkpoints(),
                 Anchoring.of(run),
-                ClassHashes.of(run.scenario()));
+                ClassHashes.of(List.of(run.scenario())));
     }
 
     /** Returns a copy of this capsule with the given anchors. */
@@ -284,7 +284,7 @@ public record Capsule(
     /** Returns a message that names what has changed, if the classes under test are not those of this capsule. */
     @Internal
     public Optional<String> classDifference() {
-        Map<String, String> now = classes == null ? null : ClassHashes.of(resolvedScenario());
+        Map<String, String> now = classes == null ? null : ClassHashes.of(List.of(resolvedScenario()));
         return classes == null || now == null || classes.equals(now)
                 ? Optional.empty()
                 : Optional.of("the classes differ from those that the capsule was written with: "

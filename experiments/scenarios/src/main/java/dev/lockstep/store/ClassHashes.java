@@ -3,6 +3,7 @@ package dev.lockstep.store;
 import com.google.common.base.Splitter;
 import com.google.common.hash.Hashing;
 import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.Protocols;
@@ -35,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * matter. A whole server has a hash for each jar or directory, and a plug-in for each package that it refers to, directly
  * or not. Lockstep's own classes are identified by its version.
  */
-final class ClassHashes {
+@Internal
+public final class ClassHashes {
 
     private static final String SUFFIX = ".class";
     private static final int PACKAGE_DEPTH = 3;
@@ -55,18 +57,23 @@ final class ClassHashes {
 
     private ClassHashes() {}
 
-    /** Returns the hashes by name; null for a built-in protocol, or if the class path cannot be resolved. */
-    static @Nullable Map<String, String> of(Scenario scenario) {
+    /** Returns the hashes by name; null for built-in protocols, or if a class path cannot be resolved. */
+    public static @Nullable Map<String, String> of(List<Scenario> scenarios) {
         try {
-            Protocol<?> protocol = Protocols.named(scenario.protocol());
-            SortedMap<String, String> hashes = new TreeMap<>(OF_PLUGIN.get(protocol.getClass()));
-            if (protocol instanceof ExternalSystem<?> system) {
-                for (Path location : ClassFiles.withManifestClassPath(classPath(system, scenario))) {
-                    // the name of a directory may be that of the checkout
-                    String name =
-                            Files.isDirectory(location) ? "class directories" : String.valueOf(location.getFileName());
-                    hashes.merge(name, hashOf(location), (first, second) -> hash(first + second));
+            SortedMap<String, String> hashes = new TreeMap<>();
+            Set<Path> locations = new LinkedHashSet<>();
+            for (Scenario scenario : scenarios) {
+                Protocol<?> protocol = Protocols.named(scenario.protocol());
+                hashes.putAll(OF_PLUGIN.get(protocol.getClass()));
+                if (protocol instanceof ExternalSystem<?> system) {
+                    locations.addAll(classPath(system, scenario));
                 }
+            }
+            for (Path location : ClassFiles.withManifestClassPath(List.copyOf(locations))) {
+                // the name of a directory may be that of the checkout
+                String name =
+                        Files.isDirectory(location) ? "class directories" : String.valueOf(location.getFileName());
+                hashes.merge(name, hashOf(location), (first, second) -> hash(first + second));
             }
             return hashes.isEmpty() ? null : hashes;
         } catch (InvalidInputException reportedByTheRun) {

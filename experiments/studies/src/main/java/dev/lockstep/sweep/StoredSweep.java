@@ -10,6 +10,7 @@ import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.DefaultWorkload;
 import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
+import dev.lockstep.store.ClassHashes;
 import dev.lockstep.store.FileFormat;
 import dev.lockstep.store.LockstepVersion;
 import dev.lockstep.store.ScenarioIdentity;
@@ -18,6 +19,7 @@ import dev.lockstep.workload.Workload;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param scenario the base scenario
  * @param choice how the cells were selected; null for a full grid that runs all seeds
  * @param shard the shard, such as {@code 2/4}; null for an unsharded sweep
+ * @param classes internal: the hashes of the classes under test; null for built-in protocols and in older files
  */
 public record StoredSweep(
         String format,
@@ -48,7 +51,8 @@ public record StoredSweep(
         List<Axis> axes,
         JsonNode scenario,
         @Internal @Nullable CellChoice choice,
-        @Nullable String shard) {
+        @Nullable String shard,
+        @Internal @Nullable Map<String, String> classes) {
 
     static final FileFormat FORMAT = new FileFormat("lockstep-sweep", 2);
 
@@ -67,6 +71,23 @@ public record StoredSweep(
             List<Axis> axes,
             JsonNode scenario) {
         this(format, formatVersion, lockstepVersion, complete, cells, runs, seeds, axes, scenario, null, null);
+    }
+
+    /** Creates the description of a sweep without hashes of its classes. */
+    @Internal
+    public StoredSweep(
+            String format,
+            int formatVersion,
+            String lockstepVersion,
+            boolean complete,
+            int cells,
+            int runs,
+            String seeds,
+            List<Axis> axes,
+            JsonNode scenario,
+            @Nullable CellChoice choice,
+            @Nullable String shard) {
+        this(format, formatVersion, lockstepVersion, complete, cells, runs, seeds, axes, scenario, choice, shard, null);
     }
 
     /** Returns the description of a plan, marked as incomplete. */
@@ -93,7 +114,8 @@ public record StoredSweep(
                 plan.axes(),
                 baseOf(plan, (ObjectNode) base),
                 choice,
-                shard);
+                shard,
+                ClassHashes.of(plan.cells().stream().map(Cell::scenario).toList()));
     }
 
     /** Returns the base scenario, with {@code auto} as its workload if a cell has adapted the default. */
@@ -126,7 +148,7 @@ public record StoredSweep(
 
     StoredSweep with(String version, boolean isComplete) {
         return new StoredSweep(
-                format, formatVersion, version, isComplete, cells, runs, seeds, axes, scenario, choice, shard);
+                format, formatVersion, version, isComplete, cells, runs, seeds, axes, scenario, choice, shard, classes);
     }
 
     List<String> changesTo(StoredSweep requested) {
@@ -138,6 +160,9 @@ public record StoredSweep(
         ObjectNode fields = (ObjectNode)
                 LockstepMapper.json().readTree(LockstepMapper.json().write(this));
         fields.remove(List.of("formatVersion", "lockstepVersion", "complete"));
+        if (classes == null || other.classes == null) {
+            fields.remove("classes");
+        }
         fields.put("the workload", adaptsWorkload() ? UnsetFields.AUTO : "fixed");
         return fields.set(
                 "scenario", ScenarioIdentity.of(fields.path("scenario"), lockstepVersion, other.lockstepVersion));
