@@ -1,8 +1,10 @@
 package dev.lockstep.server;
 
+import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
 import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.network.LinkSet;
@@ -17,6 +19,8 @@ import java.util.stream.Stream;
 
 /** Follows the faults that occur, because a plan with triggers does not say when they end. */
 final class ObservedFaults {
+
+    private static final Duration SLIGHT_DELAY = Duration.ofMillis(100);
 
     private record Bounded(Fault fault, long endNanos) {}
 
@@ -62,12 +66,20 @@ final class ObservedFaults {
                                 .filter(one -> 2 * one.endNanos - one.fault.at().toNanos() > timeNanos)
                                 .map(Bounded::fault))
                 .anyMatch(fault -> !(fault instanceof NodeFault)
+                        && !isSlightDelay(fault)
                         && FaultType.within(fault, idsInRun).isPresent());
         return (servers > 1 && mayBackOff)
                 || activeAfter(timeNanos, idsInRun).stream()
                         .anyMatch(fault -> fault instanceof NodeFault.Slow slow
                                 ? !slow.hasModerateFactors()
                                 : fault instanceof NodeFault && !(fault instanceof NodeFault.Clock));
+    }
+
+    private static boolean isSlightDelay(Fault fault) {
+        return fault instanceof LinkFault.Degrade degrade
+                && degrade.loss() + degrade.corrupt() == 0
+                && degrade.delay() instanceof DurationDistribution.Constant delay
+                && delay.value().compareTo(SLIGHT_DELAY) <= 0;
     }
 
     /** Returns whether faults stop a server, or cut it off from a client or from all servers that responded. */

@@ -202,9 +202,11 @@ final class ProgressCheck implements ProgressLimits {
     /** Returns whether the run has ended during a wait that began before this time, and that a longer run would decide. */
     boolean needsLongerRun(Duration before) {
         long endNanos = simulation == null ? 0 : simulation.nowNanos();
-        boolean isSlowed = ProlongedRuns.isSlowAt(run.plan().faults(), scenario.duration());
-        return canBeProlonged()
-                && starvations.stream().anyMatch(check -> check.hasOpenWait(before.toNanos(), endNanos, isSlowed));
+        if (!canBeProlonged()) {
+            return false;
+        }
+        boolean willHeal = ProlongedRuns.endsFaults(scenario, run.plan().faults());
+        return starvations.stream().anyMatch(check -> check.hasOpenWait(before.toNanos(), endNanos, willHeal));
     }
 
     void stoppedEarly() {

@@ -6,13 +6,19 @@ import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
+import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.measure.Watchdog;
 import dev.lockstep.node.Internal;
+import dev.lockstep.node.RecordClass;
 import dev.lockstep.protocol.ExternalSystem;
+import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -65,10 +71,11 @@ public final class ProlongedRuns {
         }
 
         /** Returns its violation as one of the original run, which had these faults. */
-        public Optional<InvariantViolation> asStall(FaultPlan faults, Duration original) {
+        public Optional<InvariantViolation> asStall(Scenario original, FaultPlan faults) {
             String conditions = "duration=" + DurationText.format(duration)
-                    + (isSlowAt(faults, original)
-                            ? " even if its slow faults end at " + DurationText.format(original)
+                    + (endsFaults(original, faults)
+                            ? " even if its slowdowns and link faults end at "
+                                    + DurationText.format(original.duration())
                             : "");
             return Optional.ofNullable(violation)
                     .map(found -> new InvariantViolation(
@@ -79,11 +86,11 @@ public final class ProlongedRuns {
         }
     }
 
-    /** Repeats a run that has ended in a stall, with the same faults but without lasting slowness, until it is decided. */
+    /** Repeats a run that has ended in a stall, and ends the faults that excuse it, until it is decided. */
     public static Attempt prolong(Scenario scenario, FaultPlan faults, Function<Scenario, Attempt> run) {
         Duration length = scenario.duration();
         FaultPlan ending = new FaultPlan(faults.faults().stream()
-                .map(fault -> endSlowness(fault, length))
+                .map(fault -> excusesStall(scenario, fault) ? endingAt(length, fault) : fault)
                 .toList());
         return doubling(
                 length,
@@ -98,19 +105,33 @@ public final class ProlongedRuns {
                 Attempt::isTooShort);
     }
 
-    static boolean isSlowAt(FaultPlan faults, Duration time) {
-        return faults.faults().stream()
-                .anyMatch(fault -> !endSlowness(fault, time).equals(fault));
+    /** Returns whether a longer run ends some of these faults. */
+    static boolean endsFaults(Scenario scenario, FaultPlan faults) {
+        return faults.faults().stream().anyMatch(fault -> excusesStall(scenario, fault));
     }
 
-    private static Fault endSlowness(Fault fault, Duration time) {
-        Duration elapsed = time.minus(fault.at());
+    /** Returns whether a fault is active at the end of the run, stops no node, and keeps progress from being owed. */
+    private static boolean excusesStall(Scenario scenario, Fault fault) {
         Duration window = fault.window();
-        return fault instanceof NodeFault.Slow slow
-                        && fault.at().compareTo(time) < 0
-                        && (window == null || window.compareTo(elapsed) > 0)
-                ? new NodeFault.Slow(slow.node(), slow.at(), elapsed, slow.cpuFactor(), slow.diskFactor())
-                : fault;
+        if (fault.at().compareTo(scenario.duration()) >= 0
+                || (window != null && fault.at().plus(window).compareTo(scenario.duration()) <= 0)) {
+            return false;
+        }
+        return FaultType.of(fault).category() == FaultType.Category.CUTS
+                ? scenario.deployment().toleratedFaults().stream().allMatch(PermanentFault.CRASH::equals)
+                : fault instanceof NodeFault.Slow || fault instanceof LinkFault;
+    }
+
+    private static Fault endingAt(Duration time, Fault fault) {
+        RecordClass type = RecordClass.of(fault.getClass());
+        @Nullable Object[] values = type.values(fault);
+        values[type.components().stream().map(RecordComponent::getName).toList().indexOf("lasts")] =
+                time.minus(fault.at());
+        try {
+            return (Fault) type.create(values);
+        } catch (InvocationTargetException e) {
+            throw new IllegalStateException(e);
+        }
     }
 
     /** Doubles the length of a run, up to {@code longest}, while it is undecided. Returns the last result. */

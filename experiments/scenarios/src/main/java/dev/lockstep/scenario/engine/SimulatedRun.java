@@ -241,7 +241,7 @@ public final class SimulatedRun {
         }
         FaultPlan faults = components().plan().faults();
         ProlongedRuns.Attempt last = ProlongedRuns.prolong(scenario(), faults, longer -> attempt(longer, progress));
-        InvariantViolation stall = last.asStall(faults, scenario().duration()).orElse(null);
+        InvariantViolation stall = last.asStall(scenario(), faults).orElse(null);
         if (stall == null) {
             return ending;
         } else if (last.confirmsStall(ending.ledger)) {
