@@ -211,6 +211,12 @@ public final class PbftProtocol
 
     @Internal
     @Override
+    public Duration giveUpAfter(Record options) {
+        return ((PbftOptions) options).clients().giveUpAfter();
+    }
+
+    @Internal
+    @Override
     public @Nullable String whyRequestsMayWait(Record options) {
         return ((PbftOptions) options).optimizations().digestReplies()
                 ? "a lagging designated replier costs a retry timeout (options.optimizations.digestReplies)"

@@ -380,6 +380,12 @@ public final class RaftProtocol
 
     @Internal
     @Override
+    public Duration giveUpAfter(Record options) {
+        return ((RaftOptions) options).giveUpAfter();
+    }
+
+    @Internal
+    @Override
     public @Nullable String whyRequestsMayWait(Record options) {
         RaftOptions raft = (RaftOptions) options;
         if (shedsLoad(options)) {

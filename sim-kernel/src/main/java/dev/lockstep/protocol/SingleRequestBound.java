@@ -1,6 +1,7 @@
 package dev.lockstep.protocol;
 
 import dev.lockstep.node.Internal;
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,4 +19,7 @@ public interface SingleRequestBound extends SlowRecovery {
     /** Returns the option that can delay a request beyond its client's timeout without any fault, as a clause, or null. */
     @Nullable
     String whyRequestsMayWait(Record options);
+
+    /** Returns the time after which a client abandons an operation, or zero if it never does. */
+    Duration giveUpAfter(Record options);
 }

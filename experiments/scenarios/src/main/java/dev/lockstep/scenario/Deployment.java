@@ -323,6 +323,12 @@ public record Deployment<O extends Record>(Protocol<O> protocol, O options, Clus
                 : null;
     }
 
+    /** Returns whether clients are known to abandon an operation in less than this time. */
+    public boolean givesUpWithin(Duration time) {
+        Duration limit = ungrouped() instanceof SingleRequestBound bound ? bound.giveUpAfter(options) : Duration.ZERO;
+        return !limit.isZero() && limit.compareTo(time) < 0;
+    }
+
     /** Returns the permanent faults that the protocol tolerates outside a healthy quorum, in a fixed order. */
     public Set<PermanentFault> toleratedFaults() {
         Set<PermanentFault> tolerated = EnumSet.noneOf(PermanentFault.class);

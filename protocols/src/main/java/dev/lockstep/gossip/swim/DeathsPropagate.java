@@ -45,6 +45,11 @@ final class DeathsPropagate implements Invariant {
     private long nextNanos = NEVER;
     private long deaths;
 
+    /** For each replica, the last time that any member queued an update about it. */
+    private final long[] updatedNanos;
+
+    private final int piggybackLimit;
+
     /** Null with reconnection, which repairs a split group. */
     private final @Nullable AccurateViews views;
 
@@ -60,6 +65,9 @@ final class DeathsPropagate implements Invariant {
             resetView(node);
         }
         incarnations = new int[cluster.replicas()];
+        piggybackLimit = options.piggybackLimit();
+        updatedNanos = new long[cluster.replicas()];
+        Arrays.fill(updatedNanos, Long.MIN_VALUE);
         dueNanos = new long[cluster.replicas()];
         Arrays.fill(dueNanos, NEVER);
     }
@@ -124,6 +132,7 @@ final class DeathsPropagate implements Invariant {
 
     @Override
     public void finish(long endNanos) {
+        pending().forEach(member -> postponeWhileCrowded(member, endNanos));
         pending().filter(member -> dueNanos[member] < endNanos).forEach(this::requireSpread);
     }
 
@@ -143,6 +152,7 @@ final class DeathsPropagate implements Invariant {
 
     private void observeStatusChange(long timeNanos, int node, SwimEvent.BeliefChanged changed) {
         int member = changed.member();
+        updatedNanos[member] = timeNanos;
         absentAt[member].set(node, !changed.now().isPresent());
         if (changed.now().isPresent() && !changed.before().isPresent()) {
             // the last refutation is still propagating
@@ -167,12 +177,25 @@ final class DeathsPropagate implements Invariant {
     private void checkDeadlines(long timeNanos) {
         nextNanos = NEVER;
         for (int member = 0; member < dueNanos.length; member++) {
+            postponeWhileCrowded(member, timeNanos);
             if (dueNanos[member] < timeNanos) {
                 deaths++;
                 requireSpread(member);
             } else {
                 nextNanos = Math.min(nextNanos, dueNanos[member]);
             }
+        }
+    }
+
+    /** A death waits for its turn while more updates circulate than a message can carry. */
+    private void postponeWhileCrowded(int member, long nowNanos) {
+        while (dueNanos[member] < nowNanos
+                && !hasSpread(member)
+                && Arrays.stream(updatedNanos)
+                                .filter(time -> time >= dueNanos[member] - boundNanos)
+                                .count()
+                        > piggybackLimit) {
+            dueNanos[member] += boundNanos;
         }
     }
 

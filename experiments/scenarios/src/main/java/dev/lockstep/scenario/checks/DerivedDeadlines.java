@@ -19,6 +19,11 @@ final class DerivedDeadlines {
     /** The number of timeouts after the start or the last fault in which a client may still give up, for example during an election. */
     private static final int GRACE_TIMEOUTS = 10;
 
+    /** An operation may need a redirection, a session and a round of replication. */
+    private static final int HOPS_PER_OPERATION = 10;
+
+    private static final String GIVES_UP_EARLY = "giveUpAfter is shorter than an operation may take on this network";
+
     private DerivedDeadlines() {}
 
     static Recovery.Allowance ofRecovery(CheckedRun run) {
@@ -31,8 +36,30 @@ final class DerivedDeadlines {
                 deployment.backlogOrder(),
                 run.healing().lastEffect().orElse(Duration.ZERO).plus(grace),
                 run.plan().administration().isEmpty()
-                        ? deployment.whyClientsMayTimeOut()
+                        ? (givesUpEarly(run) ? GIVES_UP_EARLY : deployment.whyClientsMayTimeOut())
                         : "an administrative action may have interrupted the server of their client");
+    }
+
+    private static boolean givesUpEarly(CheckedRun run) {
+        return run.scenario()
+                .deployment()
+                .givesUpWithin(new Environment(run.scenario()).hop().multipliedBy(HOPS_PER_OPERATION));
+    }
+
+    /** Makes the failing operations of a generated liveness check undecided if its network is too slow for the clients. */
+    static Invariant guardLiveness(CheckedRun run, Liveness liveness, Invariant check) {
+        if (!liveness.optional() || !givesUpEarly(run)) {
+            return check;
+        }
+        return new InterceptingCheck(check) {
+            @Override
+            Undecided intercept(InvariantViolation violation, long nowNanos) {
+                if (!violation.facts().rule().equals("client-starved")) {
+                    throw violation;
+                }
+                return new Undecided(name(), "the clients", 0, violation.detail() + ", but " + GIVES_UP_EARLY);
+            }
+        };
     }
 
     /** Makes a missed bound undecided if the run has administrative actions, and the bound does not hold after them. */

@@ -380,11 +380,14 @@ public final class RunChecks {
         addGuarded(
                 groups.perGroup(group -> withAdvice(
                         saturation.guard(
-                                new CoreLiveness(
-                                        groups.one(),
-                                        node -> groups.inRun(group, node),
-                                        deployment.guarantees(),
-                                        demand),
+                                DerivedDeadlines.guardLiveness(
+                                        run,
+                                        liveness,
+                                        new CoreLiveness(
+                                                groups.one(),
+                                                node -> groups.inRun(group, node),
+                                                deployment.guarantees(),
+                                                demand)),
                                 group,
                                 liveness.within()),
                         "liveness.within")),

@@ -2,8 +2,10 @@ package dev.lockstep.scenario.checks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scenario.Verdicts;
 import java.util.List;
@@ -88,5 +90,36 @@ class OwedProgressTest {
                 "checks.synchronousHop=20ms",
                 "duration=60s",
                 "faults=[{crash: {node: [0, 1, 2], at: 3s, lasts: 1s}}]"));
+    }
+
+    @Test
+    void clientsThatGiveUpWithinARoundTripViolateNoGeneratedDeadline() {
+        RunResult result = run(
+                "options.giveUpAfter=50ms",
+                "network.topology.mesh.delay=20ms",
+                "checks={watchdog: null, synchronousHop: 25ms, liveness: {from: 1s, within: 10s, optional: true}}");
+
+        assertThat(result.status()).isEqualTo(CheckStatus.UNDECIDED);
+        assertThat(result.undecided()).asString().contains("giveUpAfter is shorter");
+    }
+
+    @Test
+    void aDeathInSwimMayWaitForOtherUpdates() {
+        Scenario crowded = Scenario.fromYaml("""
+        protocol: swim
+        options: {piggybackLimit: 1, lifeguard: {localHealth: false}}
+        nodes: 16
+        clients: 1
+        network: {topology: {mesh: {delay: 15.2ms}}, ordering: DATAGRAM}
+        workload: {script: []}
+        faults:
+          - crash: {node: 4, at: 82s}
+          - partition: {at: 66s, lasts: 3.6s, groups: [[1, 9, 15, 5, 3, 2, 6, 13, 4, 12, 11, 10], [0, 8, 7, 14]]}
+        duration: 10m
+        shuffleTies: true
+        checks: {watchdog: null, linearizability: false, synchronousHop: 75ms}
+        """);
+
+        Verdicts.assertPassed(Runner.run(crowded, 10164));
     }
 }
