@@ -39,7 +39,7 @@ enum EntryPoint {
     REPLAY_ALL("replay --all"),
     SHRINK("shrink"),
     SERVE("serve"),
-    JAVA_RUNNER("Runner.run", "Runner.prepare"),
+    JAVA_RUNNER("Runner.run", "Runner.prepare", "Run.execute"),
     JAVA_REAL_RUN("RealRun.new"),
     JAVA_EXPERIMENT("Experiment.run"),
     JAVA_SWEEP("Sweep.run", "Sweep.prepare"),
