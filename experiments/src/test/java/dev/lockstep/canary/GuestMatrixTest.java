@@ -226,7 +226,9 @@ class GuestMatrixTest {
 
     private static void addFailingWrites(List<Cell> cells, GuestHost host, Victims victims, Failure failure) {
         String settings = victims + " " + failure;
-        for (int seconds : host.isRealTime() ? List.of(15) : List.of(failure == Failure.HANGS ? 5 : 3, 15)) {
+        // after a restart, clients may have to time out before they write again
+        int shortest = failure == Failure.HANGS || victims == Victims.WRITE_AFTER_A_RESTART ? 5 : 3;
+        for (int seconds : host.isRealTime() ? List.of(15) : List.of(shortest, 15)) {
             for (boolean isSlow : host.isRealTime() ? List.of(false) : List.of(false, true)) {
                 List<String> faults = new ArrayList<>(isSlow ? List.of(SLOW_DISK) : List.of());
                 if (victims == Victims.WRITE_AFTER_A_RESTART) {

@@ -106,7 +106,8 @@ class NoFalseAlarmTest {
     @Test
     void finalReadsAreUndecidedWhileADiskIsStillSaturated() throws IOException {
         Subject server = subject(EntryPoint.WHOLE_SERVER, "canary", Environment.SLOW_DISKS, 4)
-                .asWholeServer();
+                .asWholeServer()
+                .with("options.client.connections=32");
 
         Report afterTheBacklog = Commands.run(server.with("options.finalReads=2m"));
 
