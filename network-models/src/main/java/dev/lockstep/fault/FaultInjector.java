@@ -80,6 +80,7 @@ public final class FaultInjector {
     /** A description of the synced data that each fault destroyed, by fault index. */
     private final Map<Integer, String> losses = new TreeMap<>();
 
+    private final Map<Integer, Fault> nextRestartSteps = new TreeMap<>();
     private @Nullable ClusterHealth health;
 
     private boolean mayHaveLostData;
@@ -194,6 +195,27 @@ public final class FaultInjector {
     @Internal
     public List<Fault> activeFaults() {
         return open.all().stream().map(ActiveFault::fault).toList();
+    }
+
+    /** Returns the coming stops that an operator would know of, each with its earliest time. Crashes come unannounced. */
+    @Internal
+    public List<Fault> plannedStops() {
+        List<Fault> stops = new ArrayList<>(nextRestartSteps.values());
+        for (PlanEntry entry : entries) {
+            Fault fault = entry.listed;
+            if (fault.at().toNanos() > host.nowNanos() && FaultType.of(fault) == FaultType.STOP) {
+                stops.add(fault);
+            } else if (fault.at().toNanos() > host.nowNanos() && FaultType.of(fault) == FaultType.ROLLING_RESTART) {
+                stops.add(HealthGatedRestart.startingAt(
+                        fault.at(), ((Trigger) fault).inject().get(0)));
+            }
+        }
+        return stops;
+    }
+
+    /** Sets the next step of the rolling restart with this index, or null if it has none. */
+    void announce(int index, @Nullable Fault step) {
+        nextRestartSteps.compute(index, (unused, previous) -> step);
     }
 
     /** Returns whether a fault of the given kind is active, in constant time. */

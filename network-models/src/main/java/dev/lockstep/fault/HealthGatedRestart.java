@@ -126,6 +126,7 @@ public final class HealthGatedRestart {
     }
 
     private void cancel() {
+        injector.announce(window.index(), null);
         if (!isOver) {
             isOver = true;
             whyNotBegun = "the rolling restart was ended before it";
@@ -134,6 +135,9 @@ public final class HealthGatedRestart {
 
     private void awaitHealthAfter(Duration wait) {
         long fromNanos = later(host.nowNanos(), wait);
+        injector.announce(
+                window.index(),
+                startingAt(Duration.ofNanos(fromNanos), trigger.inject().get(next)));
         host.schedule(fromNanos, at -> {
             injector.health().mark();
             poll(later(fromNanos, timeout));
@@ -217,7 +221,7 @@ public final class HealthGatedRestart {
         return wait.toNanos() < Long.MAX_VALUE - 1 - nanos ? nanos + wait.toNanos() : Long.MAX_VALUE - 1;
     }
 
-    private static Fault startingAt(Duration at, Fault fault) {
+    static Fault startingAt(Duration at, Fault fault) {
         return (Fault) RecordCopy.with((Record) fault, "at", at);
     }
 }

@@ -31,6 +31,8 @@ public enum RuntimeFeature {
     SEEDED_SHA1PRNG(4),
     /** The built-in protocols limit their retries and the requests in flight, and a PBFT replica catches up under load. */
     FLOW_CONTROL(5),
+    /** Controllers see which machines are slow or about to stop, so the balancer drains them. */
+    MACHINE_CONDITIONS(5),
     /** A client of the protocol {@code queue} ignores duplicated responses. */
     QUEUE_DEDUPLICATION(5),
     /** The timeout of an operation on a whole server restarts when it gets a connection. */

@@ -4,6 +4,7 @@ import dev.lockstep.control.ControllerConfig.LeaderBalancing;
 import dev.lockstep.data.NumberFormats;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Equalizes the weight of the leaders on each machine. A group weighs 1, or its smoothed number of operations.
+ * Moving the leaders off {@link DrainedMachines} comes first.
  *
  * <p>It does not oscillate, because a leader moves only if the gap between the two machines exceeds its weight by more
  * than the sampling noise. Each such move lowers the sum of the squared machine weights, so no sequence of moves can
@@ -28,6 +30,7 @@ final class LeaderBalancer implements Controller {
     private final LeaderBalancing config;
     private double[] weights = {};
     private @Nullable TransferLimits limits;
+    private @Nullable DrainedMachines drained;
 
     /** The variance of a moving average for Poisson arrivals, relative to its mean; 0 until there is load. */
     private double relativeVariance;
@@ -38,17 +41,25 @@ final class LeaderBalancer implements Controller {
 
     @Override
     public void control(Window window, Controls controls) {
-        if (limits == null) {
+        if (limits == null || drained == null) {
+            drained = new DrainedMachines(config, window);
             limits = new TransferLimits(window);
             weights = new double[window.groups()];
         }
         limits.update(window);
+        drained.update(window);
         if (!isByLoad()) {
             Arrays.fill(weights, 1);
         } else if (window.invoked() > 0) {
             averageLoad(window);
         }
-        Plan plan = new Plan(window, limits);
+        Plan plan = new Plan(window, limits, drained);
+        plan.drain();
+        if (!plan.targets.isEmpty()) {
+            plan.targets.forEach(controls::transferLeadership);
+            controls.note(drained.describe());
+            return;
+        }
         DoubleSummaryStatistics before = plan.spread();
         if (before.getMax() <= plan.upper && before.getMin() >= plan.lower) {
             return;
@@ -85,6 +96,8 @@ final class LeaderBalancer implements Controller {
 
         private final Window window;
         private final TransferLimits limits;
+        private final DrainedMachines drained;
+        private final BitSet leading = new BitSet();
         private final double[] load;
         private final List<Integer> targets = new ArrayList<>();
 
@@ -95,11 +108,13 @@ final class LeaderBalancer implements Controller {
         private final double upper;
         private final double lower;
 
-        Plan(Window window, TransferLimits limits) {
+        Plan(Window window, TransferLimits limits, DrainedMachines drained) {
             this.window = window;
             this.limits = limits;
+            this.drained = drained;
             load = new double[window.machines()];
             for (int group = 0; group < weights.length; group++) {
+                window.leaderOf(group).ifPresent(leader -> leading.set(window.machineOf(leader)));
                 if (window.leaderOf(group).isPresent() && weights[group] > 0) {
                     load[leaderMachine(group)] += weights[group];
                     movable.add(group);
@@ -114,9 +129,29 @@ final class LeaderBalancer implements Controller {
         /** Summarizes the machines that have or accept leaders. The others would only distort the mean. */
         DoubleSummaryStatistics spread() {
             return IntStream.range(0, load.length)
+                    .filter(machine -> !drained.contains(machine))
                     .filter(machine -> load[machine] > 0 || limits.acceptsLeaders(machine))
                     .mapToDouble(machine -> load[machine])
                     .summaryStatistics();
+        }
+
+        /** Moves each leader of a drained machine, including those of idle groups. */
+        void drain() {
+            for (int group = 0; group < weights.length && targets.size() < config.maxTransfers(); group++) {
+                if (window.leaderOf(group).isPresent() && drained.contains(leaderMachine(group))) {
+                    int target = lightestReplica(group, leaderMachine(group));
+                    if (target >= 0) {
+                        transfer(group, target);
+                    }
+                }
+            }
+        }
+
+        private void transfer(int group, int target) {
+            load[leaderMachine(group)] -= weights[group];
+            load[window.machineOf(target)] += weights[group];
+            targets.add(target);
+            limits.requested(group, target, window.machineOf(target));
         }
 
         /** Makes the moves that bring both machines closer to the mean, which no later move has to undo. */
@@ -142,10 +177,7 @@ final class LeaderBalancer implements Controller {
                 int to = window.machineOf(target);
                 double weight = weights[group];
                 if (load[from] - load[to] > weight + margin(from, to) && filter.accepts(from, to, weight)) {
-                    load[from] -= weight;
-                    load[to] += weight;
-                    targets.add(target);
-                    limits.requested(group, target, to);
+                    transfer(group, target);
                 }
             }
         }
@@ -166,7 +198,10 @@ final class LeaderBalancer implements Controller {
                 if (machine != leaderMachine
                         && window.isUp(replica)
                         && window.mayLead(replica)
-                        && limits.allows(group, replica, machine)
+                        && !drained.contains(machine)
+                        && (drained.contains(leaderMachine)
+                                ? limits.allowsUrgently(replica, machine, leading.get(machine))
+                                : limits.allows(group, replica, machine))
                         && (lightest < 0 || load[machine] < load[window.machineOf(lightest)])) {
                     lightest = replica;
                 }

@@ -96,6 +96,12 @@ final class TransferLimits {
                 && requested[machine] < allowance[machine];
     }
 
+    /** Returns whether a leader may be moved to a replica in a hurry. A machine that leads other groups needs no trial. */
+    boolean allowsUrgently(int replica, int machine, boolean leadsOthers) {
+        return windows >= replicas.until[replica]
+                && (leadsOthers || (acceptsLeaders(machine) && requested[machine] < allowance[machine]));
+    }
+
     void requested(int group, int replica, int machine) {
         requests.add(new Request(group, replica, machine));
         requested[machine]++;

@@ -4,6 +4,7 @@ import dev.lockstep.protocol.Tunable;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 
@@ -74,6 +75,19 @@ public interface Window {
 
     /** Returns the fraction of the time in which a machine's disk was busy. Empty on real threads. */
     OptionalDouble diskUtilization(int machine);
+
+    /**
+     * Returns how many times slower a machine's CPU or disk is than the scenario's, through overrides and its strongest
+     * active fault, and at least 1. Queueing is not included.
+     */
+    default double slowdown(int machine) {
+        return 1;
+    }
+
+    /** Returns the earliest time of a machine's next graceful stop, or of its turn in a rolling restart with a health timeout. */
+    default Optional<Duration> plannedStop(int machine) {
+        return Optional.empty();
+    }
 
     /** Returns the protocol's options that can change without a restart. */
     List<Tunable> liveOptions();

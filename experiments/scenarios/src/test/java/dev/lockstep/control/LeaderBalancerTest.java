@@ -10,8 +10,12 @@ import dev.lockstep.scenario.ScenarioTree;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class LeaderBalancerTest {
 
@@ -28,6 +32,7 @@ class LeaderBalancerTest {
             """);
 
     private final int[] leaders = new int[5];
+    private final Map<Long, int[]> leadersBySecond = new TreeMap<>();
     private final long[] lateOperations = new long[5];
 
     private RunResult run(String... assignments) {
@@ -46,6 +51,7 @@ class LeaderBalancerTest {
                 lateOperations[window.machineOf(leader)] += operations;
             });
         }
+        leadersBySecond.put(window.end().toSeconds(), leaders.clone());
     }
 
     private static long transfersAfter(int seconds, RunResult result) {
@@ -70,6 +76,39 @@ class LeaderBalancerTest {
         run("faults=[{crash: {machine: 0, at: 8s, restartAfter: 5s}}]", "controllers=[]");
 
         assertThat(leaders[0]).isZero();
+    }
+
+    @Test
+    void aSlowMachineLeadsNothingUntilItHasRecovered() {
+        String slow = "faults=[{slow: {machine: 1, at: 8s, lasts: 6s, diskFactor: 50}}]";
+
+        run(slow, "duration=12s");
+        assertThat(leaders[1]).isZero();
+
+        run(slow);
+        assertThat(leaders[1]).isBetween(19, 21);
+    }
+
+    @Test
+    void nothingIsDrainedIfMostMachinesAreSlowOrInAnEarlierRevision() {
+        run("faults=[{slow: {machine: [0, 1, 2], at: 8s, diskFactor: 5}}]", "duration=12s");
+        assertThat(leaders).doesNotContain(0);
+
+        run("faults=[{slow: {machine: 0, at: 8s, diskFactor: 5}}]", "duration=12s", "runtimeRevision=4");
+        assertThat(leaders).doesNotContain(0);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", ", healthTimeout: 5s"})
+    void aMachineLeadsNothingWhenItsTurnToRestartComes(String gate) {
+        RunResult result =
+                run("faults=[{rollingRestart: {machines: [2, 3], at: 8500ms, downtime: 1s, gap: 5s" + gate + "}}]");
+
+        assertThat(result.status()).isEqualTo(CheckStatus.PASSED);
+        assertThat(leadersBySecond.get(8L)[2]).isZero();
+        assertThat(leadersBySecond.get(8L)[3]).isPositive();
+        assertThat(leadersBySecond.get(14L)[3]).isZero();
+        assertThat(Arrays.stream(leaders)).allSatisfy(count -> assertThat(count).isBetween(19, 21));
     }
 
     @Test

@@ -185,7 +185,11 @@ public final class Environment {
 
     /** Returns the median time to write and sync a message. */
     public double syncNanos() {
-        return ESTIMATES.getUnchecked(disk.fsync().nanos()).median + writeNanos();
+        return medianFsyncNanos(disk) + writeNanos();
+    }
+
+    public static double medianFsyncNanos(Disk disk) {
+        return ESTIMATES.getUnchecked(disk.fsync().nanos()).median;
     }
 
     /** Returns the CPU and NIC time to receive one message and send one. */

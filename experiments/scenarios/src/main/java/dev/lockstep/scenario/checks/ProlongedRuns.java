@@ -4,6 +4,7 @@ import com.google.common.collect.Comparators;
 import com.google.common.primitives.Ints;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.RecordCopy;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.FaultType;
@@ -11,14 +12,11 @@ import dev.lockstep.fault.LinkFault;
 import dev.lockstep.fault.NodeFault;
 import dev.lockstep.measure.Watchdog;
 import dev.lockstep.node.Internal;
-import dev.lockstep.node.RecordClass;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.protocol.PermanentFault;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Scenario;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -123,15 +121,7 @@ public final class ProlongedRuns {
     }
 
     private static Fault endingAt(Duration time, Fault fault) {
-        RecordClass type = RecordClass.of(fault.getClass());
-        @Nullable Object[] values = type.values(fault);
-        values[type.components().stream().map(RecordComponent::getName).toList().indexOf("lasts")] =
-                time.minus(fault.at());
-        try {
-            return (Fault) type.create(values);
-        } catch (InvocationTargetException e) {
-            throw new IllegalStateException(e);
-        }
+        return (Fault) RecordCopy.with((Record) fault, "lasts", time.minus(fault.at()));
     }
 
     /** Doubles the length of a run, up to {@code longest}, while it is undecided. Returns the last result. */

@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.engine;
 
+import com.google.common.base.Suppliers;
 import dev.lockstep.control.TransferAction;
 import dev.lockstep.control.Window;
 import dev.lockstep.groups.GroupIds;
@@ -10,6 +11,7 @@ import dev.lockstep.measure.Deadline;
 import dev.lockstep.measure.OperationWindow;
 import dev.lockstep.measure.WindowRecorder;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Tunable;
@@ -18,10 +20,12 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /** Measures the consecutive {@link Window}s of one controller. */
@@ -33,6 +37,8 @@ final class WindowMeter implements Observer {
     private final WindowRecorder operations = new WindowRecorder();
     private final BusyTime cpu;
     private final BusyTime disk;
+    private final Supplier<MachineConditions> conditions;
+    private final boolean showsConditions;
     private long[] invokedByGroup;
 
     /** Whether a transfer is valid, by the id of its target within a group. */
@@ -45,6 +51,9 @@ final class WindowMeter implements Observer {
         Machines machines = components.scenario().machines();
         this.cpu = new BusyTime(machines == null ? 1 : machines.cores());
         this.disk = new BusyTime(1);
+        this.conditions = Suppliers.memoize(() -> new MachineConditions(components.scenario()));
+        this.showsConditions =
+                RuntimeFeature.MACHINE_CONDITIONS.isIn(components.scenario().effectiveRevision());
         this.invokedByGroup = new long[ids.groups()];
     }
 
@@ -138,6 +147,10 @@ final class WindowMeter implements Observer {
         private final OperationWindow ended;
         private final OptionalDouble successRatio;
         private final long[] invoked;
+        private final Supplier<double[]> slowdowns = Suppliers.memoize(
+                () -> conditions.get().slowdowns(components.injector().activeFaults()));
+        private final Supplier<Map<Integer, Duration>> stops = Suppliers.memoize(
+                () -> conditions.get().firstStops(components.injector().plannedStops()));
 
         View(Host host, OperationWindow ended, OptionalDouble successRatio, long[] invoked) {
             this.host = host;
@@ -237,6 +250,17 @@ final class WindowMeter implements Observer {
         @Override
         public OptionalDouble diskUtilization(int machine) {
             return disk.of(machine);
+        }
+
+        @Override
+        public double slowdown(int machine) {
+            return showsConditions ? slowdowns.get()[requireId("machine", machine, machines())] : 1;
+        }
+
+        @Override
+        public Optional<Duration> plannedStop(int machine) {
+            return Optional.ofNullable(
+                    showsConditions ? stops.get().get(requireId("machine", machine, machines())) : null);
         }
 
         @Override
