@@ -197,15 +197,18 @@ public final class FaultInjector {
         return open.all().stream().map(ActiveFault::fault).toList();
     }
 
-    /** Returns the coming stops that an operator would know of, each with its earliest time. Crashes come unannounced. */
+    /** Returns the current and coming stops that an operator would know of, each with its earliest time. Crashes come unannounced. */
     @Internal
     public List<Fault> plannedStops() {
         List<Fault> stops = new ArrayList<>(nextRestartSteps.values());
+        activeFaults().stream()
+                .filter(fault -> FaultType.of(fault) == FaultType.STOP)
+                .forEach(stops::add);
         for (PlanEntry entry : entries) {
             Fault fault = entry.listed;
-            if (fault.at().toNanos() > host.nowNanos() && FaultType.of(fault) == FaultType.STOP) {
+            if (fault.at().toNanos() >= host.nowNanos() && FaultType.of(fault) == FaultType.STOP) {
                 stops.add(fault);
-            } else if (fault.at().toNanos() > host.nowNanos() && FaultType.of(fault) == FaultType.ROLLING_RESTART) {
+            } else if (fault.at().toNanos() >= host.nowNanos() && FaultType.of(fault) == FaultType.ROLLING_RESTART) {
                 stops.add(HealthGatedRestart.startingAt(
                         fault.at(), ((Trigger) fault).inject().get(0)));
             }

@@ -40,7 +40,7 @@ final class DrainedMachines {
             if (window.plannedStop(machine)
                     .filter(at -> at.compareTo(horizon) <= 0)
                     .isPresent()) {
-                reasons.put(machine, "is about to stop");
+                reasons.put(machine, "is stopping");
             } else if (slowWindowsLeft[machine] > 0) {
                 reasons.put(machine, "is slow");
             }

@@ -84,7 +84,7 @@ public interface Window {
         return 1;
     }
 
-    /** Returns the earliest time of a machine's next graceful stop, or of its turn in a rolling restart with a health timeout. */
+    /** Returns the earliest time of a machine's current or next graceful stop, or of its turn in a rolling restart with a health timeout. */
     default Optional<Duration> plannedStop(int machine) {
         return Optional.empty();
     }

@@ -2,6 +2,7 @@ package dev.lockstep.control;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Runner;
@@ -102,9 +103,14 @@ class LeaderBalancerTest {
     @ValueSource(strings = {"", ", healthTimeout: 5s"})
     void aMachineLeadsNothingWhenItsTurnToRestartComes(String gate) {
         RunResult result =
-                run("faults=[{rollingRestart: {machines: [2, 3], at: 8500ms, downtime: 1s, gap: 5s" + gate + "}}]");
+                run("faults=[{rollingRestart: {machines: [2, 3], at: 8s, downtime: 1s, gap: 5s" + gate + "}}]");
 
         assertThat(result.status()).isEqualTo(CheckStatus.PASSED);
+        Cluster cluster = CLUSTER.bind().cluster();
+        assertThat(result.decisions())
+                .filteredOn(decision -> decision.at().toSeconds() == 8)
+                .flatExtracting(Decision::leaders)
+                .noneMatch(replica -> cluster.machineOf(replica) == 2);
         assertThat(leadersBySecond.get(8L)[2]).isZero();
         assertThat(leadersBySecond.get(8L)[3]).isPositive();
         assertThat(leadersBySecond.get(14L)[3]).isZero();
