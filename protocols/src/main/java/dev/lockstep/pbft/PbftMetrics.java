@@ -101,14 +101,16 @@ final class PbftMetrics {
                             "stateTransferSecondsP50",
                             "Median time from the return of a replica until it has fetched the state.")
                     .lowerIsBetter()
-                    .absentWhen("no returning replica fetched it"),
+                    .absentWhen("no returning replica fetched it")
+                    .revised(1),
             Metric.seconds(
                             "stateTransferSecondsP95",
                             "95th percentile of the time from the return of a replica until it has fetched "
                                     + "the state.")
                     .lowerIsBetter()
                     .absentWhen("no returning replica fetched it")
-                    .acrossGroups(Metric.Aggregation.MAX),
+                    .acrossGroups(Metric.Aggregation.MAX)
+                    .revised(1),
             Metric.of(
                             "stateTransferBytes",
                             Metric.Unit.BYTES,

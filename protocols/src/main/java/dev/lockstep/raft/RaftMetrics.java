@@ -17,14 +17,16 @@ final class RaftMetrics {
                             "electionSecondsP50",
                             "Median time from the first vote or pre-vote until a leader is elected.")
                     .lowerIsBetter()
-                    .absentWhen("no leader was elected"),
+                    .absentWhen("no leader was elected")
+                    .revised(1),
             Metric.seconds(
                             "electionSecondsP95",
                             "95th percentile of the time from the first vote or pre-vote until a leader is "
                                     + "elected.")
                     .lowerIsBetter()
                     .absentWhen("no leader was elected")
-                    .acrossGroups(Metric.Aggregation.MAX),
+                    .acrossGroups(Metric.Aggregation.MAX)
+                    .revised(1),
             Metric.seconds(
                             "leaderDetectionSecondsMean",
                             "Mean time from the crash or pause of a leader until a follower times out.")
@@ -101,38 +103,44 @@ final class RaftMetrics {
                             "stateTransferSecondsP50",
                             "Median time from the return of a server until it installs a snapshot.")
                     .lowerIsBetter()
-                    .absentWhen("no returning server installed one"),
+                    .absentWhen("no returning server installed one")
+                    .revised(1),
             Metric.seconds(
                             "stateTransferSecondsP95",
                             "95th percentile of the time from the return of a server until it installs a "
                                     + "snapshot.")
                     .lowerIsBetter()
                     .absentWhen("no returning server installed one")
-                    .acrossGroups(Metric.Aggregation.MAX),
+                    .acrossGroups(Metric.Aggregation.MAX)
+                    .revised(1),
             Metric.count("membershipChanges", "Configuration changes committed.")
                     .higherIsBetter(),
             Metric.seconds(
                             "membershipChangeSecondsMean",
                             "Mean time from appending a configuration change to committing it.")
                     .lowerIsBetter()
-                    .absentWhen("no change was committed"),
+                    .absentWhen("no change was committed")
+                    .revised(1),
             Metric.seconds(
                             "membershipChangeSecondsMax",
                             "Longest time from appending a configuration change to committing it.")
                     .lowerIsBetter()
                     .absentWhen("no change was committed")
-                    .acrossGroups(Metric.Aggregation.MAX),
+                    .acrossGroups(Metric.Aggregation.MAX)
+                    .revised(1),
             Metric.seconds(
                             "membershipChangeSecondsP50",
                             "Median time from appending a configuration change to committing it.")
                     .lowerIsBetter()
-                    .absentWhen("no change was committed"),
+                    .absentWhen("no change was committed")
+                    .revised(1),
             Metric.seconds(
                             "membershipChangeSecondsP95",
                             "95th percentile of the time from appending a configuration change to committing " + "it.")
                     .lowerIsBetter()
                     .absentWhen("no change was committed")
-                    .acrossGroups(Metric.Aggregation.MAX),
+                    .acrossGroups(Metric.Aggregation.MAX)
+                    .revised(1),
             Metric.count("membershipChangesUnfinished", "Configuration changes still uncommitted at the end.")
                     .lowerIsBetter(),
             Metric.count("catchUpRounds", "Replication rounds that new servers needed to catch up.")

@@ -148,6 +148,33 @@ class MeasuresTest {
                 .containsEntry("membershipChangeSecondsMax", 1.0);
     }
 
+    @Test
+    void aChangeThatWasOverwrittenIsNeitherUnfinishedNorPartOfTheNext() {
+        MembershipMeasure membership = new MembershipMeasure();
+        Configuration four = Configuration.ofFirst(4);
+        membership.observe(1 * SECOND, 0, new RaftEvent.ConfigurationUsed(10, four));
+        membership.observe(3 * SECOND, 0, new RaftEvent.ConfigurationUsed(0, Configuration.ofFirst(3)));
+        assertThat(reported(membership, 4)).containsEntry("membershipChangesUnfinished", 0L);
+
+        membership.observe(8 * SECOND, 1, new RaftEvent.ConfigurationUsed(60, four));
+        membership.observe(9 * SECOND, 1, new RaftEvent.ConfigurationCommitted(60, four));
+        assertThat(reported(membership, 20)).containsEntry("membershipChangeSecondsMax", 1.0);
+    }
+
+    @Test
+    void anElectionIncludesItsSplitVotesButNoLateVoteOrCampaignUnderAnIdleLeader() {
+        leadership.observe(0, 0, new RaftEvent.VoteGranted(1, 0));
+        leadership.observe(0, 0, new LeaderElected(1));
+        leadership.observe(1 * SECOND, 2, new RaftEvent.VoteGranted(1, 0));
+        leadership.observe(2 * SECOND, 2, new RaftEvent.PreVoteGranted(2, 2));
+        leadership.observe(10 * SECOND, 0, new NodeLifecycle.Crashed(DiskFate.KEEP));
+        leadership.observe(11 * SECOND, 1, new RaftEvent.VoteGranted(2, 1));
+        leadership.observe(13 * SECOND, 2, new RaftEvent.VoteGranted(3, 2));
+        leadership.observe(14 * SECOND, 2, new LeaderElected(3));
+
+        assertThat(reported(leadership, 20)).containsEntry("electionSecondsP95", 3.0);
+    }
+
     private void commit(long second, int node, long term) {
         leadership.observe(second * SECOND, node, new CommitAdvanced(term, second, term, true));
     }

@@ -1,6 +1,7 @@
 package dev.lockstep.protocol;
 
 import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import java.util.Arrays;
 
@@ -10,6 +11,8 @@ public final class ReturnTimes {
     private static final long NOT_WAITING = -1;
 
     private long[] sinceNanos = new long[0];
+    private long[] missedPosition = new long[0];
+    private long highestPosition;
     private final DurationSpread spread = new DurationSpread();
 
     /** Starts the clock for a node if the event is its restart. */
@@ -18,9 +21,22 @@ public final class ReturnTimes {
             if (node >= sinceNanos.length) {
                 int before = sinceNanos.length;
                 sinceNanos = Arrays.copyOf(sinceNanos, node + 1);
+                missedPosition = Arrays.copyOf(missedPosition, node + 1);
                 Arrays.fill(sinceNanos, before, node + 1, NOT_WAITING);
             }
             sinceNanos[node] = timeNanos;
+            missedPosition[node] = highestPosition;
+        } else if (event instanceof NodeLifecycle.Reformed && node < sinceNanos.length) {
+            sinceNanos[node] = NOT_WAITING; // measures do not see whether a Byzantine node has caught up
+        }
+    }
+
+    /** Records that a node has applied its log up to a position. Once it is past what it missed, a transfer is not due to its restart. */
+    @Internal
+    public void applied(int node, long position) {
+        highestPosition = Math.max(highestPosition, position);
+        if (node < sinceNanos.length && position > missedPosition[node]) {
+            sinceNanos[node] = NOT_WAITING;
         }
     }
 

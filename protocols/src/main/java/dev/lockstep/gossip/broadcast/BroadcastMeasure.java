@@ -6,6 +6,7 @@ import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Measure;
+import java.util.BitSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -28,6 +29,7 @@ final class BroadcastMeasure implements Measure {
 
         private final long startNanos;
         private final int liveNodes;
+        private final BitSet reached = new BitSet();
         private int delivered;
         private int lastHops;
         private long lastNanos;
@@ -51,7 +53,9 @@ final class BroadcastMeasure implements Measure {
             messages.putIfAbsent(broadcast.message(), new Spread(timeNanos, up));
         } else if (event instanceof BroadcastEvent.Delivered delivered) {
             Spread spread = messages.get(delivered.message());
-            if (spread != null) {
+            // a node that forgot a message in a crash may deliver it again
+            if (spread != null && !spread.reached.get(node)) {
+                spread.reached.set(node);
                 spread.delivered++;
                 spread.lastHops = Math.max(spread.lastHops, delivered.hops());
                 spread.lastNanos = timeNanos;

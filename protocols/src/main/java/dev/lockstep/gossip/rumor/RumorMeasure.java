@@ -6,6 +6,7 @@ import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Measure;
+import java.util.BitSet;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -44,7 +45,7 @@ final class RumorMeasure implements Measure {
                 spread = new Spread(timeNanos, delivered.cycle());
                 rumors.put(delivered.rumor(), spread);
             }
-            spread.delivered(timeNanos, delivered.cycle());
+            spread.delivered(node, timeNanos, delivered.cycle());
         } else if (event instanceof RumorEvent.InterestLost) {
             changeInterest(node, -1);
         } else if (event instanceof RumorEvent.TurnedAway) {
@@ -62,7 +63,7 @@ final class RumorMeasure implements Measure {
         int reachedAll = 0;
         int travelled = 0;
         for (Spread spread : rumors.values()) {
-            residue += Math.max(0, members - spread.deliveries) / (double) members;
+            residue += (members - spread.deliveries) / (double) members;
             average += spread.averageCycles();
             last += spread.lastCycles();
             lastSeconds += (spread.lastNanos - spread.firstNanos) / NANOS_PER_SECOND;
@@ -93,6 +94,7 @@ final class RumorMeasure implements Measure {
 
         private final long firstNanos;
         private final long firstCycle;
+        private final BitSet reached = new BitSet();
         private long lastNanos;
         private long lastCycle;
         private long deliveries;
@@ -103,7 +105,11 @@ final class RumorMeasure implements Measure {
             this.firstCycle = firstCycle;
         }
 
-        void delivered(long timeNanos, long cycle) {
+        void delivered(int node, long timeNanos, long cycle) {
+            if (reached.get(node)) {
+                return; // the node forgot the rumor in a crash
+            }
+            reached.set(node);
             deliveries++;
             lastNanos = timeNanos;
             lastCycle = Math.max(lastCycle, cycle);

@@ -50,6 +50,7 @@ public final class ViewChangeMeasure implements Measure {
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
         return List.of(
+                PbftEvent.Executed.class,
                 PbftEvent.ViewChangeStarted.class,
                 PbftEvent.ViewEntered.class,
                 PbftEvent.NewViewRefused.class,
@@ -62,7 +63,9 @@ public final class ViewChangeMeasure implements Measure {
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         returns.observe(timeNanos, node, event);
-        if (event instanceof PbftEvent.ViewChangeStarted change) {
+        if (event instanceof PbftEvent.Executed executed) {
+            returns.applied(node, executed.appliedPosition());
+        } else if (event instanceof PbftEvent.ViewChangeStarted change) {
             started++;
             requestedViews[node] = change.view();
             if (inProgressSince == NOT_IN_PROGRESS && laterViewRequests() >= quorums.weak()) {

@@ -46,10 +46,8 @@ public final class LeadershipMeasure implements Measure {
     private long leaderlessNanos;
     private long longestGapNanos;
     private final DurationSpread gaps = new DurationSpread();
-    private final DurationSpread campaigns = new DurationSpread();
+    private final ElectionTimes electionTimes = new ElectionTimes();
     private final FailureDetection detection = new FailureDetection();
-    private long campaignBeganNanos = -1;
-    private long wonCampaignBeganNanos = -1;
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
@@ -73,8 +71,12 @@ public final class LeadershipMeasure implements Measure {
         if (event instanceof RaftEvent.CommitAdvanced advanced) {
             if (advanced.leader()) {
                 committed(timeNanos, node, advanced.term());
+                electionTimes.committed(node);
             }
-        } else if (event instanceof RaftEvent.TermAdvanced advanced) {
+            return;
+        }
+        electionTimes.observe(timeNanos, node, event);
+        if (event instanceof RaftEvent.TermAdvanced advanced) {
             highestTerm = Math.max(highestTerm, advanced.term());
         } else if (event instanceof RaftEvent.Recovered recovered) {
             highestTerm = Math.max(highestTerm, recovered.term());
@@ -93,15 +95,10 @@ public final class LeadershipMeasure implements Measure {
             transfersGivenUp++;
         } else if (event instanceof RaftEvent.PreVoteGranted vote) {
             preVotesStarted += vote.candidate() == node ? 1 : 0;
-            beginCampaign(timeNanos);
         } else if (event instanceof RaftEvent.VoteGranted vote) {
             electionsStarted += vote.candidate() == node ? 1 : 0;
-            beginCampaign(timeNanos);
         } else if (event instanceof RaftEvent.LeaderElected) {
             elections++;
-            wonCampaignBeganNanos = campaignBeganNanos;
-            campaigns.add(timeNanos - (campaignBeganNanos < 0 ? timeNanos : campaignBeganNanos));
-            campaignBeganNanos = -1;
             leaderChanges += lastLeader != NOBODY && lastLeader != node ? 1 : 0;
             lastLeader = node;
         } else {
@@ -110,13 +107,6 @@ public final class LeadershipMeasure implements Measure {
                 leadershipEnded(timeNanos, node);
             }
         }
-    }
-
-    /**
-     * Starts timing an election at the first vote or pre-vote, including a self-vote. The next elected leader ends it.
-     */
-    private void beginCampaign(long timeNanos) {
-        campaignBeganNanos = campaignBeganNanos < 0 ? timeNanos : campaignBeganNanos;
     }
 
     private void committed(long timeNanos, int node, long term) {
@@ -128,7 +118,7 @@ public final class LeadershipMeasure implements Measure {
         } else if (committer == NOBODY) {
             addGap(timeNanos - gapStartNanos);
         } else if (term > committerTerm) {
-            addGap(timeNanos - Math.max(lastCommitNanos, wonCampaignBeganNanos));
+            addGap(timeNanos - Math.max(lastCommitNanos, electionTimes.lastWonBeganNanos()));
         }
         committer = node;
         committerTerm = term;
@@ -162,12 +152,12 @@ public final class LeadershipMeasure implements Measure {
         report.put(LEADER_CHANGES, leaderChanges);
         report.put("highestTerm", highestTerm);
         boolean hadLeader = firstCommitNanos >= 0;
-        report.put("electionsUnfinished", committer == NOBODY && campaignBeganNanos >= 0 ? 1L : 0L);
+        report.put("electionsUnfinished", committer == NOBODY && electionTimes.isInProgress() ? 1L : 0L);
         report.putIf(hadLeader, "firstCommitSeconds", firstCommitNanos / NANOS_PER_SECOND);
         report.putIf(hadLeader, "leaderlessSeconds", leaderlessNanos / NANOS_PER_SECOND);
         report.putIf(hadLeader, "longestLeaderlessSeconds", longestGapNanos / NANOS_PER_SECOND);
         gaps.report("leaderlessSeconds", report);
-        campaigns.report("electionSeconds", report);
+        electionTimes.report(report);
         detection.report(report);
     }
 }

@@ -8,7 +8,10 @@ import dev.lockstep.protocol.Measure;
 import dev.lockstep.raft.Configuration;
 import dev.lockstep.raft.RaftEvent;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MembershipMeasure implements Measure {
 
-    private static final long NONE = -1;
+    private record Change(RaftEvent.ConfigurationUsed entry, long beganNanos) {}
 
     private long changes;
     private long totalNanos;
@@ -26,7 +29,9 @@ public final class MembershipMeasure implements Measure {
     private long catchUpRounds;
     private long settledIndex;
     private @Nullable Configuration settled;
-    private long beganNanos = NONE;
+
+    /** The uncommitted change in each server's log. A change that is overwritten everywhere is never counted. */
+    private final Map<Integer, Change> pending = new TreeMap<>();
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
@@ -40,9 +45,9 @@ public final class MembershipMeasure implements Measure {
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof RaftEvent.ConfigurationUsed used) {
             if (used.index() <= settledIndex || Objects.equals(used.configuration(), settled)) {
-                return; // a lagging server catches up, or a server reverts to the previous configuration
-            } else if (beganNanos == NONE) {
-                beganNanos = timeNanos;
+                pending.remove(node); // a lagging server catches up, or a server reverts to the previous configuration
+            } else {
+                pending.put(node, new Change(used, beganNanos(timeNanos, node, used)));
             }
         } else if (event instanceof RaftEvent.ConfigurationCommitted committed) {
             committed(timeNanos, committed);
@@ -51,26 +56,45 @@ public final class MembershipMeasure implements Measure {
         }
     }
 
+    private long beganNanos(long timeNanos, int node, RaftEvent.ConfigurationUsed used) {
+        for (Change change : pending.values()) {
+            if (change.entry.equals(used)) {
+                return change.beganNanos;
+            }
+        }
+        Change previous = pending.get(node);
+        // the entry that leaves a joint configuration continues its change
+        return previous != null
+                        && previous.entry.configuration().isJoint()
+                        && !used.configuration().isJoint()
+                ? previous.beganNanos
+                : timeNanos;
+    }
+
     private void committed(long timeNanos, RaftEvent.ConfigurationCommitted committed) {
         if (committed.index() <= settledIndex || committed.configuration().isJoint()) {
             return;
         }
         settledIndex = committed.index();
         settled = committed.configuration();
-        if (beganNanos != NONE) {
-            long nanos = timeNanos - beganNanos;
+        Optional<Change> change = pending.values().stream()
+                .filter(candidate -> candidate.entry.index() == settledIndex
+                        && candidate.entry.configuration().equals(settled))
+                .findFirst();
+        pending.values().removeIf(candidate -> candidate.entry.index() <= settledIndex);
+        if (change.isPresent()) {
+            long nanos = timeNanos - change.get().beganNanos;
             changes++;
             totalNanos += nanos;
             longestNanos = Math.max(longestNanos, nanos);
             spread.add(nanos);
-            beganNanos = NONE;
         }
     }
 
     @Override
     public void report(long endNanos, Report report) {
         report.put("membershipChanges", changes);
-        report.put("membershipChangesUnfinished", beganNanos == NONE ? 0L : 1L);
+        report.put("membershipChangesUnfinished", pending.isEmpty() ? 0L : 1L);
         report.putRatio("membershipChangeSecondsMean", totalNanos / NANOS_PER_SECOND, changes);
         report.putIf(changes > 0, "membershipChangeSecondsMax", longestNanos / NANOS_PER_SECOND);
         spread.report("membershipChangeSeconds", report);

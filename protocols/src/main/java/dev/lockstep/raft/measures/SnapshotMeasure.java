@@ -17,13 +17,19 @@ public final class SnapshotMeasure implements Measure {
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
-        return List.of(RaftEvent.SnapshotTaken.class, RaftEvent.SnapshotInstalled.class, NodeLifecycle.Started.class);
+        return List.of(
+                RaftEvent.EntriesApplied.class,
+                RaftEvent.SnapshotTaken.class,
+                RaftEvent.SnapshotInstalled.class,
+                NodeLifecycle.Started.class);
     }
 
     @Override
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         returns.observe(timeNanos, node, event);
-        if (event instanceof RaftEvent.SnapshotTaken snapshot) {
+        if (event instanceof RaftEvent.EntriesApplied applied) {
+            returns.applied(node, applied.appliedPosition());
+        } else if (event instanceof RaftEvent.SnapshotTaken snapshot) {
             taken++;
             largestBytes = Math.max(largestBytes, snapshot.sizeBytes());
         } else if (event instanceof RaftEvent.SnapshotInstalled) {
