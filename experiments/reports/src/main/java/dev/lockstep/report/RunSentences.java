@@ -87,9 +87,21 @@ final class RunSentences {
         if (outages.longValue() == 0) {
             return Optional.of(client + "no outage longer than " + seconds(result, Availability.THRESHOLD));
         }
-        return Optional.of(client + "down " + seconds(result, Availability.DOWNTIME) + " in "
-                + ReportNumbers.counted(outages.longValue(), "outage") + ", longest "
-                + seconds(result, Availability.LONGEST));
+        return Optional.of(client + "down " + seconds(result, Availability.DOWNTIME)
+                + (result.clusterOverTime() == null ? " in " : " in the worst group; all groups had ")
+                + interruptions(result, outages.longValue()) + ", longest " + seconds(result, Availability.LONGEST));
+    }
+
+    /** Counts the intervals that the downtime consists of. Results of older versions have only the number of outages. */
+    private static String interruptions(RunResult result, long outages) {
+        String counted = ReportNumbers.counted(outages, "outage");
+        Number interruptions = result.measures().get(Availability.INTERRUPTIONS);
+        if (interruptions == null) {
+            return counted + " of one or more interruptions";
+        }
+        return interruptions.longValue() == outages
+                ? counted
+                : ReportNumbers.counted(interruptions.longValue(), "interruption") + " (" + counted + ")";
     }
 
     /** Describes the expiries and the closest call, if the workload renews leases. */

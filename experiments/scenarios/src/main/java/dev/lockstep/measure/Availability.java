@@ -63,6 +63,9 @@ public final class Availability implements Measure {
     /** The number of outages across all groups. */
     public static final String OUTAGES = "outages";
 
+    /** The number of outages if repeated interruptions with one cause count separately, as they do in all durations. */
+    public static final String INTERRUPTIONS = "interruptions";
+
     /** The longest wait that counts as ordinary latency. */
     public static final String THRESHOLD = "outageThresholdSeconds";
 
@@ -216,7 +219,8 @@ public final class Availability implements Measure {
             spread.add(outage.nanos());
         }
         report.put(DOWNTIME, Arrays.stream(downNanos).max().orElseThrow() / NANOS_PER_SECOND);
-        report.put(LONGEST, spread.percentileSeconds(100));
+        report.put(LONGEST, outages.stream().mapToLong(Outage::nanos).max().orElse(0) / NANOS_PER_SECOND);
+        report.put(INTERRUPTIONS, (long) outages.size());
         report.put(OUTAGES, counter.count(outages, groups.length));
         report.put(THRESHOLD, threshold.nanos() / NANOS_PER_SECOND);
         report.put(DOWNTIME + "P50", spread.percentileSeconds(50));

@@ -102,18 +102,18 @@ final class RequestAvailability {
         });
         report.put(Availability.OVERDUE, countOverdue(all, endNanos));
         RequestTally overall = new RequestTally().include(all.byKind[READS]).include(all.byKind[WRITES]);
-        report.put(Availability.FRACTION, overall.fraction());
+        report.put(Availability.FRACTION, overall.fraction(overall));
         List<String> names = new ArrayList<>(
                 Availability.KINDS.stream().map(Availability::ofKind).toList());
         names.addAll(List.of(Availability.READS, Availability.WRITES));
         for (int kind = 0; kind < names.size(); kind++) {
-            report.putIf(!all.byKind[kind].isEmpty(), names.get(kind), all.byKind[kind].fraction());
+            report.putIf(!all.byKind[kind].isEmpty(), names.get(kind), all.byKind[kind].fraction(overall));
         }
         report.put(
                 Availability.WORST_CLIENT,
                 Arrays.stream(all.byClient)
                         .filter(client -> !client.isEmpty())
-                        .mapToDouble(RequestTally::fraction)
+                        .mapToDouble(client -> client.fraction(overall))
                         .min()
                         .orElse(0));
     }

@@ -44,9 +44,14 @@ final class RequestTally {
         return served + unserved == 0;
     }
 
-    /** Returns the fraction of requests served in time, or 0 if none were. */
-    double fraction() {
-        double displaced = servedLoopNanos == 0 ? 0 : unservedLoopNanos * servedInLoop / servedLoopNanos;
+    /**
+     * Returns the fraction of requests served in time, or 0 if none were.
+     *
+     * @param overall the tally of all requests, which sets the pace of the loop if none of these was served in it
+     */
+    double fraction(RequestTally overall) {
+        RequestTally pace = servedLoopNanos == 0 ? overall : this;
+        double displaced = pace.servedLoopNanos == 0 ? 0 : unservedLoopNanos * pace.servedInLoop / pace.servedLoopNanos;
         return served == 0 ? 0 : served / (served + unserved + Math.max(0, displaced - unservedInLoop));
     }
 }

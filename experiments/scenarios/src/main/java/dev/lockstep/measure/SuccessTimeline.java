@@ -11,8 +11,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A timeline of successful operations in 100 ms bins, used to detect when throughput has recovered. Each bin takes 24
- * bytes and stores its count, its first and last success, and its longest gap.
+ * A timeline of successful operations in 100 ms bins, used to detect when throughput has recovered. Each bin takes 28
+ * bytes and stores its counts, its first and last success, and its longest gap.
  */
 public final class SuccessTimeline implements Observer {
 
@@ -37,10 +37,29 @@ public final class SuccessTimeline implements Observer {
     private int[] lastNanos = new int[64];
     private int[] gapNanos = new int[64];
     private int[] gapEndNanos = new int[64];
+    private int[] offered = new int[64];
+    private final boolean isLoadIndependent;
+
+    /** Creates a timeline that expects throughput to return to its earlier level, whatever the load. */
+    public SuccessTimeline() {
+        this(false);
+    }
+
+    /**
+     * Creates a timeline.
+     *
+     * @param isLoadIndependent whether the offered load does not react to the cluster. Operations that were not offered are then not missed
+     */
+    @Internal
+    public SuccessTimeline(boolean isLoadIndependent) {
+        this.isLoadIndependent = isLoadIndependent;
+    }
 
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
-        return List.of(ClientEvent.Succeeded.class);
+        return isLoadIndependent
+                ? List.of(ClientEvent.Succeeded.class, ClientEvent.Invoked.class)
+                : List.of(ClientEvent.Succeeded.class);
     }
 
     @Override
@@ -52,10 +71,13 @@ public final class SuccessTimeline implements Observer {
     public void observe(long timeNanos, int node, ProtocolEvent event) {
         if (event instanceof ClientEvent.Succeeded) {
             succeeded(timeNanos);
+        } else if (event instanceof ClientEvent.Invoked) {
+            int bin = allocateBin(timeNanos);
+            offered[bin]++;
         }
     }
 
-    private void succeeded(long timeNanos) {
+    private int allocateBin(long timeNanos) {
         int bin = Math.toIntExact(timeNanos / BIN_NANOS);
         if (bin >= counts.length) {
             int capacity = Math.max(bin + 1, counts.length * 2);
@@ -64,7 +86,13 @@ public final class SuccessTimeline implements Observer {
             lastNanos = Arrays.copyOf(lastNanos, capacity);
             gapNanos = Arrays.copyOf(gapNanos, capacity);
             gapEndNanos = Arrays.copyOf(gapEndNanos, capacity);
+            offered = Arrays.copyOf(offered, capacity);
         }
+        return bin;
+    }
+
+    private void succeeded(long timeNanos) {
+        int bin = allocateBin(timeNanos);
         int within = (int) (timeNanos % BIN_NANOS);
         if (counts[bin] == 0) {
             firstNanos[bin] = within;
@@ -186,11 +214,18 @@ public final class SuccessTimeline implements Observer {
 
     private boolean hasRecovered(int from, int binsInStep, double expected) {
         double credited = 0;
+        double demanded = 0;
         for (int step = 0; step < STEPS; step++) {
             int start = from + step * binsInStep;
             credited += Math.min(expected, sum(start, start + binsInStep));
+            demanded += isLoadIndependent ? Math.min(expected, offered(start, start + binsInStep)) : expected;
         }
-        return credited >= RECOVERED_SHARE * STEPS * expected;
+        return credited > 0 && credited >= RECOVERED_SHARE * demanded;
+    }
+
+    private int offered(int from, int until) {
+        return Arrays.stream(offered, Math.min(from, offered.length), Math.min(until, offered.length))
+                .sum();
     }
 
     /** Returns the time of the first success in or after a bin. There must be one. */

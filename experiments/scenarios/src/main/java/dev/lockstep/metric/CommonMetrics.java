@@ -147,7 +147,7 @@ public final class CommonMetrics {
             Metric.seconds("recoveryMaxSeconds", "Longest time after a fault until throughput was back.")
                     .lowerIsBetter()
                     .absentWhen("no fault occurred under load, or throughput did not come back")
-                    .revised(2),
+                    .revised(3),
             Metric.seconds(
                             "peakRecoverySeconds",
                             "Longest time from the end of a load peak until its backlog was cleared.")
@@ -220,6 +220,11 @@ public final class CommonMetrics {
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
                     .revised(1),
+            Metric.count(
+                            "interruptions",
+                            "Outages with each repeated interruption counted separately, as in their lengths.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation was invoked"),
             Metric.seconds(
                             "outageThresholdSeconds",
                             "Longest wait that counts as ordinary latency and not as an outage.")

@@ -72,7 +72,9 @@ public final class RunMeasurements {
         this.administrationLog = new AdministrationLog(GroupIds.of(scenario.groups(), cluster));
         this.milestones = cluster.clients() == 0 ? null : deployment.milestones();
         this.clientMeasure = new ClientMeasure(cluster, scenario.groups(), measureFrom, loadEnd, milestones);
-        this.successes = run.plan().faults().faults().isEmpty() && !run.isStepped() ? null : new SuccessTimeline();
+        this.successes = run.plan().faults().faults().isEmpty() && !run.isStepped()
+                ? null
+                : new SuccessTimeline(scenario.workload().isOpen() && scenario.controllers() == null);
         List<Long> steps = Stairs.bounds(scenario.workload(), scenario.duration());
         this.stairs = steps.isEmpty() || cluster.clients() == 0 ? null : new StairsMeasure(steps);
         this.availability = new Availability(
