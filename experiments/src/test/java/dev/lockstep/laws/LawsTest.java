@@ -1,0 +1,169 @@
+package dev.lockstep.laws;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.explore.StartingPoint;
+import dev.lockstep.laws.LawScenarios.Bottleneck;
+import dev.lockstep.laws.MetricLaws.Law;
+import dev.lockstep.laws.ObservedRun.Event;
+import dev.lockstep.laws.ObservedRun.Transit;
+import dev.lockstep.metric.MetricRegistry;
+import dev.lockstep.protocol.KeyedDraw;
+import dev.lockstep.protocol.ReplicaProgress;
+import dev.lockstep.sampling.SampleSize;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.stored.EveryFieldScenarios;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Checks the laws that every run obeys, whatever its verdict, on generated scenarios. */
+@Tag("slow")
+class LawsTest {
+
+    private final List<String> violations = new ArrayList<>();
+    private final Set<Law> applied = new HashSet<>();
+    private final Set<Law> known = new LinkedHashSet<>();
+
+    @AfterEach
+    void noLawWasViolated() {
+        assertThat(violations)
+                .withFailMessage(() -> String.join("\n", violations))
+                .isEmpty();
+    }
+
+    @Test
+    void generatedScenariosObeyTheLaws(@TempDir Path directory) throws IOException {
+        checkEveryField(directory);
+        checkExplored();
+
+        if (isFullSample()) {
+            assertThat(applied).as("the laws whose operands some run had").containsAll(known);
+        }
+    }
+
+    private void checkEveryField(Path directory) throws IOException {
+        EveryFieldScenarios scenarios = new EveryFieldScenarios(directory);
+        for (String template : EveryFieldScenarios.templates()) {
+            check(template, scenarios.scenario(template, EveryFieldScenarios.UNVARIED), 1);
+            for (long seed : seeds(0, 3)) {
+                check("varied " + template, scenarios.scenario(template, seed), seed);
+            }
+        }
+    }
+
+    private void checkExplored() {
+        for (String protocol : LawScenarios.EXPLORED) {
+            Scenario base = StartingPoint.of(protocol);
+            for (long seed : seeds(3, 150)) {
+                check("short " + protocol, LawScenarios.shortRun(base, seed), seed);
+            }
+            for (long seed : seeds(0, 30)) {
+                check("swarm " + protocol, LawScenarios.swarm(base, seed), seed);
+            }
+        }
+        Scenario groups = LawScenarios.yaml("protocol: raft, nodes: 9, groups: 3, clients: 3, machines: {count: 4}");
+        for (long seed : seeds(2, 100)) {
+            check("short groups", LawScenarios.shortRun(groups, seed), seed);
+        }
+    }
+
+    /** The utilization law: the work that the successful operations needed was done within the time that resources were busy. */
+    @Test
+    void anExhaustedResourceLimitsThroughput() {
+        for (Bottleneck bottleneck : Bottleneck.values()) {
+            for (long seed : seeds(2, 10)) {
+                Scenario scenario = LawScenarios.saturated(bottleneck, seed);
+                ObservedRun run = check(bottleneck.name(), scenario, seed);
+                Quantities values = new Quantities(run);
+                // each machine has a replica of every group, and a write needs two of the three
+                double demandNanos = switch (bottleneck) {
+                    case NIC -> run.wireNanos(new Transit(0, 0, 0, 1, LawScenarios.VALUE_BYTES)) / 3;
+                    case DISK -> LawScenarios.VALUE_BYTES * scenario.disk().writeByteNanos() * 2 / 3;
+                    case CPU -> scenario.costs().apply().toNanos() / values.applyAsDouble("$cores") * 2 / 3;
+                };
+                double utilization = values.applyAsDouble(
+                        switch (bottleneck) {
+                            case NIC -> "networkCardMaxShare";
+                            case DISK -> "diskMaxShare";
+                            case CPU -> "cpuMaxShare";
+                        });
+
+                assertThat(run.result.operationsPerSecond() * demandNanos / 1e9)
+                        .as("%s, seed %d", bottleneck, seed)
+                        .isBetween(0.1, utilization);
+            }
+        }
+    }
+
+    /** Link delays are not among the faults: a message in flight keeps its delay. */
+    @Test
+    void aFaultStopsSlowingWorkWhenItEnds() {
+        for (long seed : seeds(2, 8)) {
+            KeyedDraw draw = LawScenarios.draw(seed);
+            long factor = draw.oneOf("factor", List.of(300_000L, 1_000_000L));
+            for (String fault : List.of(
+                    "slow: {node: 0, diskFactor: " + factor,
+                    "slow: {node: 0, cpuFactor: " + factor,
+                    "overload: {count: 4, cpuFactor: " + factor + ", diskFactor: " + factor,
+                    "memoryPressure: {node: 0, collection: 60s",
+                    "pause: {node: 0",
+                    "stall: {node: 0")) {
+                Scenario scenario = LawScenarios.yaml(
+                        "protocol: " + draw.oneOf("protocol", List.of("raft", "pbft")),
+                        seed % 2 == 0 ? "nodes: 4" : "nodes: 8, groups: 2, machines: {count: 4, cores: 1}",
+                        "clients: 2, duration: 25s, disk: {fsync: 1ms}, costs: {receiveMessage: 100us}",
+                        "workload: {openLoop: {rate: 10, operations: {readShare: 0}}}",
+                        "faults: [" + fault + ", at: 5s, lasts: 2s}]");
+                ObservedRun run = check(fault, scenario, seed);
+                long working = run.events(ReplicaProgress.class)
+                        .filter(event -> event.nanos() > 20_000_000_000L)
+                        .map(Event::node)
+                        .distinct()
+                        .count();
+                // the fault accounts for 2 s of the 25 s
+                if (working < scenario.nodes()
+                        || run.result.nodes().stream().anyMatch(node -> Math.max(node.cpu(), node.disk()) > 0.2)) {
+                    violations.add(fault + ", seed " + seed + " | work is slow after the fault: " + working
+                            + " replicas apply entries, " + run.result.nodes().get(0));
+                }
+            }
+        }
+    }
+
+    private ObservedRun check(String name, Scenario scenario, long seed) {
+        ObservedRun run = new ObservedRun(scenario, seed);
+        Quantities values = new Quantities(run);
+        List<String> found = new ArrayList<>(RunLaws.violations(run));
+        List<Law> laws = new MetricLaws(scenario.protocol()).all();
+        known.addAll(laws);
+        Stream.concat(laws.stream(), MetricRegistry.of(scenario).all().stream().flatMap(MetricLaws::ofUnit))
+                .filter(law -> law.appliesTo(values))
+                .forEach(law -> {
+                    applied.add(law);
+                    law.violation(values).ifPresent(found::add);
+                });
+        found.forEach(violation -> violations.add(name + ", seed " + seed + " | " + violation));
+        return run;
+    }
+
+    static boolean isFullSample() {
+        return SampleSize.either(0, 1) == 1;
+    }
+
+    static long[] seeds(int reduced, int full) {
+        return LongStream.range(0, SampleSize.either(reduced, full))
+                .map(i -> SampleSize.firstSeed() + i)
+                .toArray();
+    }
+}

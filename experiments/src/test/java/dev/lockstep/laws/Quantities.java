@@ -1,0 +1,313 @@
+package dev.lockstep.laws;
+
+import com.google.common.collect.HashMultimap;
+import com.google.common.collect.SetMultimap;
+import dev.lockstep.gossip.broadcast.BroadcastEvent;
+import dev.lockstep.gossip.rumor.RumorEvent;
+import dev.lockstep.groups.GroupIds;
+import dev.lockstep.host.NodeLifecycle;
+import dev.lockstep.laws.ObservedRun.Event;
+import dev.lockstep.laws.ObservedRun.Transit;
+import dev.lockstep.metric.MetricValues;
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.ReplicaProgress;
+import dev.lockstep.raft.RaftEvent;
+import dev.lockstep.raft.RoleName;
+import dev.lockstep.scenario.FaultWindow;
+import dev.lockstep.scenario.Scenario;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.IntUnaryOperator;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Collectors;
+import java.util.stream.DoubleStream;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** The operands of the laws in one run; NaN if the run has no such value. No measure is used to derive them from events. */
+final class Quantities implements ToDoubleFunction<String> {
+
+    private final ObservedRun run;
+    private final Scenario scenario;
+    private final GroupIds ids;
+    private final Map<String, Number> values;
+    private final DoubleSummaryStatistics latencyMillis = new DoubleSummaryStatistics();
+
+    Quantities(ObservedRun run) {
+        this.run = run;
+        this.scenario = run.scenario;
+        this.ids = GroupIds.of(scenario.groups(), run.cluster);
+        this.values = new HashMap<>(MetricValues.of(run.result));
+        countEvents();
+        putScenario();
+        putOperations();
+        putResources();
+        putReplicas();
+        putRaft();
+        putGossip();
+    }
+
+    @Override
+    public double applyAsDouble(String name) {
+        if (name.startsWith("$") && !values.containsKey(name)) {
+            throw new IllegalArgumentException("name=" + name + " must be a known quantity");
+        }
+        return values.getOrDefault(name, name.startsWith("#") ? 0 : Double.NaN).doubleValue();
+    }
+
+    private void countEvents() {
+        Set<Integer> byzantine =
+                run.events(NodeLifecycle.Compromised.class).map(Event::node).collect(Collectors.toSet());
+        run.events.stream()
+                .collect(Collectors.groupingBy(
+                        event -> event.content().getClass().getName()))
+                .forEach((type, events) -> {
+                    String name = type.substring(type.lastIndexOf('.') + 1).replace('$', '.');
+                    values.put("#" + name, events.size());
+                    values.put(
+                            "##" + name,
+                            events.stream()
+                                    .filter(event -> !byzantine.contains(event.node()))
+                                    .count());
+                });
+    }
+
+    private void putScenario() {
+        values.put("$seconds", run.endNanos / 1e9);
+        values.put("$replicas", scenario.nodes());
+        values.put("$groups", scenario.groups());
+        values.put("$groupSize", ids.one().replicas());
+        values.put("$ifOneGroup", onlyIf(scenario.groups() == 1, 1));
+        values.put("$machines", run.cluster.machines());
+        values.put(
+                "$cores", scenario.machines() == null ? 1 : scenario.machines().cores());
+        values.put(
+                "$deadlineSeconds",
+                scenario.deadline() == null ? 1 : scenario.deadline().toNanos() / 1e9);
+        values.put(
+                "$secondsSinceFirstFault",
+                run.endNanos / 1e9
+                        - run.result.faults().stream()
+                                .mapToDouble(FaultWindow::fromSeconds)
+                                .min()
+                                .orElse(Double.NaN));
+    }
+
+    private void putOperations() {
+        Duration stop = Objects.requireNonNullElse(scenario.workload().stop(), scenario.duration());
+        long loadNanos = Math.min(run.endNanos, stop.toNanos())
+                - scenario.workload().start().toNanos();
+        values.put("$loadSeconds", onlyIf(loadNanos > 0, loadNanos / 1e9));
+        values.put("$meanInFlight", onlyIf(loadNanos > 0, integrateInFlight() / loadNanos));
+        values.put("$fastestMillis", onlyIf(latencyMillis.getCount() > 0, latencyMillis.getMin()));
+        values.put("$slowestMillis", latencyMillis.getMax());
+        values.put(
+                "$ifAllHavePhases",
+                onlyIf(
+                        run.result.phases().stream().allMatch(phase -> phase.operations() == latencyMillis.getCount()),
+                        1));
+        values.put(
+                "$mostSuccessesInASecond",
+                max(run.result.succeededPerSecond().stream().mapToDouble(Long::doubleValue)));
+        values.put(
+                "$longestWithoutSuccess",
+                longestGap(run.events(ClientEvent.Succeeded.class), ids::groupOf, ids.groups()));
+        values.put(
+                "$longestWithoutSuccessAtAClient",
+                longestGap(
+                        run.events(ClientEvent.Succeeded.class), node -> node - scenario.nodes(), scenario.clients()));
+        double reads = applyAsDouble("readAvailability");
+        double writes = applyAsDouble("writeAvailability");
+        values.put("$worstOfReadsAndWrites", Math.min(reads, writes));
+        values.put("$bestOfReadsAndWrites", Math.max(reads, writes));
+    }
+
+    /** Returns the integral over time of the number of operations in flight that will succeed, and records their latency. */
+    private double integrateInFlight() {
+        Set<Long> successful = run.events(ClientEvent.Succeeded.class)
+                .map(event -> event.content().operationId())
+                .collect(Collectors.toSet());
+        Map<Long, Long> inFlight = new HashMap<>();
+        double integral = 0;
+        long lastNanos = 0;
+        for (Event<ClientEvent> event : run.events(ClientEvent.class).toList()) {
+            integral += (double) inFlight.size() * (event.nanos() - lastNanos);
+            lastNanos = event.nanos();
+            long id = event.content().operationId();
+            if (event.content() instanceof ClientEvent.Invoked && successful.contains(id)) {
+                inFlight.put(id, lastNanos);
+            } else if (event.content() instanceof ClientEvent.Succeeded) {
+                latencyMillis.accept((lastNanos - Objects.requireNonNull(inFlight.remove(id))) / 1e6);
+            }
+        }
+        return integral;
+    }
+
+    private void putResources() {
+        values.put("$transmissions", run.transits.size());
+        values.put(
+                "$transmittedBytes",
+                run.transits.stream().mapToLong(Transit::bytes).sum());
+        values.put("$syncRequests", run.syncRequests);
+        values.put(
+                "$busiestNicSeconds",
+                max(run.byNic(Transit::from).entrySet().stream()
+                        .filter(nic -> nic.getKey() < run.cluster.machines())
+                        .mapToDouble(nic -> nic.getValue().stream()
+                                        .mapToDouble(run::wireNanos)
+                                        .sum()
+                                / 1e9)));
+        values.put(
+                "$busiestDiskSeconds",
+                max(IntStream.range(0, run.cluster.machines())
+                        .mapToDouble(machine -> run.cluster.replicasOn(machine).stream()
+                                        .mapToLong(run.simulation::diskNanos)
+                                        .sum()
+                                / 1e9)));
+    }
+
+    private void putReplicas() {
+        Intervals down = new Intervals();
+        Intervals behind = new Intervals();
+        long[] applied = new long[ids.groups()];
+        long[] missed = new long[scenario.nodes()];
+        for (Event<ProtocolEvent> event : run.events) {
+            if (!run.cluster.isReplica(event.node())) {
+                continue;
+            }
+            int group = ids.groupOf(event.node());
+            if (event.content() instanceof NodeLifecycle.Crashed) {
+                down.begin(event);
+            } else if (event.content() instanceof NodeLifecycle.Started started && started.restart()) {
+                down.end(event);
+                behind.end(event);
+                behind.begin(event);
+                missed[event.node()] = applied[group];
+            } else if (event.content() instanceof ReplicaProgress progress) {
+                applied[group] = Math.max(applied[group], progress.appliedPosition());
+                if (progress.appliedPosition() > missed[event.node()]) {
+                    behind.end(event);
+                }
+            }
+        }
+        values.put("$liveReplicas", scenario.nodes() - down.open.size());
+        values.put("$longestDown", down.longestSeconds());
+        values.put("$longestBehindAfterRestart", behind.longestSeconds());
+        values.put("$highestApplied", max(Arrays.stream(applied).asDoubleStream()));
+    }
+
+    private void putRaft() {
+        values.put(
+                "$longestWithoutCommit",
+                longestGap(
+                        run.events(RaftEvent.CommitAdvanced.class)
+                                .filter(event -> event.content().leader()),
+                        ids::groupOf,
+                        ids.groups()));
+        values.put(
+                "$highestLeaderTerm",
+                max(run.events(RaftEvent.LeaderElected.class)
+                        .mapToDouble(event -> (double) event.content().term())));
+        // the old leader may still commit while its successor collects votes
+        Intervals candidacies = new Intervals();
+        long[] used = new long[scenario.nodes()];
+        long[] committed = new long[ids.groups()];
+        run.events(RaftEvent.class).forEach(event -> {
+            if (event.content() instanceof RaftEvent.RoleChanged changed && changed.from() == RoleName.FOLLOWER) {
+                candidacies.begin(event);
+            } else if (event.content() instanceof RaftEvent.LeaderElected) {
+                candidacies.end(event);
+            } else if (event.content() instanceof RaftEvent.ConfigurationUsed change) {
+                used[event.node()] = change.index();
+            } else if (event.content() instanceof RaftEvent.ConfigurationCommitted change
+                    && !change.configuration().isJoint()) {
+                int group = ids.groupOf(event.node());
+                committed[group] = Math.max(committed[group], change.index());
+            }
+        });
+        values.put("$longestCandidacy", candidacies.longestEndedNanos / 1e9);
+        values.put(
+                "$serversWithUncommittedConfiguration",
+                IntStream.range(0, used.length)
+                        .filter(node -> used[node] > committed[ids.groupOf(node)])
+                        .count());
+    }
+
+    private void putGossip() {
+        values.put(
+                "$distinctDeliveries",
+                run.events(RumorEvent.Delivered.class)
+                        .map(event -> Map.entry(event.node(), event.content().rumor()))
+                        .distinct()
+                        .count());
+        Set<Integer> live = new HashSet<>();
+        Map<Long, Integer> audience = new HashMap<>();
+        SetMultimap<Long, Integer> reached = HashMultimap.create();
+        for (Event<ProtocolEvent> event : run.events) {
+            if (event.content() instanceof NodeLifecycle.Started && run.cluster.isReplica(event.node())) {
+                live.add(event.node());
+            } else if (event.content() instanceof NodeLifecycle.Crashed) {
+                live.remove(event.node());
+            } else if (event.content() instanceof BroadcastEvent.Broadcast broadcast) {
+                audience.putIfAbsent(broadcast.message(), live.size());
+            } else if (event.content() instanceof BroadcastEvent.Delivered delivered) {
+                reached.put(delivered.message(), event.node());
+            }
+        }
+        values.put(
+                "$broadcastCoverage",
+                audience.entrySet().stream()
+                        .mapToDouble(message ->
+                                Math.min(1, reached.get(message.getKey()).size() / (double) message.getValue()))
+                        .sum());
+    }
+
+    /** Returns the longest time in seconds for which one of several sets of nodes had no such event. */
+    private double longestGap(Stream<? extends Event<?>> events, IntUnaryOperator setOf, int sets) {
+        long[] lastNanos = new long[sets];
+        long longest = 0;
+        for (Event<?> event : events.toList()) {
+            int set = setOf.applyAsInt(event.node());
+            longest = Math.max(longest, event.nanos() - lastNanos[set]);
+            lastNanos[set] = event.nanos();
+        }
+        return Math.max(longest, run.endNanos - Arrays.stream(lastNanos).min().orElse(0)) / 1e9;
+    }
+
+    private static double max(DoubleStream values) {
+        return values.max().orElse(0);
+    }
+
+    private static double onlyIf(boolean condition, double value) {
+        return condition ? value : Double.NaN;
+    }
+
+    /** The intervals that nodes spend in some state. */
+    private final class Intervals {
+        final Map<Integer, Long> open = new HashMap<>();
+        long longestEndedNanos;
+
+        void begin(Event<?> event) {
+            open.put(event.node(), event.nanos());
+        }
+
+        void end(Event<?> event) {
+            Long began = open.remove(event.node());
+            longestEndedNanos = Math.max(longestEndedNanos, began == null ? 0 : event.nanos() - began);
+        }
+
+        double longestSeconds() {
+            return open.values().stream()
+                            .mapToLong(began -> run.endNanos - began)
+                            .reduce(longestEndedNanos, Math::max)
+                    / 1e9;
+        }
+    }
+}
