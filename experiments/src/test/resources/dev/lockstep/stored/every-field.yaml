@@ -104,7 +104,7 @@ files:
   protocol: raft
   options: {witnesses: [3], sessions: {timeout: 1h}}
   costs: costs.yaml
-  network: {topology: {regions: {names: [east, west], clients: [east], placement: {1: east}, csv: regions.csv}}}
+  network: {topology: {regions: {names: [east, west], clients: [east], placement: {1: east}, csv: regions.csv, links: [{between: [east, west], rate: 100Mbps, queue: 2MiB}]}}}
   workload: {trace: {csv: trace.csv, stop: 5s, spreadOver: 1s}}
   overrides:
     - {nodes: [2], disk: {fsync: 1ms}, costs: {receiveMessage: 20us}}

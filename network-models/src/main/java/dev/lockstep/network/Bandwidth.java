@@ -4,11 +4,12 @@ import dev.lockstep.data.BitRate;
 import dev.lockstep.data.ByteSize;
 
 /**
- * A node's NIC, which transmits one message at a time from a tail-drop queue.
+ * A node's full-duplex NIC, which has a queue for each direction.
  *
- * @param rate the transmission rate
+ * @param rate the rate in each direction
  * @param queue the maximum number of bytes queued or being transmitted, including headers. An idle NIC accepts a
- *     message of any size, because a real transport would segment it
+ *     message of any size, because a real transport would segment it. A full queue drops datagrams, and makes
+ *     in-order links wait at their sender
  * @param header the bytes that lower layers add to each message
  */
 public record Bandwidth(BitRate rate, ByteSize queue, ByteSize header) {

@@ -14,7 +14,7 @@ final class DatagramTransport implements Transport {
 
     @Override
     public void carry(Transmission transmission, Flight flight) {
-        pipeline.pass(flight);
+        pipeline.passDatagram(flight);
         DropReason dropped = flight.dropped();
         if (dropped != null) {
             transmission.drop(dropped);

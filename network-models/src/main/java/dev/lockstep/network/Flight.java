@@ -57,6 +57,11 @@ final class Flight {
         return transmission.sizeBytes();
     }
 
+    /** Returns the time at which the node sent the message, which is never in the future. */
+    long submittedNanos() {
+        return transmission.sentNanos();
+    }
+
     /** Returns the time at which the message is on the wire. */
     long sentNanos() {
         return sentNanos;
@@ -88,6 +93,10 @@ final class Flight {
     void duplicateAfter(long nanos) {
         duplicated = true;
         copyDelayNanos = Math.max(copyDelayNanos, nanos);
+    }
+
+    void dropCopy() {
+        duplicated = false;
     }
 
     @Nullable

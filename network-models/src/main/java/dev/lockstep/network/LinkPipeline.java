@@ -1,6 +1,7 @@
 package dev.lockstep.network;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** The ordered pipeline of link stages between two NICs. */
 final class LinkPipeline {
@@ -10,21 +11,39 @@ final class LinkPipeline {
     private final BlockStage blocks;
     private final LinkStage[] stages;
     private final DegradationsStage degradations;
+    private final @Nullable DownstreamQueues queues;
 
-    LinkPipeline(BlockStage blocks, List<LinkStage> stages, DegradationsStage degradations) {
+    LinkPipeline(
+            BlockStage blocks,
+            List<LinkStage> stages,
+            DegradationsStage degradations,
+            @Nullable DownstreamQueues queues) {
+        this.queues = queues;
         this.blocks = blocks;
         this.stages = stages.toArray(LinkStage[]::new);
         this.degradations = degradations;
     }
 
-    /** Passes a message through the stages until one drops it. */
+    /** Passes a message of a stream through the stages until one drops it. */
     void pass(Flight flight) {
+        pass(flight, false);
+    }
+
+    /** Like {@link #pass(Flight)}, for a message that a full queue drops. */
+    void passDatagram(Flight flight) {
+        pass(flight, true);
+    }
+
+    private void pass(Flight flight, boolean isDatagram) {
         blocks.pass(flight);
         for (int i = 0; i < stages.length && flight.dropped() == null; i++) {
             stages[i].pass(flight);
         }
         if (flight.dropped() == null) {
             degradations.pass(flight);
+        }
+        if (queues != null && flight.dropped() == null) {
+            queues.pass(flight, isDatagram);
         }
     }
 }

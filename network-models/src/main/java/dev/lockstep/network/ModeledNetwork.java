@@ -7,6 +7,8 @@ import dev.lockstep.host.Transmission;
 import dev.lockstep.node.DatagramMessage;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
+import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.node.RuntimeRevision;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.TypeNames;
 import dev.lockstep.random.Distribution;
@@ -14,6 +16,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -22,14 +25,20 @@ import org.jspecify.annotations.Nullable;
  * The network that a {@link NetworkConfig} describes, for one run.
  *
  * <p>A message queues at the sender's NIC and then passes through these stages: blocking rules, random loss, burst
- * loss, corruption, propagation delay, jitter, reordering, duplication and degradation rules. Its outcome is decided at
+ * loss, corruption, propagation delay, jitter, reordering, duplication and degradation rules. It then queues
+ * at the link between the two regions and at the receiver's NIC. Its outcome is decided at
  * send time, so a fault that starts while it is in flight does not affect it. In-order links retransmit lost messages,
  * and each retransmission sees the link's state at its own send time. The cost per message is independent of the number
  * of nodes.
  */
 public final class ModeledNetwork implements Network {
 
+    private static final double[] UNLIMITED = {};
+
     private final @Nullable NicQueues nics;
+    private final @Nullable RegionLinks regionLinks;
+    private final @Nullable DownstreamQueues downstream;
+    private final boolean hasBackpressure;
     private final BlockStage blocks;
     private final DegradationsStage degradations;
     private final Supplier<Transport> transports;
@@ -55,24 +64,35 @@ public final class ModeledNetwork implements Network {
      * @throws IllegalArgumentException if the topology names an unknown region or an unreadable file
      */
     public ModeledNetwork(NetworkConfig config, Cluster cluster, long seed) {
-        this(config, cluster, seed, client -> client % cluster.replicas());
+        this(config, cluster, seed, client -> client % cluster.replicas(), RuntimeRevision.LATEST);
     }
 
     /**
      * Creates a network whose clients are at the sites of given replicas.
      *
      * @param siteOfClient maps the node id of a client to a replica; used only by a mesh with a local delay
+     * @param revision the runtime revision of the run
      */
     @Internal
-    public ModeledNetwork(NetworkConfig config, Cluster cluster, long seed, IntUnaryOperator siteOfClient) {
+    public ModeledNetwork(
+            NetworkConfig config, Cluster cluster, long seed, IntUnaryOperator siteOfClient, int revision) {
         this.firstClient = cluster.replicas();
         Bandwidth bandwidth = config.bandwidth();
-        this.nics = bandwidth == null ? null : new NicQueues(bandwidth, cluster);
+        this.hasBackpressure = config.ordering() == LinkOrdering.IN_ORDER && RuntimeFeature.BACKPRESSURE.isIn(revision);
+        this.nics = bandwidth == null ? null : new NicQueues(bandwidth, cluster, hasBackpressure);
         this.blocks = new BlockStage(cluster.size());
         this.degradations = new DegradationsStage(config, cluster.size());
         this.filters = new MessageFilters(cluster.size());
         LinkDelays delays = delays(config.topology(), cluster, siteOfClient);
-        LinkPipeline pipeline = new LinkPipeline(blocks, stages(config, delays, seed), degradations);
+        this.regionLinks = RegionLinks.of(config.topology(), cluster);
+        this.downstream = nics == null && regionLinks == null
+                ? null
+                : new DownstreamQueues(
+                        regionLinks,
+                        RuntimeFeature.INBOUND_BANDWIDTH.isIn(revision) ? nics : null,
+                        bandwidth == null ? Bandwidth.defaults() : bandwidth,
+                        cluster);
+        LinkPipeline pipeline = new LinkPipeline(blocks, stages(config, delays, seed), degradations, downstream);
         RetransmissionTiming timing = new RetransmissionTiming(delays, config.retransmission());
         this.datagrams = new DatagramTransport(pipeline);
         this.transports = () -> switch (config.ordering()) {
@@ -136,6 +156,49 @@ public final class ModeledNetwork implements Network {
     @Internal
     public double sharedNicNanos(int node) {
         return nics == null ? 0 : nics.busyNanos(nics.nicOf(node));
+    }
+
+    /** Returns a node's part of the busy time of its NIC, in the direction in which that NIC was busier. */
+    @Internal
+    public double busierDirectionNanos(int node) {
+        return downstream != null && downstream.receivedNanos(node, true) > sharedNicNanos(node)
+                ? (double) downstream.receivedNanos(node, false)
+                : cardNanos(node);
+    }
+
+    /**
+     * Returns the accepted work of each queue that a node's messages pass: the outbound and the inbound side of its NIC,
+     * and then the links from and to its region. The result is empty if bandwidth is unlimited.
+     *
+     * @param isShared whether the work of the NIC includes that for the other nodes on the machine
+     */
+    @Internal
+    public double[] queueWorkNanos(int node, boolean isShared) {
+        if (downstream == null) {
+            return UNLIMITED;
+        }
+        List<SharedLink> links = regionLinks == null ? List.of() : regionLinks.adjacentTo(node);
+        double[] work = new double[2 + links.size()];
+        work[0] = isShared ? sharedNicNanos(node) : cardNanos(node);
+        work[1] = (double) downstream.receivedNanos(node, isShared);
+        for (int i = 0; i < links.size(); i++) {
+            work[2 + i] = (double) links.get(i).busyNanos();
+        }
+        return work;
+    }
+
+    /** Returns the name of the resource at an index of {@link #queueWorkNanos}. */
+    @Internal
+    public static String queueName(int index) {
+        return index < 2 ? "NIC" : "inter-region link";
+    }
+
+    /** Returns the accepted work of the busiest direction of any link between regions, if one has a limit. */
+    @Internal
+    public OptionalLong busiestRegionLinkNanos() {
+        return regionLinks == null
+                ? OptionalLong.empty()
+                : regionLinks.all().mapToLong(SharedLink::busyNanos).max();
     }
 
     /** Returns the view of this network through which a failure detector sends. It must not be used with lanes. */
@@ -260,10 +323,12 @@ public final class ModeledNetwork implements Network {
         throw new IllegalStateException("no delays for " + topology);
     }
 
-    /** Holds all state that changes per message, except the NICs, each of which a single lane uses. */
+    /** Holds all state that changes per message, except the NICs and region links, each of which a single lane uses. */
     private final class Lane implements Network {
         private final Transport transport = transports.get();
         private final TypeNames types = new TypeNames();
+        private final @Nullable Backpressure backpressure =
+                hasBackpressure && downstream != null ? new Backpressure(nics, downstream, this::send) : null;
         private @Nullable Flight flight;
         private long[] clientMessages = {};
 
@@ -273,12 +338,6 @@ public final class ModeledNetwork implements Network {
 
         @Override
         public void transmit(Transmission transmission) {
-            Flight current = flight;
-            if (current == null) {
-                current = new Flight(transmission);
-                flight = current;
-            }
-            current.begin(transmission);
             if (transmission.from() >= firstClient) {
                 int interval = (int) (transmission.sentNanos() / countingIntervalNanos);
                 if (interval >= clientMessages.length) {
@@ -286,7 +345,23 @@ public final class ModeledNetwork implements Network {
                 }
                 clientMessages[interval]++;
             }
-            if (nics != null) {
+            if (backpressure == null
+                    || transmission.message() instanceof DatagramMessage
+                    || !backpressure.buffers(transmission)) {
+                send(transmission);
+            }
+        }
+
+        private void send(Transmission transmission) {
+            Flight current = flight;
+            if (current == null) {
+                current = new Flight(transmission);
+                flight = current;
+            }
+            current.begin(transmission);
+            if (nics != null && transmission.message() instanceof DatagramMessage) {
+                nics.passDatagram(current);
+            } else if (nics != null) {
                 nics.pass(current);
             }
             if (readsTypes) {
@@ -313,11 +388,15 @@ public final class ModeledNetwork implements Network {
         @Override
         public void disconnect(int node) {
             transport.disconnect(node);
+            if (backpressure != null) {
+                backpressure.close(node, -1, DropReason.RECEIVER_DOWN);
+            }
         }
 
         @Override
         public boolean reset(int node, int peer) {
-            return transport.reset(node, peer);
+            boolean hadBuffers = backpressure != null && backpressure.close(node, peer, DropReason.LOSS);
+            return transport.reset(node, peer) || hadBuffers;
         }
     }
 }

@@ -2,8 +2,10 @@ package dev.lockstep.network;
 
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.Quantities;
+import dev.lockstep.data.RecordCopy;
 import dev.lockstep.data.Share;
 import java.time.Duration;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +69,18 @@ public record NetworkConfig(
     /** Returns a copy with the given topology. */
     public NetworkConfig withTopology(Topology changed) {
         return edited(draft -> draft.topology = changed);
+    }
+
+    /**
+     * Returns a copy with the given bandwidth limits between regions.
+     *
+     * @throws IllegalArgumentException if the topology has no regions
+     */
+    public NetworkConfig withRegionLinks(RegionLink... links) {
+        if (!(topology instanceof Topology.Regions regions)) {
+            throw new IllegalArgumentException("topology=mesh must have regions to limit the links between them");
+        }
+        return withTopology(RecordCopy.with(regions, "links", List.of(links)));
     }
 
     /** Returns a copy with the given ordering guarantee. */

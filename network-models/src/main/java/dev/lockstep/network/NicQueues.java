@@ -2,11 +2,12 @@ package dev.lockstep.network;
 
 import dev.lockstep.host.DropReason;
 import dev.lockstep.protocol.Cluster;
+import java.util.Arrays;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Models each NIC as a single server with a finite FIFO queue. The queue is represented only by the time at
+ * Models the outbound side of each NIC as a single server with a finite FIFO queue. The queue is represented only by the time at
  * which the NIC becomes idle, from which the backlog is derived. The replicas on a machine share one NIC, and
  * each client has its own.
  */
@@ -24,7 +25,15 @@ final class NicQueues implements LinkStage {
     /** The part of {@link #busyNanos} that each node caused. It is the same array if no NIC is shared. */
     private final double[] sentNanos;
 
-    NicQueues(Bandwidth bandwidth, Cluster cluster) {
+    private final Gate[] gates;
+
+    /** Whether {@link Backpressure} limits the messages of streams, so that only datagrams are dropped. */
+    private final boolean hasBackpressure;
+
+    /** When the last message of a stream has been transmitted. Those take no room from datagrams. */
+    private final double[] streamsEndNanos;
+
+    NicQueues(Bandwidth bandwidth, Cluster cluster, boolean hasBackpressure) {
         int nics = cluster.machines() + cluster.clients();
         this.nanosPerByte = 8e9 / bandwidth.rate().bitsPerSecond();
         this.queueNanos = bandwidth.queue().bytes() * nanosPerByte;
@@ -39,6 +48,14 @@ final class NicQueues implements LinkStage {
                                 : cluster.machines() + node - cluster.replicas())
                         .toArray();
         this.sentNanos = nicOf == null ? busyNanos : new double[cluster.size()];
+        this.hasBackpressure = hasBackpressure;
+        this.streamsEndNanos = new double[nics];
+        this.gates = new Gate[hasBackpressure ? nics : 0];
+        Arrays.setAll(gates, nic -> new Gate((long) queueNanos));
+    }
+
+    Gate gateOf(int node) {
+        return gates[nicOf(node)];
     }
 
     /** Returns the total transmission time of all messages that a NIC has accepted. */
@@ -58,14 +75,30 @@ final class NicQueues implements LinkStage {
     /** Enqueues the message at the sender's NIC. The message is on the wire once its last byte has been transmitted. */
     @Override
     public void pass(Flight flight) {
+        pass(flight, !hasBackpressure);
+    }
+
+    /** Like {@link #pass(Flight)}, for a message that bypasses the streams. */
+    void passDatagram(Flight flight) {
+        pass(flight, true);
+    }
+
+    private void pass(Flight flight, boolean mayDrop) {
         int nic = nicOf(flight.from());
         double start = Math.max((double) flight.sentNanos(), freeAtNanos[nic]);
         double end = start + (flight.sizeBytes() + headerBytes) * nanosPerByte;
-        boolean isIdle = freeAtNanos[nic] <= flight.sentNanos();
-        if (!isIdle && end - flight.sentNanos() > queueNanos) {
+        double queueStart = Math.max((double) flight.sentNanos(), streamsEndNanos[nic]);
+        boolean isIdle = freeAtNanos[nic] <= queueStart;
+        if (mayDrop && !isIdle && end - queueStart > queueNanos) {
             flight.drop(DropReason.QUEUE_FULL);
         } else {
             freeAtNanos[nic] = end;
+            if (!mayDrop) {
+                streamsEndNanos[nic] = end;
+            }
+            if (hasBackpressure) {
+                gates[nic].accept((long) start, (long) end - (long) start);
+            }
             busyNanos[nic] += end - start;
             if (nicOf != null) {
                 sentNanos[flight.from()] += end - start;

@@ -68,10 +68,10 @@ public final class ProbeNetwork {
         probe.key = Mix.key(seed, from, to, nowNanos, 0);
         flight.begin(probe);
         if (nics != null) {
-            nics.pass(flight);
+            nics.passDatagram(flight);
         }
         if (flight.dropped() == null) {
-            pipeline.pass(flight);
+            pipeline.passDatagram(flight);
         }
         return flight.dropped() != null || flight.corrupted() ? NEVER : flight.arrivalNanos();
     }

@@ -35,6 +35,12 @@ public sealed interface Topology permits Topology.Mesh, Topology.Regions {
         return List.of();
     }
 
+    /** Returns the bandwidth limits between regions. */
+    @Internal
+    default List<RegionLink> limitedLinks() {
+        return List.of();
+    }
+
     /** Returns a full mesh in which all links have the same distribution of one-way delay. */
     static Topology mesh(DurationDistribution delay) {
         return new Mesh(delay);
@@ -95,12 +101,14 @@ public sealed interface Topology permits Topology.Mesh, Topology.Regions {
      * @param csv the measurements as lines of {@code from,to,rtt_p50_ms,rtt_p90_ms} (see {@link RegionMatrix#parse}),
      *     the name of a file of such lines, or null for the bundled AWS measurements. A file is read on construction,
      *     so that the topology is self-contained and a run does not depend on the file
+     * @param links the bandwidth between regions, or null if only the NICs limit it
      */
     record Regions(
             List<String> names,
             @Default("{}") SortedMap<Integer, String> placement,
             @Nullable List<String> clients,
-            @Nullable String csv)
+            @Nullable String csv,
+            @Nullable List<RegionLink> links)
             implements Topology {
 
         private static final String SOURCE = "measurements of the scenario";
@@ -109,7 +117,9 @@ public sealed interface Topology permits Topology.Mesh, Topology.Regions {
          * Copies the collections, checks that there is at least one region, and reads the file if {@code csv} names
          * one.
          */
+        @Internal
         public Regions {
+            links = links == null || links.isEmpty() ? null : List.copyOf(links);
             names = List.copyOf(names);
             placement = Collections.unmodifiableSortedMap(new TreeMap<>(placement));
             Quantities.requireNotEmpty("names", names);
@@ -128,9 +138,24 @@ public sealed interface Topology permits Topology.Mesh, Topology.Regions {
             }
         }
 
+        /** Creates a topology without bandwidth limits between its regions. */
+        public Regions(
+                List<String> names,
+                SortedMap<Integer, String> placement,
+                @Nullable List<String> clients,
+                @Nullable String csv) {
+            this(names, placement, clients, csv, null);
+        }
+
         /** Creates a topology in which clients are placed in the same regions as replicas. */
         public Regions(List<String> names, SortedMap<Integer, String> placement, @Nullable String csv) {
             this(names, placement, null, csv);
+        }
+
+        @Internal
+        @Override
+        public List<RegionLink> limitedLinks() {
+            return links == null ? List.of() : links;
         }
 
         /** Returns the round-trip measurements that this topology uses. */

@@ -36,6 +36,30 @@ final class NicQueuesTest {
     }
 
     @Test
+    void messagesFromAnySenderQueueAtTheirReceiver() {
+        assertThat(send(network, 0, 2, 0, 960).arrival()).isEqualTo(1_000_000);
+        assertThat(send(network, 1, 2, 0, 960).arrival()).isEqualTo(2_000_000);
+        assertThat(send(network, 2, 0, 0, 960).arrival()).isEqualTo(1_000_000);
+        assertThat(network.queueWorkNanos(2, true)).containsExactly(1e6, 2e6);
+        assertThat(network.busierDirectionNanos(2)).isEqualTo(2e6);
+    }
+
+    @Test
+    void aFullInboundQueueDropsDatagrams() {
+        send(network, 0, 2, 0, 3_960);
+        assertThat(send(network, 1, 2, 0, 960).dropped()).isEqualTo(DropReason.QUEUE_FULL);
+        assertThat(send(network, 1, 2, 1_000_000, 960).arrival()).isEqualTo(5_000_000);
+    }
+
+    @Test
+    void earlierRevisionsDoNotLimitWhatArrives() {
+        ModeledNetwork old = new ModeledNetwork(
+                Networks.mesh(Duration.ZERO).withBandwidth(CARD), new Cluster(3, 0), 1, client -> 0, 4);
+        send(old, 0, 2, 0, 960);
+        assertThat(send(old, 1, 2, 0, 960).arrival()).isEqualTo(1_000_000);
+    }
+
+    @Test
     void whatDoesNotFitTheQueueIsDroppedAndTakesNoTime() {
         for (int i = 1; i <= 3; i++) {
             assertThat(send(network, 0, 1, 0, 960).arrival()).isEqualTo(i * 1_000_000L);

@@ -6,7 +6,7 @@ public enum DropReason {
     LOSS,
     /** The two nodes were partitioned. */
     PARTITION,
-    /** The sender's NIC queue or the receiver's inbox was full. */
+    /** The queue of a NIC or of a link between regions, or the receiver's inbox, was full. */
     QUEUE_FULL,
     /** The receiver was down. */
     RECEIVER_DOWN

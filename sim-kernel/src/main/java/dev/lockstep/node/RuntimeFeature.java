@@ -31,6 +31,10 @@ public enum RuntimeFeature {
     SEEDED_SHA1PRNG(4),
     /** The built-in protocols limit their retries and the requests in flight, and a PBFT replica catches up under load. */
     FLOW_CONTROL(5),
+    /** A NIC limits what arrives, in addition to what is sent. */
+    INBOUND_BANDWIDTH(5),
+    /** A full NIC queue delays the messages of in-order links instead of dropping them. */
+    BACKPRESSURE(5),
     /** A client of the protocol {@code queue} ignores duplicated responses. */
     QUEUE_DEDUPLICATION(5),
     /** The timeout of an operation on a whole server restarts when it gets a connection. */

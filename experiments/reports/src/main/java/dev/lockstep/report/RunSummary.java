@@ -198,7 +198,10 @@ final class RunSummary {
         long dropped = result.drops().getOrDefault(DropReason.QUEUE_FULL.name(), 0L);
         if (dropped > 0) {
             notes.add("note: a full NIC queue dropped " + ReportNumbers.counted(dropped, "message")
-                    + ", which only the protocol can resend; to buffer bursts, raise network.bandwidth.queue");
+                    + ", which only the protocol can resend; to buffer bursts, raise network.bandwidth.queue"
+                    + (result.measures().containsKey("regionLinkMaxShare")
+                            ? " or the queue of the link between regions"
+                            : ""));
         }
         return notes;
     }

@@ -37,7 +37,7 @@ class RunReportTest {
 
     @Test
     void dropsAtAFullNicQueueAreNoted() {
-        String yaml = "{protocol: pbft, network: {bandwidth: {queue: SIZE}}, duration: 1100ms}";
+        String yaml = "{protocol: pbft, network: {ordering: DATAGRAM, bandwidth: {queue: SIZE}}, duration: 1100ms}";
 
         assertThat(RunSummary.overloadNotes(Runner.run(Scenario.fromYaml(yaml.replace("SIZE", "500B")), 1)))
                 .singleElement()

@@ -134,9 +134,10 @@ public final class CommonMetrics {
             Metric.fraction("cpuMaxShare", "CPU utilization of the busiest machine, over all its cores.")
                     .lowerIsBetter()
                     .absentWhen("utilization was not measured"),
-            Metric.fraction("networkCardMaxShare", "NIC utilization of the busiest machine.")
+            Metric.fraction("networkCardMaxShare", "NIC utilization of the busiest machine, in its busier direction.")
                     .lowerIsBetter()
-                    .absentWhen("utilization was not measured"),
+                    .absentWhen("utilization was not measured")
+                    .revised(1),
             Metric.fraction("diskMaxShare", "Disk utilization of the busiest machine.")
                     .lowerIsBetter()
                     .absentWhen("utilization was not measured"),
@@ -158,6 +159,11 @@ public final class CommonMetrics {
                             "Client messages per operation at the end of the load, as a multiple of those while that load was served.")
                     .lowerIsBetter()
                     .absentWhen("the run does not end in a retry storm, or is not simulated"),
+            Metric.fraction(
+                            "regionLinkMaxShare",
+                            "Utilization of the busiest link between regions, in its busier direction.")
+                    .lowerIsBetter()
+                    .absentWhen("no such link has a bandwidth limit, or the run is not simulated"),
             Metric.count(DecisionLog.OPTION_CHANGES, "Option values that controllers set.")
                     .neutral()
                     .absentWhen("there is no controller"),

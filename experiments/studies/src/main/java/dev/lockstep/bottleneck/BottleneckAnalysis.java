@@ -43,6 +43,7 @@ public final class BottleneckAnalysis implements SweepSink {
     private static final List<Rule> RULES = List.of(
             HardwareRules::cpu,
             HardwareRules::networkCard,
+            HardwareRules::regionLink,
             HardwareRules::disk,
             SettingRules::batchSize,
             SettingRules::window,

@@ -2,8 +2,10 @@ package dev.lockstep.bottleneck;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.BitRate;
+import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.network.Bandwidth;
+import dev.lockstep.network.RegionLink;
 import dev.lockstep.protocol.Tunable.Limit;
 import dev.lockstep.scenario.MachineUse;
 import dev.lockstep.scenario.Machines;
@@ -12,8 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.OptionalDouble;
 
-/** Rules for hardware bottlenecks: CPU, NIC and disk. */
+/** Rules for hardware bottlenecks: CPU, network and disk. */
 final class HardwareRules {
 
     private static final String QUEUE_FULL = "QUEUE_FULL";
@@ -56,7 +59,7 @@ final class HardwareRules {
         }
         Utilization use = Utilization.of(observed, NodeUse::networkCard, MachineUse::networkCard);
         double dropped = observed.mean(run -> run.drops().getOrDefault(QUEUE_FULL, 0L));
-        String evidence = use.text("NIC", "was sending")
+        String evidence = use.text("NIC", "was sending or receiving")
                 + (dropped == 0
                         ? ""
                         : String.format(Locale.ROOT, "; %,.0f messages were dropped by full NIC queues", dropped));
@@ -66,6 +69,27 @@ final class HardwareRules {
                 use.isHigh() || dropped > 0,
                 evidence,
                 List.of(Proposal.whatIf("network cards twice as fast", "network.bandwidth.rate=" + twice))));
+    }
+
+    /** Detects a saturated link between two regions. */
+    static Optional<Finding> regionLink(ObservedRuns observed) {
+        OptionalDouble use = observed.measure("regionLinkMaxShare");
+        if (use.isEmpty()) {
+            return Optional.empty();
+        }
+        List<RegionLink> faster = observed.scenario().network().topology().limitedLinks().stream()
+                .map(link -> new RegionLink(
+                        link.between(), new BitRate(2 * link.rate().bitsPerSecond()), link.queue()))
+                .toList();
+        return Optional.of(new Finding(
+                "link between regions",
+                use.getAsDouble() >= Utilization.HIGH,
+                String.format(
+                        Locale.ROOT, "the busiest link was sending for %.0f %% of the time", 100 * use.getAsDouble()),
+                List.of(Proposal.whatIf(
+                        "links between regions twice as fast",
+                        "network.topology.regions.links="
+                                + LockstepMapper.json().toTree(faster)))));
     }
 
     /** Detects a saturated disk. */

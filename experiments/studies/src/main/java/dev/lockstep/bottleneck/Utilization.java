@@ -29,7 +29,7 @@ record Utilization(double busiest, double others, String unit, int id, int times
      * The utilization at which queues start to grow quickly: at 70%, an arrival at an M/M/1 queue finds more than two
      * jobs ahead of it on average.
      */
-    private static final double HIGH = 0.7;
+    static final double HIGH = 0.7;
 
     private static final double PERCENT = 100;
 

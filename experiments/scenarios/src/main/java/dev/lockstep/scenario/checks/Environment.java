@@ -11,6 +11,7 @@ import dev.lockstep.network.BurstLoss;
 import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.network.NetworkConfig;
+import dev.lockstep.network.RegionLink;
 import dev.lockstep.node.Internal;
 import dev.lockstep.protocol.Placement;
 import dev.lockstep.random.Distribution;
@@ -200,9 +201,14 @@ public final class Environment {
 
     private double nicNanos() {
         Bandwidth nic = network.bandwidth();
-        return nic == null
-                ? 0
-                : NANOS_PER_SECOND * Byte.SIZE * MESSAGE_BYTES / nic.rate().bitsPerSecond();
+        double bitsPerSecond =
+                nic == null ? Double.POSITIVE_INFINITY : (double) nic.rate().bitsPerSecond();
+        for (RegionLink link : network.topology().limitedLinks()) {
+            // all groups share the link; contentionNanos accounts for those on the same machine
+            double sharers = Math.max(1, scenario.groups() / (neighbours + 1.0));
+            bitsPerSecond = Math.min(bitsPerSecond, link.rate().bitsPerSecond() / sharers);
+        }
+        return NANOS_PER_SECOND * Byte.SIZE * MESSAGE_BYTES / bitsPerSecond;
     }
 
     private int peers() {

@@ -1,6 +1,7 @@
 package dev.lockstep.scenario.checks;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Iterables;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
@@ -12,6 +13,7 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.Machines;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
@@ -103,7 +105,7 @@ final class MachineSaturation {
     private @Nullable String describe(int group, long fromNanos, long untilNanos, long boundNanos) {
         for (int replica = group * groupSize; !machines.isEmpty() && replica < (group + 1) * groupSize; replica++) {
             Machine machine = machines.get(cluster.machineOf(replica));
-            for (Resource resource : List.of(machine.cpu, machine.disk, machine.nic)) {
+            for (Resource resource : Iterables.concat(List.of(machine.cpu, machine.disk), machine.queues)) {
                 int slots = resource.saturated
                         .get(slotOf(Math.max(0, fromNanos)), slotOf(untilNanos) + 1)
                         .cardinality();
@@ -156,7 +158,7 @@ final class MachineSaturation {
         private final int[] replicas;
         private final Resource cpu = new Resource("CPU");
         private final Resource disk = new Resource("disk");
-        private final Resource nic = new Resource("NIC");
+        private final List<Resource> queues = new ArrayList<>();
         private long inboxNanos;
         private int departures;
 
@@ -193,8 +195,14 @@ final class MachineSaturation {
                 disk.markSaturated(nowNanos);
             }
             // a busy NIC drops messages, however short its queue is
-            if (nic.wasBusy((long) network.sharedNicNanos(replicas[0]), nowNanos)) {
-                nic.markSaturated(nowNanos);
+            double[] work = network.queueWorkNanos(replicas[0], true);
+            for (int queue = 0; queue < work.length; queue++) {
+                if (queue == queues.size()) {
+                    queues.add(new Resource(ModeledNetwork.queueName(queue)));
+                }
+                if (queues.get(queue).wasBusy((long) work[queue], nowNanos)) {
+                    queues.get(queue).markSaturated(nowNanos);
+                }
             }
         }
     }

@@ -1,5 +1,6 @@
 package dev.lockstep.scenario.checks;
 
+import com.google.common.primitives.ImmutableDoubleArray;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.measure.GroupNodes;
@@ -30,9 +31,15 @@ final class OverloadDetector {
     /** Several groups share their readings at this resolution, because each stop of the run visits every partition. */
     private static final long SHARED_STEP_NANOS = ProgressLimits.MIN_LIMIT.toNanos() / 100;
 
-    private record Counters(long inboxNanos, int departures, long diskNanos, long syncs, double nicNanos) {}
+    private record Counters(
+            long inboxNanos, int departures, long diskNanos, long syncs, ImmutableDoubleArray networkNanos) {
 
-    private static final Counters NONE = new Counters(0, 0, 0, 0, 0);
+        double networkNanos(int queue) {
+            return networkNanos.isEmpty() ? 0 : networkNanos.get(queue);
+        }
+    }
+
+    private static final Counters NONE = new Counters(0, 0, 0, 0, ImmutableDoubleArray.of());
 
     private final GroupNodes group;
     private final long fromNanos;
@@ -105,7 +112,7 @@ final class OverloadDetector {
                         host.hooks().inboxDepartures(node),
                         host.diskNanos(node),
                         host.hooks().syncs(node),
-                        network.cardNanos(node)))
+                        ImmutableDoubleArray.copyOf(network.queueWorkNanos(node, false))))
                 .toList();
     }
 
@@ -127,8 +134,11 @@ final class OverloadDetector {
                 return "node " + node + " was overloaded";
             } else if (written > waitNanos / 2 && written / Math.max(1, syncs) > normalNanos) {
                 return "the disk of node " + node + " was overloaded";
-            } else if (end.nicNanos - earlier.get(node).nicNanos > SATURATED * waitNanos) {
-                return "the NIC of node " + node + " may have been saturated";
+            }
+            for (int queue = 0; queue < end.networkNanos.length(); queue++) {
+                if (end.networkNanos(queue) - earlier.get(node).networkNanos(queue) > SATURATED * waitNanos) {
+                    return "the " + ModeledNetwork.queueName(queue) + " of node " + node + " may have been saturated";
+                }
             }
         }
         return null;

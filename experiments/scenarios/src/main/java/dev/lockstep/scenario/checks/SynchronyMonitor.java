@@ -10,7 +10,7 @@ import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
-import java.util.stream.Stream;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,7 +47,7 @@ final class SynchronyMonitor implements Observer {
         this.boundNanos = bound.toNanos();
         this.intervalNanos = hopNanos * Math.max(1, replicas / REPLICAS_PER_HOP);
         this.network = network;
-        this.replicas = Stream.generate(Queues::new).limit(replicas).toArray(Queues[]::new);
+        this.replicas = IntStream.range(0, replicas).mapToObj(Queues::new).toArray(Queues[]::new);
     }
 
     /** Starts to watch a simulation. Without one, as on real threads, no overload is detected. */
@@ -113,26 +113,37 @@ final class SynchronyMonitor implements Observer {
         private long diskNanos;
         private long syncs;
         private long sharedSyncNanos;
-        private long nicNanos;
         private long diskBacklogNanos;
-        private long nicBacklogNanos;
+        private final long[] networkNanos;
+        private final long[] networkBacklogNanos;
+
+        Queues(int node) {
+            networkNanos = new long[network.queueWorkNanos(node, true).length];
+            networkBacklogNanos = new long[networkNanos.length];
+        }
 
         boolean exceedHop(Simulation host, int node, long elapsedNanos) {
             long waited = host.inboxNanos(node) - inboxNanos;
             int departed = host.hooks().inboxDepartures(node) - departures;
             long written = host.diskNanos(node) - diskNanos;
-            long sent = (long) network.sharedNicNanos(node) - nicNanos;
             inboxNanos += waited;
             departures += departed;
             diskNanos += written;
-            nicNanos += sent;
             // disks and NICs count work when they accept it, which gives their backlog by Lindley's recursion
             diskBacklogNanos = Math.max(0, diskBacklogNanos + written - elapsedNanos);
             diskBacklogNanos = Math.max(diskBacklogNanos, meanSharedSyncNanos(host, node));
-            nicBacklogNanos = Math.max(0, nicBacklogNanos + sent - elapsedNanos);
+            double[] work = network.queueWorkNanos(node, true);
+            long longestBacklogNanos = 0;
+            boolean isSaturated = false;
+            for (int queue = 0; queue < work.length; queue++) {
+                long accepted = (long) work[queue] - networkNanos[queue];
+                networkNanos[queue] += accepted;
+                networkBacklogNanos[queue] = Math.max(0, networkBacklogNanos[queue] + accepted - elapsedNanos);
+                longestBacklogNanos = Math.max(longestBacklogNanos, networkBacklogNanos[queue]);
+                isSaturated |= accepted > SATURATED * elapsedNanos;
+            }
             // the mean wait in the inbox, by Little's law
-            return waited / Math.max(1, departed) + diskBacklogNanos + nicBacklogNanos > hopNanos
-                    || sent > SATURATED * elapsedNanos;
+            return waited / Math.max(1, departed) + diskBacklogNanos + longestBacklogNanos > hopNanos || isSaturated;
         }
 
         /** Returns the mean latency of the syncs since the last sample, if they queue behind those of other nodes. */

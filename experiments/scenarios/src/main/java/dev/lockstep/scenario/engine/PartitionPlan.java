@@ -5,6 +5,7 @@ import dev.lockstep.kernel.Partitioning;
 import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.network.NetworkCut;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.FailureDetection;
 import dev.lockstep.scenario.ReplicaSettings;
@@ -81,6 +82,8 @@ final class PartitionPlan {
             return "with process, all nodes share cores";
         } else if (scenario.machines() != null) {
             return "with machines, replicas share cores, disks and NICs";
+        } else if (!scenario.network().topology().limitedLinks().isEmpty()) {
+            return "all nodes share the bandwidth of the links between regions";
         } else if (scenario.routesByKey()) {
             return "keys decide the group of each operation; routing=CLIENT gives all groups the same load";
         } else if (scenario.controllers() != null) {
@@ -107,6 +110,9 @@ final class PartitionPlan {
             return "logicalProcesses needs a link delay with a minimum above zero";
         } else if (scenario.network().ordering() != LinkOrdering.DATAGRAM) {
             return "logicalProcesses needs network.ordering=DATAGRAM";
+        } else if (scenario.network().bandwidth() != null
+                && RuntimeFeature.INBOUND_BANDWIDTH.isIn(scenario.effectiveRevision())) {
+            return "logicalProcesses needs unlimited bandwidth, because all senders share the NIC of a receiver";
         } else if (!scenario.deployment().protocol().allowsDeferredObservers()) {
             return "logicalProcesses needs a protocol that overrides allowsDeferredObservers()";
         } else if ((!scenario.workload().isOpen() || scenario.workload() instanceof Renewals) && !hasLocalLoad()) {

@@ -131,7 +131,8 @@ final class RunComponents implements CheckedRun {
         this.connections = new ConnectionNotifier(GroupIds.of(scenario.groups(), cluster));
         this.manualOperations = isStepped ? new ManualOperations(workload) : null;
         this.streamedCheck = isSimulated ? streamedCheckIfPossible() : null;
-        this.network = new ModeledNetwork(scenario.network(), cluster, seed, ClientSites.of(scenario));
+        this.network = new ModeledNetwork(
+                scenario.network(), cluster, seed, ClientSites.of(scenario), scenario.effectiveRevision());
         this.detector = FailureDetector.of(scenario, network, interceptors);
         this.healing = new HealingTimes(scenario, plan, network, isStepped);
         this.measurements = new RunMeasurements(this, measureFrom, loadEnd());

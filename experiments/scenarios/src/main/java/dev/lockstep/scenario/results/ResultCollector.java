@@ -150,6 +150,9 @@ public final class ResultCollector {
         result.clusterOverTime = measurements.ofCluster().overTime(endNanos);
         result.measures = withStorage(measures, simulation);
         retryAmplification(simulation).ifPresent(factor -> result.measures.putIfAbsent("retryAmplification", factor));
+        network.busiestRegionLinkNanos()
+                .ifPresent(nanos -> result.measures.putIfAbsent(
+                        "regionLinkMaxShare", Math.min(1, nanos / Math.max(1.0, (double) endNanos))));
         result.operationsByKind = clients.kinds();
         result.loadSteps = measurements.loadSteps();
         result.slowestOperations = clients.slowest().stream()
@@ -331,7 +334,7 @@ public final class ResultCollector {
                     Math.min(1, cpuNanos.applyAsLong(node) / nanos),
                     simulation.inboxNanos(node) / nanos,
                     simulation.longestInbox(node),
-                    Math.min(1, network.cardNanos(node) / nanos),
+                    Math.min(1, network.busierDirectionNanos(node) / nanos),
                     Math.min(1, simulation.diskNanos(node) / nanos)));
         }
         return List.copyOf(use);

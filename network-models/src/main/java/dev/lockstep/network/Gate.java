@@ -1,0 +1,65 @@
+package dev.lockstep.network;
+
+import java.util.Comparator;
+import java.util.PriorityQueue;
+import java.util.Queue;
+
+/**
+ * Admits streams to one queue of the network while its backlog is within the limit. Waiting streams get equal byte rates, by
+ * self-clocked fair queueing (Golestani, 1994), so a heartbeat does not wait for the bulk transfers of other streams.
+ */
+final class Gate {
+
+    private record Turn(long finishBytes, long number, Backpressure.Stream stream) {}
+
+    private static final Comparator<Turn> ORDER =
+            Comparator.comparingLong(Turn::finishBytes).thenComparingLong(Turn::number);
+
+    private final long queueNanos;
+    private final Queue<Turn> waiting = new PriorityQueue<>(1, ORDER);
+    private long idleAtNanos;
+    private long servedBytes;
+    private long turns;
+    private boolean isScheduled;
+
+    Gate(long queueNanos) {
+        this.queueNanos = queueNanos;
+    }
+
+    /** Adds work to the backlog. */
+    void accept(long nowNanos, long workNanos) {
+        idleAtNanos = Math.max(idleAtNanos, nowNanos) + workNanos;
+    }
+
+    boolean isOpen(long nowNanos) {
+        return hasRoom(nowNanos) && waiting.isEmpty();
+    }
+
+    /** Resumes a stream when it is its turn and the queue has room. */
+    void await(Backpressure.Stream stream, long bytes, long nowNanos) {
+        waiting.add(new Turn(servedBytes + bytes, turns++, stream));
+        schedule(nowNanos);
+    }
+
+    private boolean hasRoom(long nowNanos) {
+        return idleAtNanos - queueNanos <= nowNanos;
+    }
+
+    private void schedule(long nowNanos) {
+        if (!isScheduled && !waiting.isEmpty()) {
+            isScheduled = true;
+            long atNanos = Math.max(nowNanos, idleAtNanos - queueNanos);
+            waiting.element().stream.act(atNanos, () -> admit(atNanos));
+        }
+    }
+
+    private void admit(long nowNanos) {
+        while (hasRoom(nowNanos) && !waiting.isEmpty()) {
+            Turn turn = waiting.remove();
+            servedBytes = turn.finishBytes;
+            turn.stream.resume(nowNanos);
+        }
+        isScheduled = false;
+        schedule(nowNanos);
+    }
+}

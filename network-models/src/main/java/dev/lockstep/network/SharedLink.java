@@ -1,0 +1,98 @@
+package dev.lockstep.network;
+
+import dev.lockstep.data.BitRate;
+import dev.lockstep.data.ByteSize;
+import java.util.Arrays;
+
+/**
+ * One direction of a link that several senders share. Messages reserve it when they are sent, which is not the order in
+ * which they reach it. A message therefore fills the gaps between earlier reservations, as interleaved packets would: the
+ * link never exceeds its rate, and never idles while a message waits.
+ */
+final class SharedLink {
+
+    /** The result of {@link #reserve} for a datagram that finds the queue full. */
+    static final long FULL = -1;
+
+    private final double nanosPerByte;
+    private final long queueNanos;
+    private final Gate gate;
+
+    /** The start and end of each busy period, strictly ascending in {@code [head, tail)}. */
+    private long[] bounds = new long[4];
+
+    private int head;
+    private int tail;
+    private long busyNanos;
+
+    /** When the last message of a stream is through. The gate limits those, so they take no room from datagrams. */
+    private long streamsEndNanos;
+
+    SharedLink(BitRate rate, ByteSize queue) {
+        this.nanosPerByte = 8e9 / rate.bitsPerSecond();
+        this.queueNanos = transmissionNanos(queue.bytes());
+        this.gate = new Gate(queueNanos);
+    }
+
+    Gate gate() {
+        return gate;
+    }
+
+    long transmissionNanos(long bytes) {
+        return Math.max(1, (long) (bytes * nanosPerByte));
+    }
+
+    /** Returns the total time that has been reserved. */
+    long busyNanos() {
+        return busyNanos;
+    }
+
+    /** Forgets the periods that have ended. */
+    private void expire(long nowNanos) {
+        while (head < tail && bounds[head + 1] < nowNanos) {
+            head += 2;
+        }
+    }
+
+    /** Reserves the first {@code nanos} of idle time from {@code startNanos}, and returns their end or {@link #FULL}. */
+    long reserve(long nowNanos, long startNanos, long nanos, boolean isDatagram) {
+        expire(nowNanos);
+        makeRoom();
+        int found = Arrays.binarySearch(bounds, head, tail, startNanos);
+        // the periods in [first, next) touch the reservation, and merge with it
+        int first = (found < 0 ? -found - 1 : found) & ~1;
+        int next = first;
+        long endNanos = startNanos + nanos;
+        for (; next < tail && bounds[next] < endNanos; next += 2) {
+            endNanos += bounds[next + 1] - Math.max(startNanos, bounds[next]);
+        }
+        long mergedStartNanos = next == first ? startNanos : Math.min(startNanos, bounds[first]);
+        if (!isDatagram) {
+            streamsEndNanos = Math.max(streamsEndNanos, endNanos);
+        } else if (endNanos - Math.max(startNanos, streamsEndNanos) - nanos > queueNanos) {
+            return FULL;
+        }
+        long mergedEndNanos = endNanos;
+        if (next < tail && bounds[next] == endNanos) {
+            mergedEndNanos = bounds[next + 1];
+            next += 2;
+        }
+        System.arraycopy(bounds, next, bounds, first + 2, tail - next);
+        tail += first + 2 - next;
+        bounds[first] = mergedStartNanos;
+        bounds[first + 1] = mergedEndNanos;
+        gate.accept(nowNanos, nanos);
+        busyNanos += nanos;
+        return endNanos;
+    }
+
+    private void makeRoom() {
+        if (tail == bounds.length) {
+            long[] target = 2 * head >= tail ? bounds : new long[2 * bounds.length];
+            System.arraycopy(bounds, head, target, 0, tail - head);
+            bounds = target;
+            tail -= head;
+            head = 0;
+        }
+    }
+}

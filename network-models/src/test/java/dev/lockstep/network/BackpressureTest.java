@@ -1,0 +1,75 @@
+package dev.lockstep.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.data.BitRate;
+import dev.lockstep.data.ByteSize;
+import dev.lockstep.protocol.Cluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+final class BackpressureTest {
+
+    private static final long MILLI = 1_000_000;
+
+    /** Each message takes 1 ms, and two fit into a queue. */
+    private static final Bandwidth NIC = new Bandwidth(BitRate.parse("8Mbps"), new ByteSize(2_000), new ByteSize(40));
+
+    private final FakeTime time = new FakeTime();
+    private final ModeledNetwork network =
+            new ModeledNetwork(Networks.mesh(Duration.ZERO).withBandwidth(NIC), new Cluster(4, 0), 1);
+
+    @Test
+    void aBurstBeyondTheQueueArrivesInOrderAtTheRateOfTheNic() {
+        List<FakeTransmission> burst = send(0, 1, 50);
+        drain();
+        for (int i = 0; i < burst.size(); i++) {
+            assertThat(burst.get(i).arrival()).isEqualTo((i + 1) * MILLI);
+        }
+    }
+
+    @Test
+    void sendersShareAReceiverEquallyAndOtherStreamsDoNotWaitForTheirBuffers() {
+        FakeTransmission one = send(0, 1, 50).get(49);
+        FakeTransmission other = send(2, 1, 50).get(49);
+        FakeTransmission sameSender = send(0, 3, 1).get(0);
+        FakeTransmission sameReceiver = send(3, 1, 1).get(0);
+        drain();
+        assertThat(one.arrival()).isBetween(95 * MILLI, 101 * MILLI);
+        assertThat(other.arrival()).isEqualTo(101 * MILLI);
+        assertThat(sameSender.arrival()).isLessThan(8 * MILLI);
+        assertThat(sameReceiver.arrival()).isLessThan(8 * MILLI);
+    }
+
+    @Test
+    void aCrashLosesTheBufferAndLaterMessagesStartANewStream() {
+        List<FakeTransmission> before = send(0, 1, 50);
+        network.disconnect(0);
+        List<FakeTransmission> after = send(0, 1, 2);
+        drain();
+        assertThat(before.subList(3, 50))
+                .allMatch(lost -> lost.isLost() && lost.arrivals().isEmpty());
+        assertThat(after).map(FakeTransmission::arrival).containsExactly(4 * MILLI, 5 * MILLI);
+    }
+
+    @Test
+    void streamsDoNotDisplaceDatagrams() {
+        send(0, 1, 50);
+        assertThat(network.probes().send(0, 1, 0)).isBetween(3 * MILLI, 4 * MILLI);
+        assertThat(network.probes().send(2, 1, 0)).isBetween(3 * MILLI, 4 * MILLI);
+    }
+
+    private List<FakeTransmission> send(int from, int to, int count) {
+        List<FakeTransmission> all = Stream.generate(() -> new FakeTransmission(1, from, to, 0, 960, time))
+                .limit(count)
+                .toList();
+        all.forEach(network::transmit);
+        return all;
+    }
+
+    private void drain() {
+        time.passUntil(1_000 * MILLI);
+    }
+}
