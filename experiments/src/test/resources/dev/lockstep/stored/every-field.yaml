@@ -27,6 +27,7 @@ disk-faults:
   faults:
     - diskErrors: {node: 0, at: 3s, lasts: 100ms}
     - diskFull: {node: 1, at: 3s, lasts: 100ms}
+    - diskHang: {node: 2, at: 3s, lasts: 100ms}
     - stall: {node: 2, at: 2s, lasts: 100ms}
     - restoreBackup: {node: 3, at: 3s, age: 1s}
     - restoreBackup: {node: 2, at: 4s, takenAt: 3s}

@@ -80,6 +80,33 @@ final class DiskHandlers {
         }
     }
 
+    static final class DiskHang extends FaultHandler<NodeFault.DiskHang> {
+
+        DiskHang() {
+            super(NodeFault.DiskHang.class);
+        }
+
+        @Override
+        Injection inject(NodeFault.DiskHang fault, ActiveFault window, FaultInjector injector) {
+            return injector.nodes().hangDisk(fault.node().id());
+        }
+
+        @Override
+        String text(NodeFault.DiskHang fault) {
+            return "hung disk of " + name(fault.node()) + window(fault);
+        }
+
+        @Override
+        public String began(NodeFault.DiskHang fault, Cluster cluster) {
+            return "the disk of " + subject(fault.node(), cluster) + " hangs" + lasting(fault);
+        }
+
+        @Override
+        public String ended(NodeFault.DiskHang fault, Cluster cluster) {
+            return "the disk of " + subject(fault.node(), cluster) + " responds again";
+        }
+    }
+
     static final class RestoreBackup extends FaultHandler<DataFault.RestoreBackup> {
 
         RestoreBackup() {

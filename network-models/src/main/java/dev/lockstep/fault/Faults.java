@@ -313,6 +313,11 @@ public final class Faults {
             return new NodeFault.DiskErrors(node, at, null);
         }
 
+        /** Makes syncs wait until the fault ends. */
+        public NodeFault.DiskHang diskHang() {
+            return new NodeFault.DiskHang(node, at, null);
+        }
+
         /** Makes writes that need disk space fail. */
         public NodeFault.DiskFull diskFull() {
             return new NodeFault.DiskFull(node, at, null);

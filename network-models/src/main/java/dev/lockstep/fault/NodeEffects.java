@@ -178,6 +178,18 @@ final class NodeEffects {
                 undo, () -> keepsDown || state.rejectedWrites() > before, "the node wrote nothing to its disk");
     }
 
+    /** Hangs a disk. The fault also counts as effective if it may inherit the syncs of an earlier hang. */
+    Injection hangDisk(int node) {
+        long before = host.hungSyncs(node);
+        boolean takesOver =
+                before > 0 && open.faults(node, NodeFault.DiskHang.class).size() > 1;
+        host.setDiskHung(node, true);
+        return new Injection(
+                () -> host.setDiskHung(node, open.has(node, NodeFault.DiskHang.class)),
+                () -> takesOver || host.hungSyncs(node) > before,
+                "the node did not sync its disk");
+    }
+
     /** Stalls a node. The fault also counts as effective if it inherits the buffered messages of an earlier stall. */
     Injection stall(int node) {
         InterceptorState state = interceptors.of(node);

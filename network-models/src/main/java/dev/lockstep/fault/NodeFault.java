@@ -25,6 +25,7 @@ public sealed interface NodeFault extends Fault
                 NodeFault.Byzantine,
                 NodeFault.DiskErrors,
                 NodeFault.DiskFull,
+                NodeFault.DiskHang,
                 NodeFault.MemoryPressure,
                 NodeFault.Stall,
                 NodeFault.Stop,
@@ -383,6 +384,37 @@ public sealed interface NodeFault extends Fault
         @Override
         public DiskFull aimed(UnaryOperator<NodeTarget> aim) {
             return new DiskFull(aim.apply(node), at, lasts);
+        }
+    }
+
+    /**
+     * Hangs a node's disk: the syncs that start during the fault neither fail nor complete until it ends. The node keeps
+     * running unless it waits for one.
+     *
+     * @param node the affected node
+     * @param at the start time
+     * @param lasts the duration, or null to last until healed
+     */
+    record DiskHang(NodeTarget node, Duration at, @Nullable Duration lasts) implements NodeFault {
+
+        public DiskHang {
+            Quantities.requireNotNegative("at", at);
+            Fault.requireWindow("lasts", lasts);
+        }
+
+        /** Returns a copy that ends after {@code time}. */
+        public DiskHang lasting(Duration time) {
+            return new DiskHang(node, at, time);
+        }
+
+        @Override
+        public @Nullable Duration window() {
+            return lasts;
+        }
+
+        @Override
+        public DiskHang aimed(UnaryOperator<NodeTarget> aim) {
+            return new DiskHang(aim.apply(node), at, lasts);
         }
     }
 

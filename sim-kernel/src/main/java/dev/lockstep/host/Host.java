@@ -135,14 +135,30 @@ public interface Host {
     void resume(int node);
 
     /**
-     * Scales a node's CPU costs from now on.
+     * Scales a node's CPU costs from now on. A lower factor also applies to the rest of a slowed callback.
      *
      * @param factor the positive multiplier of the cost model's times; above 1 is slower
      */
     void setCpuFactor(int node, double factor);
 
-    /** Scales a node's disk latency from now on. A factor above 1 is slower. */
+    /** Scales a node's disk latency from now on. A factor above 1 is slower. A lower factor also applies to slowed syncs in progress. */
     void setDiskFactor(int node, double factor);
+
+    /**
+     * Sets whether a node's disk hangs. The syncs that the node starts meanwhile wait until the hang ends.
+     *
+     * @throws UnsupportedOperationException unless this host is a simulation
+     */
+    @Internal
+    default void setDiskHung(int node, boolean isHung) {
+        throw new UnsupportedOperationException("only a simulated disk can hang");
+    }
+
+    /** Returns the number of syncs that a node has started while its disk hung. */
+    @Internal
+    default long hungSyncs(int node) {
+        return 0;
+    }
 
     /**
      * Sets whether writes to a node's disk fail. Only code that checks {@link dev.lockstep.node.Storage#isFailing}

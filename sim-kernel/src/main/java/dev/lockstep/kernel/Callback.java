@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,7 +41,7 @@ final class Callback implements NodeContext, StorageHost {
     private final NodeTable nodes;
     private final TimerTable timers;
     private final MessageSlab slab;
-    private final Agenda agenda;
+    private final DelayedNodes delayed;
     private final Observers observers;
     private final Outgoing outgoing = new Outgoing();
     private final EnumSlots drawSlots;
@@ -56,13 +57,14 @@ final class Callback implements NodeContext, StorageHost {
     private long eventNumber;
     private long cpuNanos;
     private long blockedNanos;
+    private long blockedUntilNanos;
 
     Callback(
             SimulationBuilder builder,
             NodeTable nodes,
             TimerTable timers,
             MessageSlab slab,
-            Agenda agenda,
+            DelayedNodes delayed,
             Observers observers,
             EnumSlots drawSlots) {
         this.drawSlots = drawSlots;
@@ -72,7 +74,7 @@ final class Callback implements NodeContext, StorageHost {
         this.nodes = nodes;
         this.timers = timers;
         this.slab = slab;
-        this.agenda = agenda;
+        this.delayed = delayed;
         this.observers = observers;
     }
 
@@ -100,6 +102,7 @@ final class Callback implements NodeContext, StorageHost {
         this.eventNumber = eventNumber;
         cpuNanos = 0;
         blockedNanos = 0;
+        blockedUntilNanos = nowNanos;
         outgoing.clear();
     }
 
@@ -147,14 +150,33 @@ final class Callback implements NodeContext, StorageHost {
     @Override
     public void blockUntil(long timeNanos) {
         blockedNanos += Math.max(0, timeNanos - instantNanos());
+        blockedUntilNanos = timeNanos;
+    }
+
+    /** Returns when the last blocking sync of the callback completes, or the callback's start if it has none. */
+    long blockedUntilNanos() {
+        return blockedUntilNanos;
+    }
+
+    DelayedNodes delayed() {
+        return delayed;
+    }
+
+    @Override
+    public void syncsMoved(int owner, LongUnaryOperator newTime) {
+        delayed.syncsMoved(owner, newTime);
     }
 
     @Override
     public void deliverToSelf(long atNanos, Message message) {
+        deliverToSelf(atNanos, message, true);
+    }
+
+    private void deliverToSelf(long atNanos, Message message, boolean isCompletion) {
         int sizeBytes = outgoing.measure(message);
         int entry = slab.add(node, node, message, outgoing.measuredHash(), sizeBytes, eventNumber);
         slab.setNext(entry, nodes.incarnation(node));
-        agenda.add(atNanos, Agenda.ARRIVAL, entry);
+        delayed.deliver(node, entry, startNanos, atNanos, isCompletion);
     }
 
     /** Reports a write as a trigger point, unless a test or fault made it between callbacks. */
@@ -206,7 +228,7 @@ final class Callback implements NodeContext, StorageHost {
     @Override
     public void send(int to, Message message) {
         if (to == node) {
-            deliverToSelf(instantNanos(), message);
+            deliverToSelf(instantNanos(), message, false);
             return;
         }
         nodes.require(to);

@@ -1,10 +1,14 @@
 package dev.lockstep.kernel;
 
+import dev.lockstep.machine.SlowedWork;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The cores of one machine, and the FIFO queue of the nodes that wait for one. A node gets a core for one callback, and
- * then queues again. While nodes wait, one {@link Agenda#CORE} event is pending, so nothing polls. A callback costs
+ * then queues again. While nodes wait, an {@link Agenda#CORE} event is pending, so nothing polls. A callback costs
  * O(log cores).
  */
 final class MachineCores {
@@ -20,9 +24,14 @@ final class MachineCores {
     /** The successor of each node in its machine's queue. All machines share the array. */
     private final int[] links;
 
+    /** For each core that runs a slowed callback: that callback, and the boots that follow it. */
+    private final List<ArrayDeque<Turn>> slowed = new ArrayList<>();
+
     private int first = NO_NODE;
     private int last = NO_NODE;
     private boolean isEventPending;
+
+    private record Turn(int node, SlowedWork work) {}
 
     MachineCores(int cores, int[] links) {
         this.freeAtNanos = new long[cores];
@@ -78,14 +87,19 @@ final class MachineCores {
 
     /**
      * Occupies the core that is free first, and returns the wait for it in nanoseconds. Only a boot can have a wait,
-     * because it is the only callback that does not queue beforehand.
+     * because it is the only callback that does not queue beforehand. The wait for a slowed core is not yet known, so
+     * it delays the callbacks after the boot instead.
+     *
+     * @param factor the slowdown that {@code cpuNanos} includes, and that {@link #reschedule} may lower
      */
-    long occupy(long nowNanos, long cpuNanos) {
+    long occupy(int node, long nowNanos, long cpuNanos, double factor) {
         if (cpuNanos == 0) {
             return 0;
         }
         long startNanos = Math.max(nowNanos, freeAtNanos[0]);
         long endNanos = Math.addExact(startNanos, cpuNanos);
+        boolean followsSlowed = (factor > 1 || !slowed.isEmpty())
+                && record(new Turn(node, new SlowedWork(startNanos, endNanos, factor)), factor > 1, nowNanos);
         int at = 0;
         for (int child = 1; child < freeAtNanos.length; child = 2 * at + 1) {
             if (child + 1 < freeAtNanos.length && freeAtNanos[child + 1] < freeAtNanos[child]) {
@@ -98,7 +112,46 @@ final class MachineCores {
             at = child;
         }
         freeAtNanos[at] = endNanos;
-        return startNanos - nowNanos;
+        return followsSlowed ? 0 : startNanos - nowNanos;
+    }
+
+    /** Records a turn that may move, and returns whether it follows another such turn. */
+    private boolean record(Turn turn, boolean isSlowed, long nowNanos) {
+        slowed.removeIf(core -> endOf(core) <= nowNanos);
+        for (ArrayDeque<Turn> core : slowed) {
+            if (endOf(core) == turn.work.startNanos()) {
+                core.add(turn);
+                return true;
+            }
+        }
+        if (isSlowed) {
+            slowed.add(new ArrayDeque<>(List.of(turn)));
+        }
+        return false;
+    }
+
+    private static long endOf(ArrayDeque<Turn> core) {
+        return core.getLast().work.endNanos();
+    }
+
+    /** Frees the cores that a node occupies earlier, if its factor has dropped. */
+    void reschedule(int node, double factor, Agenda agenda, long nowNanos) {
+        long firstFreeNanos = freeAtNanos[0];
+        slowed.removeIf(core -> endOf(core) <= nowNanos);
+        for (ArrayDeque<Turn> core : slowed) {
+            // a sorted array is a heap
+            Arrays.sort(freeAtNanos);
+            int at = Arrays.binarySearch(freeAtNanos, endOf(core));
+            freeAtNanos[at] = core.getFirst().work.startNanos();
+            for (Turn turn : core) {
+                turn.work.reschedule(nowNanos, freeAtNanos[at], turn.node == node ? factor : Double.POSITIVE_INFINITY);
+                freeAtNanos[at] = turn.work.endNanos();
+            }
+        }
+        Arrays.sort(freeAtNanos);
+        if (first != NO_NODE && freeAtNanos[0] < firstFreeNanos) {
+            scheduleEvent(agenda, nowNanos);
+        }
     }
 
     private void scheduleEvent(Agenda agenda, long nowNanos) {

@@ -10,6 +10,7 @@ import dev.lockstep.machine.MachineLimits;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.SocketStack;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ final class Partition implements EventLoop, Host {
     final Processor processor;
 
     private final long seed;
+    private final DelayedNodes delayed;
     private final NodeTable nodes;
     private final Prefetcher prefetcher;
     private final ActionList actions = new ActionList();
@@ -40,6 +42,7 @@ final class Partition implements EventLoop, Host {
     /** The host that is passed to actions. */
     private Host host = this;
 
+    private boolean slowdownsEnd;
     private EventLoop loop = this;
     private Position position;
 
@@ -53,7 +56,9 @@ final class Partition implements EventLoop, Host {
         fingerprint = new Fingerprint(seed, checkpointEvery, position);
         observers = new Observers(builder, fingerprint, shared.firstFailure);
         timers = new TimerTable(agenda, shared.timerSlots.sibling());
-        callback = new Callback(builder, nodes, timers, slab, agenda, observers, shared.drawSlots.sibling());
+        slowdownsEnd = RuntimeFeature.SLOWDOWNS_END.isIn(builder.runtimeRevision);
+        delayed = new DelayedNodes(nodes, slab, agenda, shared.position);
+        callback = new Callback(builder, nodes, timers, slab, delayed, observers, shared.drawSlots.sibling());
         int partitions = builder.partitioning == null ? 1 : builder.partitioning.count();
         prefetcher = new Prefetcher(agenda, slab, nodes, timers, callback, partitions);
         sender = new VirtualTimeSender(seed, network, agenda, slab);
@@ -295,11 +300,27 @@ final class Partition implements EventLoop, Host {
     @Override
     public void setCpuFactor(int node, double factor) {
         nodes.setCpuFactor(node, MachineLimits.requireFactor(factor));
+        faultsChanged(node);
     }
 
     @Override
     public void setDiskFactor(int node, double factor) {
         callback.storageOf(node).setDiskFactor(MachineLimits.requireFactor(factor));
+        faultsChanged(node);
+    }
+
+    @Override
+    public void setDiskHung(int node, boolean isHung) {
+        // no stored run of an earlier revision has a hang
+        slowdownsEnd = true;
+        callback.storageOf(node).setHung(isHung);
+        faultsChanged(node);
+    }
+
+    private void faultsChanged(int node) {
+        if (slowdownsEnd) {
+            delayed.faultsChanged(node, callback.storageOf(node));
+        }
     }
 
     @Override

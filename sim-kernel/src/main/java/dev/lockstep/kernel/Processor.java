@@ -33,6 +33,7 @@ final class Processor {
     private final Agenda agenda;
     private final VirtualTimeSender sender;
     private final Callback callback;
+    private final DelayedNodes delayed;
     private final Observers observers;
     private final Fingerprint fingerprint;
     private final NodeFailureHandler failureHandler;
@@ -63,6 +64,7 @@ final class Processor {
         this.agenda = agenda;
         this.sender = sender;
         this.callback = callback;
+        this.delayed = callback.delayed();
         this.observers = observers;
         this.fingerprint = fingerprint;
         this.failureHandler = failureHandler;
@@ -89,6 +91,7 @@ final class Processor {
 
     void shareCores(Scheduler scheduler) {
         this.scheduler = scheduler;
+        delayed.shareCores(scheduler);
     }
 
     /** Handles the arrival of a message at its receiver. */
@@ -290,6 +293,7 @@ final class Processor {
         nodes.setNode(node, null);
         nodes.addPauses(node, -Short.MAX_VALUE);
         timers.cancelAll(node);
+        delayed.crashed(node, nowNanos);
         sender.disconnect(node);
         releaseChain(nodes.inboxHead(node));
         nodes.inboxes.cleared(node, nowNanos);
@@ -434,6 +438,7 @@ final class Processor {
     private void finish(int node, long nowNanos) {
         observers.firstFailure().throwIfPresent();
         long busyNanos = callback.end() + occupySharedCore(node, nowNanos);
+        delayed.ran(node, callback, busyNanos);
         if (scheduler != null) {
             scheduler.worked(node, nowNanos, nodes.cpuNanos(node));
         }
@@ -464,7 +469,7 @@ final class Processor {
     /** Charges the last callback to the node's machine, if that is shared, and returns the wait for a core. */
     private long occupySharedCore(int node, long nowNanos) {
         MachineCores cores = nodes.sharedCores(node);
-        return cores == null ? 0 : cores.occupy(nowNanos, callback.cpuNanos());
+        return cores == null ? 0 : cores.occupy(node, nowNanos, callback.cpuNanos(), delayed.cpuFactor(node));
     }
 
     private void addToOutbox(int node, Outgoing outgoing, int count) {
@@ -526,7 +531,7 @@ final class Processor {
     private void scheduleCompletion(int node, long nowNanos) {
         if ((nodes.flags(node) & (NodeTable.COMPLETING | NodeTable.WAITING)) == 0) {
             nodes.setFlags(node, nodes.flags(node) | NodeTable.COMPLETING);
-            agenda.add(Math.max(nowNanos, nodes.busyUntil(node)), Agenda.COMPLETION, node);
+            delayed.scheduleUnlessHung(Math.max(nowNanos, nodes.busyUntil(node)), Agenda.COMPLETION, node);
         }
     }
 

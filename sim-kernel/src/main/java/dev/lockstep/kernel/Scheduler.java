@@ -16,4 +16,7 @@ public interface Scheduler {
      * Reports a callback that began at {@code nowNanos} and brought the node's total CPU time to {@code totalCpuNanos}.
      */
     void worked(int node, long nowNanos, long totalCpuNanos);
+
+    /** Reports that a node's last callback needs less CPU time than reported, because a slowdown has ended. */
+    default void shortened(int node, long savedNanos) {}
 }

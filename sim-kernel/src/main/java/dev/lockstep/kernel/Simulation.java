@@ -415,6 +415,19 @@ public final class Simulation implements Host, AutoCloseable {
         enterOutsideCallback(node).setDiskFactor(node, factor);
     }
 
+    @Internal
+    @Override
+    public void setDiskHung(int node, boolean isHung) {
+        enterOutsideCallback(node).setDiskHung(node, isHung);
+    }
+
+    @Internal
+    @Override
+    public long hungSyncs(int node) {
+        SimulatedStorage storage = nodes.storage(node);
+        return storage == null ? 0 : storage.hungSyncs();
+    }
+
     @Override
     public void setDiskFailing(int node, boolean failing) {
         enterOutsideCallback(node).setDiskFailing(node, failing);

@@ -1,6 +1,7 @@
 package dev.lockstep.machine;
 
 import dev.lockstep.node.Internal;
+import java.util.ArrayDeque;
 import java.util.TreeMap;
 
 /**
@@ -9,7 +10,7 @@ import java.util.TreeMap;
  * bytes, so its completion time is known when it arrives.
  *
  * <p>A fault slows the disk only as far as it slows all of its replicas. Any further delay of a replica is its own; see
- * {@link SimulatedStorage}.
+ * {@link SyncQueue}.
  */
 @Internal
 public final class SharedDisk {
@@ -17,6 +18,10 @@ public final class SharedDisk {
     /** The number of replicas with each disk factor. */
     private final TreeMap<Double, Integer> factors = new TreeMap<>();
 
+    /** The syncs in progress that the disk accepted while it was slow, oldest first. */
+    private final ArrayDeque<Slowed> slowed = new ArrayDeque<>();
+
+    private boolean hasSpedUp;
     private double factor = 1;
     private long batchStartNanos = -1;
     private long busyUntilNanos;
@@ -47,6 +52,7 @@ public final class SharedDisk {
     void changeFactor(double from, double to) {
         factors.computeIfPresent(from, (key, count) -> count == 1 ? null : count - 1);
         factors.merge(to, 1, Integer::sum);
+        hasSpedUp |= factors.firstKey() < factor;
         factor = factors.firstKey();
     }
 
@@ -69,4 +75,45 @@ public final class SharedDisk {
         busyUntilNanos += tookNanos;
         return busyUntilNanos;
     }
+
+    /** Returns the work of the last sync, which {@link #reschedule} keeps up to date. */
+    SlowedWork recordLast(SyncQueue owner, long nowNanos, long tookNanos) {
+        SlowedWork work = new SlowedWork(busyUntilNanos - tookNanos, busyUntilNanos, factor);
+        if (factor > 1) {
+            dropCompleted(nowNanos);
+            slowed.add(new Slowed(owner, work));
+        }
+        return work;
+    }
+
+    /** Moves the syncs in progress forward if the factor has dropped. */
+    void reschedule(long nowNanos) {
+        dropCompleted(nowNanos);
+        if (hasSpedUp && !slowed.isEmpty()) {
+            long oldBatchStartNanos = batchStartNanos;
+            busyUntilNanos = slowed.element().work.startNanos();
+            for (Slowed sync : slowed) {
+                if (sync.work.startNanos() == oldBatchStartNanos) {
+                    batchStartNanos = busyUntilNanos;
+                }
+                long savedNanos = sync.work.reschedule(nowNanos, busyUntilNanos, factor);
+                busyNanos -= savedNanos;
+                sync.owner.refund(savedNanos);
+                busyUntilNanos = sync.work.endNanos();
+            }
+            slowed.stream().map(Slowed::owner).distinct().toList().forEach(owner -> owner.reschedule(nowNanos));
+        }
+        hasSpedUp = false;
+        if (factor <= 1) {
+            slowed.clear();
+        }
+    }
+
+    private void dropCompleted(long nowNanos) {
+        while (!slowed.isEmpty() && slowed.element().work.endNanos() <= nowNanos) {
+            slowed.remove();
+        }
+    }
+
+    private record Slowed(SyncQueue owner, SlowedWork work) {}
 }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,23 +25,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SimulatedStorage implements Storage {
 
+    /** The completion times of hung syncs are above this time, which no run reaches. */
+    @Internal
+    public static final long HUNG_NANOS = 1L << 62;
+
     private static final long FSYNC_PURPOSE = 0x6673796e63L;
     private static final long TORN_PURPOSE = 0x746f726eL;
 
     private final int node;
     private final long seed;
     private final DiskModel disk;
-    private final @Nullable DiskShare share;
+    private final SyncQueue queue;
     private final StorageHost host;
     private final List<Cell> cells = new ArrayList<>();
     private final UndoLog undo = new UndoLog();
     private RecordLog log = new RecordLog();
     private @Nullable WriteCache cache;
     private long unsyncedBytes;
-    private long diskBusyUntil;
     private long syncs;
-    private double diskFactor = 1;
-    private long diskNanos;
     private boolean failing;
 
     /**
@@ -56,7 +58,7 @@ public final class SimulatedStorage implements Storage {
     /** Creates empty storage on a disk that other nodes use too, or on its own if that is null. */
     @Internal
     public SimulatedStorage(int node, long seed, DiskModel disk, @Nullable SharedDisk shared, StorageHost host) {
-        this.share = shared == null ? null : new DiskShare(shared);
+        this.queue = new SyncQueue(shared, this::moveSyncs);
         this.node = node;
         this.seed = seed;
         this.disk = disk;
@@ -144,16 +146,13 @@ public final class SimulatedStorage implements Storage {
 
     @Override
     public void sync(Message completion) {
-        host.deliverToSelf(startSync(), completion);
+        host.deliverToSelf(startSync(false), completion);
         host.performed(TriggerPoint.SYNC, "sync");
     }
 
     @Override
     public void force() {
-        host.blockUntil(startSync());
-        if (share != null) {
-            share.blockedUntilNanos = share.doneNanos;
-        }
+        host.blockUntil(startSync(true));
         host.performed(TriggerPoint.SYNC, "force");
     }
 
@@ -185,10 +184,30 @@ public final class SimulatedStorage implements Storage {
 
     /** Scales the latency of the syncs that start from now on; see {@link MachineLimits} for the bounds. */
     public void setDiskFactor(double factor) {
-        if (share != null) {
-            share.disk.changeFactor(diskFactor, factor);
-        }
-        diskFactor = factor;
+        queue.setDiskFactor(factor);
+    }
+
+    /** Sets whether new syncs hang. Takes effect with {@link #faultsChanged}. */
+    @Internal
+    public void setHung(boolean isHung) {
+        queue.setHung(isHung);
+    }
+
+    /** Returns the number of syncs that were started while the disk hung. */
+    @Internal
+    public long hungSyncs() {
+        return queue.hungSyncs();
+    }
+
+    /**
+     * Applies a changed factor or hang to the syncs in progress, and reports them to {@link StorageHost#syncsMoved}.
+     *
+     * @return whether a fault still delays the node, so that its syncs may move again
+     */
+    @Internal
+    public boolean faultsChanged(long nowNanos, double cpuFactor) {
+        queue.faultsChanged(nowNanos, cpuFactor);
+        return queue.isDelayed();
     }
 
     /** Sets the value that {@link #isFailing} returns. The writes themselves are not affected. */
@@ -204,7 +223,7 @@ public final class SimulatedStorage implements Storage {
     /** Returns the total latency of the syncs on a shared disk, in nanoseconds, or 0 if the disk is not shared. */
     @Internal
     public long sharedSyncNanos() {
-        return share == null ? 0 : share.latencyNanos;
+        return queue.sharedLatencyNanos();
     }
 
     /**
@@ -212,7 +231,7 @@ public final class SimulatedStorage implements Storage {
      * node that requested it first.
      */
     public long busyNanos() {
-        return diskNanos;
+        return queue.busyNanos();
     }
 
     /** Returns the number of syncs started. */
@@ -253,7 +272,7 @@ public final class SimulatedStorage implements Storage {
         }
         undo.clear();
         unsyncedBytes = 0;
-        diskBusyUntil = nowNanos;
+        queue.clear(nowNanos);
     }
 
     /** Returns the data that is durable at the given time. */
@@ -304,44 +323,25 @@ public final class SimulatedStorage implements Storage {
     }
 
     /** Queues a sync of all writes so far, and returns its completion time. */
-    private long startSync() {
+    private long startSync(boolean blocks) {
         undo.settle(host.startNanos());
         double fsyncNanos = disk.fsyncNanos().sample(Mix.key(seed, FSYNC_PURPOSE, node, syncs++, 0));
-        long tookNanos = Math.max(0, Math.round((fsyncNanos + unsyncedBytes * disk.writeByteNanos()) * diskFactor));
-        if (share == null) {
-            diskNanos += tookNanos;
-            diskBusyUntil = Math.max(host.instantNanos(), diskBusyUntil) + tookNanos;
-        } else {
-            diskBusyUntil = syncShared(share, fsyncNanos, tookNanos);
-        }
+        long doneNanos = queue.add(
+                host.startNanos(), host.instantNanos(), fsyncNanos, unsyncedBytes * disk.writeByteNanos(), blocks);
         unsyncedBytes = 0;
-        undo.syncDoneAt(diskBusyUntil);
+        undo.syncDoneAt(doneNanos);
         if (cache != null) {
-            cache.syncStarted(diskBusyUntil);
+            cache.syncStarted(doneNanos);
         }
-        return diskBusyUntil;
+        return doneNanos;
     }
 
-    /**
-     * Returns the completion time of a sync on a shared disk.
-     *
-     * <p>The disk receives the sync as of the start of the callback, and the CPU time since then is added to the
-     * result. Otherwise a long callback would reserve the disk ahead of time, and delay other nodes while it is idle.
-     *
-     * @param aloneNanos how long the sync would take on a disk of its own, with this node's disk factor
-     */
-    private long syncShared(DiskShare own, double fsyncNanos, long aloneNanos) {
-        long nowNanos = host.instantNanos();
-        long arrivalNanos = Math.min(nowNanos, Math.max(host.startNanos(), own.blockedUntilNanos));
-        long busyBefore = own.disk.busyNanos();
-        own.doneNanos = own.disk.sync(arrivalNanos, fsyncNanos, unsyncedBytes * disk.writeByteNanos());
-        diskNanos += own.disk.busyNanos() - busyBefore;
-        // a node's syncs complete in order, and those of a node that is slower than its disk also run sequentially
-        long earliestNanos =
-                diskFactor > own.disk.factor() ? Math.max(nowNanos, diskBusyUntil) + aloneNanos : diskBusyUntil;
-        long doneNanos = Math.max(earliestNanos, nowNanos + (own.doneNanos - arrivalNanos));
-        own.latencyNanos += doneNanos - nowNanos;
-        return doneNanos;
+    private void moveSyncs(LongUnaryOperator newTime) {
+        undo.moveSyncs(newTime);
+        if (cache != null) {
+            cache.moveSyncs(newTime);
+        }
+        host.syncsMoved(node, newTime);
     }
 
     private void rollBack(Object undoEntry) {
@@ -371,23 +371,6 @@ public final class SimulatedStorage implements Storage {
             }
         }
         return null;
-    }
-
-    /** This node's use of a shared disk. */
-    private static final class DiskShare {
-        private final SharedDisk disk;
-
-        /** When the disk completes the node's last sync. */
-        private long doneNanos;
-
-        /** The same for its last blocking sync, which a later sync of the same callback cannot join. */
-        private long blockedUntilNanos;
-
-        private long latencyNanos;
-
-        DiskShare(SharedDisk disk) {
-            this.disk = disk;
-        }
     }
 
     private static final class Cell {

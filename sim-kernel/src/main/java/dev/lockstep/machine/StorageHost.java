@@ -3,6 +3,7 @@ package dev.lockstep.machine;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
+import java.util.function.LongUnaryOperator;
 
 /** The services that simulated storage needs from the host that runs the node's callbacks. */
 public interface StorageHost {
@@ -28,4 +29,8 @@ public interface StorageHost {
     /** Called after the node has performed an operation that stores no value. */
     @Internal
     default void performed(TriggerPoint point, String operation) {}
+
+    /** Called when a fault has changed, with a function from the old to the new completion time of each sync. */
+    @Internal
+    default void syncsMoved(int node, LongUnaryOperator newTime) {}
 }

@@ -2,6 +2,7 @@ package dev.lockstep.machine;
 
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,6 +46,17 @@ final class UndoLog {
             laterSyncs = new ArrayDeque<>();
         }
         laterSyncs.addLast(new Sync(timeNanos, writes));
+    }
+
+    /** Changes the completion times of the pending syncs. */
+    void moveSyncs(LongUnaryOperator newTime) {
+        firstDoneNanos = newTime.applyAsLong(firstDoneNanos);
+        if (laterSyncs != null) {
+            for (int left = laterSyncs.size(); left > 0; left--) {
+                Sync sync = laterSyncs.removeFirst();
+                laterSyncs.addLast(new Sync(newTime.applyAsLong(sync.doneNanos), sync.writes));
+            }
+        }
     }
 
     /** Discards the undo entries of the writes that are durable at the given time. */

@@ -1,6 +1,7 @@
 package dev.lockstep.node;
 
 import java.util.function.LongPredicate;
+import java.util.function.LongUnaryOperator;
 import java.util.function.ObjIntConsumer;
 
 /**
@@ -18,6 +19,11 @@ public interface WriteCache {
 
     /** Called when a sync starts. Syncs complete in order. */
     void syncStarted(long doneNanos);
+
+    /** Changes the completion times of the syncs in progress, but not their order. */
+    default void moveSyncs(LongUnaryOperator newTime) {
+        throw new UnsupportedOperationException("this cache cannot move its syncs");
+    }
 
     /**
      * Returns the cache of the restarted machine, whose log must be replaced by the durable log of the result.

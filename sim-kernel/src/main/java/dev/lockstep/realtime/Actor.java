@@ -71,7 +71,7 @@ final class Actor implements Runnable {
                 meter.probe(),
                 inbox::add,
                 (atNanos, item) -> scheduler.add(new DelayedItem(atNanos, item)));
-        throttle = new CpuThrottle(context);
+        throttle = new CpuThrottle(run);
     }
 
     void post(InboxItem item) {
@@ -103,11 +103,12 @@ final class Actor implements Runnable {
     }
 
     void setCpuFactor(double factor) {
-        command(() -> throttle.setFactor(factor));
+        throttle.setFactor(factor);
     }
 
     void setDiskFactor(double factor) {
-        command(() -> context.disk().setDiskFactor(factor));
+        context.syncs().requestFactor(factor);
+        command(() -> context.syncs().applyFactor(context.disk()));
     }
 
     void setDiskFailing(boolean failing) {
@@ -220,7 +221,7 @@ final class Actor implements Runnable {
         if (item.incarnation() != context.incarnation()) {
             return;
         }
-        if (item instanceof Envelope envelope) {
+        if (item instanceof Envelope envelope && !context.syncs().takeReplaced(envelope)) {
             begin();
             running().receive(context, envelope.from(), envelope.message());
             end();

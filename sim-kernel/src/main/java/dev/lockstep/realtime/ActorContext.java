@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** The context for one node's callbacks: its clock, storage, timers and random streams, and its buffered effects. */
@@ -43,6 +43,7 @@ final class ActorContext implements NodeContext, StorageHost {
     private final DelayedInbox delayedInbox;
     private final LocalClock clock = new LocalClock();
     private final NodeTimers timers;
+    private final SlowSyncs syncs;
     private final SimulatedStorage storage;
     /** The write-through view of the storage, or null if the node has no real disk. */
     private final @Nullable WriteThroughStorage writeThrough;
@@ -81,6 +82,7 @@ final class ActorContext implements NodeContext, StorageHost {
         this.toSelf = toSelf;
         this.delayedInbox = delayedInbox;
         clock.step(run.clockOriginNanos());
+        syncs = new SlowSyncs(run, delayedInbox);
         timers = new NodeTimers(node);
         Disks.Disk real = disk.real();
         if (real == null) {
@@ -217,18 +219,22 @@ final class ActorContext implements NodeContext, StorageHost {
 
     @Override
     public void blockUntil(long timeNanos) {
-        long left = timeNanos - run.clock().nowNanos();
-        run.syncTimes().add(left);
-        while (left > 0 && !run.termination().isOver()) {
-            LockSupport.parkNanos(this, left);
-            left = timeNanos - run.clock().nowNanos();
-        }
+        syncs.blockUntil(timeNanos, storage);
+    }
+
+    SlowSyncs syncs() {
+        return syncs;
+    }
+
+    @Override
+    public void syncsMoved(int owner, LongUnaryOperator newTime) {
+        syncs.move(newTime);
     }
 
     @Override
     public void deliverToSelf(long atNanos, Message message) {
         run.syncTimes().add(atNanos - run.clock().nowNanos());
-        delayedInbox.addAt(atNanos, new Envelope(node, message, incarnation));
+        syncs.completeAt(atNanos, new Envelope(node, message, incarnation));
     }
 
     @Override

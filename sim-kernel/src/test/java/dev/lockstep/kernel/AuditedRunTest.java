@@ -61,6 +61,8 @@ class AuditedRunTest {
         Simulation simulation = Simulation.builder()
                 .seed(seed)
                 .shuffleTies(shuffled)
+                // the auditor fixes the time of work when it begins; SlowedWorkTest covers work that speeds up
+                .runtimeRevision(4)
                 .network(auditor)
                 .observer(auditor)
                 .build();

@@ -203,6 +203,49 @@ class SharedMachinesTest {
     }
 
     @Test
+    void aSharedDiskContinuesAtNormalSpeedWhenItsSlowdownEnds() {
+        machine(3, 1, 10 * MILLI_NANOS, MILLI_NANOS);
+        IntStream.range(0, 3).forEach(node -> simulation.setDiskFactor(node, 100));
+
+        threeSyncs();
+        simulation.runUntil(500 * MILLI_NANOS);
+        IntStream.range(0, 3).forEach(node -> simulation.setDiskFactor(node, 1));
+        give(0, Kind.SYNC, 0, 1);
+        simulation.run();
+
+        assertThat(millis()).containsExactly(506.0, 518.0, 521.0, 522.0);
+        assertThat(total(simulation::diskNanos)).isEqualTo(522.0 * MILLI_NANOS);
+    }
+
+    @Test
+    void aCoreIsFreedEarlierWhenASlowdownEnds() {
+        machine(2, 1, 0, 0);
+        simulation.setCpuFactor(0, 100);
+
+        give(0, Kind.COMPUTE, 10 * MILLI_NANOS, 0);
+        give(1, Kind.COMPUTE, 0, 0);
+        simulation.runUntil(500 * MILLI_NANOS);
+        simulation.setCpuFactor(0, 1);
+        simulation.run();
+
+        assertThat(millis()).containsExactly(0.0, 505.0);
+        assertThat(simulation.cpuNanos(0)).isEqualTo(505 * MILLI_NANOS);
+    }
+
+    @Test
+    void theSyncsOfAHungDiskFormOneBatchWhenItRecovers() {
+        machine(3, 1, 10 * MILLI_NANOS, MILLI_NANOS);
+        IntStream.range(0, 3).forEach(node -> simulation.setDiskHung(node, true));
+
+        threeSyncs();
+        simulation.runUntil(500 * MILLI_NANOS);
+        IntStream.range(0, 3).forEach(node -> simulation.setDiskHung(node, false));
+        simulation.run();
+
+        assertThat(millis()).containsExactly(511.0, 513.0, 516.0);
+    }
+
+    @Test
     void aLongCallbackDoesNotReserveTheDisk() {
         machine(2, 2, MILLI_NANOS, 0);
 

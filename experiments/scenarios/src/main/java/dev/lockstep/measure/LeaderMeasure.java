@@ -3,6 +3,7 @@ package dev.lockstep.measure;
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
 import dev.lockstep.fault.FaultEvent;
+import dev.lockstep.fault.FaultHandler.Slowdown;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.Internal;
@@ -14,6 +15,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,8 +51,15 @@ public final class LeaderMeasure implements Measure {
      *
      * @param roles a new tracker with a leader role. This observer feeds it, so that both may be deferred together
      * @param quorum creates the quorum of one group; an unknown size means a majority
+     * @param isStandstill whether a replica with this slowdown counts as unresponsive
      */
-    public LeaderMeasure(GroupIds ids, Roles roles, Supplier<Quorum> quorum, Duration duration, Duration measureFrom) {
+    public LeaderMeasure(
+            GroupIds ids,
+            Roles roles,
+            Supplier<Quorum> quorum,
+            BiPredicate<Integer, Slowdown> isStandstill,
+            Duration duration,
+            Duration measureFrom) {
         this.ids = ids;
         this.roles = roles;
         this.roleEvents = roles.interests().toArray(new Class<?>[0]);
@@ -60,7 +69,7 @@ public final class LeaderMeasure implements Measure {
         this.membershipEvents = quorums.get(0).membershipEvents().toArray(new Class<?>[0]);
         this.leaders = new int[ids.groups()];
         Arrays.fill(leaders, NO_NODE);
-        this.reach = new LeaderReach(ids);
+        this.reach = new LeaderReach(ids, isStandstill);
         this.unavailable = new UnavailableGroups(ids.groups(), duration);
         this.machines = ids.all().placement() == null ? null : new MachineLeaders(ids, duration, measureFrom);
     }

@@ -2,6 +2,7 @@ package dev.lockstep.measure;
 
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultEvent;
+import dev.lockstep.fault.FaultHandler.Slowdown;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.MachineTargets;
 import dev.lockstep.fault.NodeTarget;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.stream.IntStream;
 
 /**
@@ -31,7 +33,14 @@ final class LeaderReach {
 
     private final SortedMap<Integer, List<LinkSet>> cuts = new TreeMap<>();
 
-    LeaderReach(GroupIds ids) {
+    /** The active slowdowns, by replica and fault index. */
+    private final SortedMap<Integer, SortedMap<Integer, Slowdown>> slowdowns = new TreeMap<>();
+
+    private final BitSet tooSlow = new BitSet();
+    private final BiPredicate<Integer, Slowdown> isStandstill;
+
+    LeaderReach(GroupIds ids, BiPredicate<Integer, Slowdown> isStandstill) {
+        this.isStandstill = isStandstill;
         this.ids = ids;
         this.suspensions = new int[ids.all().replicas()];
     }
@@ -42,6 +51,10 @@ final class LeaderReach {
 
     /** Applies the start or end of a fault, and returns whether it affects connectivity. */
     boolean apply(FaultEvent event) {
+        Slowdown slowdown = FaultType.handler(event.fault()).slowdown(event.fault());
+        if (slowdown != null && (event instanceof FaultEvent.Began || event instanceof FaultEvent.Ended)) {
+            return slow(event, slowdown);
+        }
         if (event instanceof FaultEvent.Ended) {
             List<Integer> replicas = suspended.remove(event.index());
             if (replicas != null) {
@@ -58,6 +71,25 @@ final class LeaderReach {
             case FAILING, UNRESPONSIVE -> suspend(event.index(), fault);
             case DOWN -> true;
         };
+    }
+
+    private boolean slow(FaultEvent event, Slowdown slowdown) {
+        boolean hasChanged = false;
+        for (int replica : replicasOf(event.fault().targets()).toArray()) {
+            SortedMap<Integer, Slowdown> active = slowdowns.computeIfAbsent(replica, first -> new TreeMap<>());
+            if (event instanceof FaultEvent.Began) {
+                active.put(event.index(), slowdown);
+            } else {
+                active.remove(event.index());
+            }
+            boolean isTooSlow = active.values().stream()
+                    .reduce((a, b) -> new Slowdown(a.cpuFactor() * b.cpuFactor(), a.diskFactor() * b.diskFactor()))
+                    .filter(product -> isStandstill.test(replica, product))
+                    .isPresent();
+            hasChanged |= isTooSlow != tooSlow.get(replica);
+            tooSlow.set(replica, isTooSlow);
+        }
+        return hasChanged;
     }
 
     private boolean suspend(int index, Fault fault) {
@@ -110,7 +142,7 @@ final class LeaderReach {
     }
 
     private boolean responds(int replica) {
-        return !crashed.get(replica) && suspensions[replica] == 0;
+        return !crashed.get(replica) && suspensions[replica] == 0 && !tooSlow.get(replica);
     }
 
     private boolean areLinked(int leader, int peer) {

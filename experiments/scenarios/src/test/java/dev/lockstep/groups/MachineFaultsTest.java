@@ -112,6 +112,7 @@ class MachineFaultsTest {
                 "stall: {machine: 1, lasts: 1s, at: 2s}",
                 "memoryPressure: {machine: 1, lasts: 1s, at: 2s}",
                 "diskErrors: {machine: 1, lasts: 1s, at: 2s}",
+                "diskHang: {machine: leader, group: 1, lasts: 1s, at: 2s}",
                 "diskFull: {machine: follower, group: 1, lasts: 1s, at: 2s}",
                 "corruptDisk: {machine: 1, lasts: 1s, at: 2s}",
                 "restoreBackup: {machine: 1, age: 1ms, at: 2s}",

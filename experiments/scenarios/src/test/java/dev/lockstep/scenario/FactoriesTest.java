@@ -59,6 +59,7 @@ class FactoriesTest {
                         "slow: {node: 1, at: 5s, lasts: 2s, cpuFactor: 3, diskFactor: 4}"),
                 arguments(NODE.diskErrors(), "diskErrors: {node: 1, at: 5s}"),
                 arguments(NODE.diskErrors().lasting(TWO), "diskErrors: {node: 1, at: 5s, lasts: 2s}"),
+                arguments(NODE.diskHang().lasting(TWO), "diskHang: {node: 1, at: 5s, lasts: 2s}"),
                 arguments(NODE.diskFull(), "diskFull: {node: 1, at: 5s}"),
                 arguments(NODE.diskFull().lasting(TWO), "diskFull: {node: 1, at: 5s, lasts: 2s}"),
                 arguments(NODE.clockStep(ofSeconds(-1)), "clock: {node: 1, at: 5s, step: -1s}"),

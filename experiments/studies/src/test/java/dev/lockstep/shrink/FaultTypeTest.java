@@ -67,6 +67,7 @@ class FaultTypeTest {
             case OVERLOAD -> "overload: {count: 4, at: 317ms, lasts: 213ms}";
             case CLOCK -> "clock: {node: 0, at: 317ms, lasts: 213ms, driftPartsPerMillion: 900000}";
             case DISK_ERRORS -> "diskErrors: {node: 1, at: 317ms, lasts: 213ms}";
+            case DISK_HANG -> "diskHang: {node: 1, at: 317ms, lasts: 213ms}";
             case DISK_FULL -> "diskFull: {node: 1, at: 317ms, lasts: 213ms}";
             case RESTORE_BACKUP -> "restoreBackup: {node: leader, at: 317ms, age: 113ms, restartAfter: 213ms}";
             case CORRUPT_DISK -> "corruptDisk: {node: 1, at: 317ms, restartAfter: 213ms, recovery: TRUNCATE}";

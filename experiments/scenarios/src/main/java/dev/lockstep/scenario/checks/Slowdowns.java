@@ -7,6 +7,7 @@ import dev.lockstep.fault.FaultHandler.Slowdown;
 import dev.lockstep.fault.FaultType;
 import dev.lockstep.fault.MachineTargets;
 import dev.lockstep.fault.NodeTarget;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.Scenario;
 import java.time.Duration;
@@ -21,8 +22,8 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
- * Computes how long work outlasts the fault that slowed it down. A callback or an fsync is charged when it begins, and
- * overlapping factors multiply, so a replica can stay blocked long after its faults have ended.
+ * Computes how long work outlasts the fault that slowed it down. Before {@link RuntimeFeature#SLOWDOWNS_END}, a callback
+ * or an fsync keeps the factor with which it began. Overlapping factors multiply, so a replica can stay blocked long after its faults have ended.
  */
 final class Slowdowns {
 
@@ -37,6 +38,7 @@ final class Slowdowns {
     /** The factors are logarithms, so that a long product neither overflows nor loses its small terms. */
     private record Window(Duration at, Duration end, double logCpuFactor, double logDiskFactor) {}
 
+    private final boolean endWithFaults;
     private final Supplier<Cluster> cluster;
     private final Supplier<Environment> environment;
 
@@ -46,8 +48,9 @@ final class Slowdowns {
      */
     private final Supplier<Duration> negligible;
 
-    /** Creates the computation for a scenario. It reads the scenario only if a fault slows work down. */
+    /** Creates the computation for a scenario. */
     Slowdowns(Scenario scenario) {
+        endWithFaults = RuntimeFeature.SLOWDOWNS_END.isIn(scenario.effectiveRevision());
         cluster = Suppliers.memoize(scenario::cluster);
         environment = Suppliers.memoize(() -> new Environment(scenario));
         negligible = Suppliers.memoize(() -> Collections.max(FaultModel.timeouts(scenario.deployment())));
@@ -60,6 +63,9 @@ final class Slowdowns {
 
     /** Returns when all work completes that these faults slow down; zero if there is none. Endless faults are ignored. */
     Duration completedAt(List<Fault> faults, FaultEnds ends) {
+        if (endWithFaults) {
+            return Duration.ZERO;
+        }
         Map<Integer, List<Window>> byNode = windowsByNode(faults, ends);
         Duration latest = Duration.ZERO;
         for (Map.Entry<Integer, List<Window>> ofNode : byNode.entrySet()) {

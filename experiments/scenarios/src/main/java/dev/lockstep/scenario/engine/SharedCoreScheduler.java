@@ -141,6 +141,18 @@ final class SharedCoreScheduler implements Scheduler {
         }
     }
 
+    @Override
+    public void shortened(int node, long savedNanos) {
+        if (node < workers.length - 1) {
+            Worker worker = workers[node];
+            if (coreBusyUntil[worker.core] == worker.busyUntil) {
+                coreBusyUntil[worker.core] -= savedNanos;
+            }
+            worker.busyUntil -= savedNanos;
+            worker.cpuNanos -= savedNanos;
+        }
+    }
+
     /** Returns the CPU time that a replica has spent on wake-ups, in addition to its callbacks. */
     long wakeUpNanos(int replica) {
         return workers[replica].wakeUps * process.replicaWakeUp().toNanos();

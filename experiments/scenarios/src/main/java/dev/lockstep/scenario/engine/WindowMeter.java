@@ -10,6 +10,7 @@ import dev.lockstep.measure.Deadline;
 import dev.lockstep.measure.OperationWindow;
 import dev.lockstep.measure.WindowRecorder;
 import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.protocol.ClientEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Tunable;
@@ -100,6 +101,8 @@ final class WindowMeter implements Observer {
     private final class BusyTime {
 
         private final int units;
+        private final boolean carriesExcess =
+                RuntimeFeature.SLOWDOWNS_END.isIn(components.scenario().effectiveRevision());
         private long[] totalNanos = new long[cluster.machines()];
 
         /** Empty if the host does not model the resource. */
@@ -120,7 +123,11 @@ final class WindowMeter implements Observer {
             }
             utilization = new double[before.length];
             for (int machine = 0; machine < before.length; machine++) {
-                // work is charged in full when it begins
+                // work is charged in full when it begins, and the end of a slowdown refunds some of it
+                if (carriesExcess) {
+                    totalNanos[machine] = before[machine]
+                            + Math.max(0, Math.min(totalNanos[machine] - before[machine], units * windowNanos));
+                }
                 utilization[machine] =
                         Math.min(1, (totalNanos[machine] - before[machine]) / (1.0 * units * windowNanos));
             }

@@ -2,7 +2,9 @@ package dev.lockstep.scenario.results;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import dev.lockstep.fault.FaultHandler.Slowdown;
 import dev.lockstep.groups.GroupIds;
+import dev.lockstep.host.CostModel;
 import dev.lockstep.measure.ClusterOverTime;
 import dev.lockstep.measure.LeaderMeasure;
 import dev.lockstep.measure.MachineLeaders;
@@ -10,13 +12,19 @@ import dev.lockstep.measure.MachineSeries;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Roles;
 import dev.lockstep.scenario.Deployment;
+import dev.lockstep.scenario.Disk;
 import dev.lockstep.scenario.MachineUse;
 import dev.lockstep.scenario.Machines;
 import dev.lockstep.scenario.NodeUse;
+import dev.lockstep.scenario.ReplicaSettings;
 import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.checks.FaultModel;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import java.util.function.IntToLongFunction;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -39,7 +47,27 @@ public final class ClusterMeasurements {
         this.leaders = roles.leaderRole() == null
                 ? null
                 : new LeaderMeasure(
-                        GroupIds.of(scenario.groups(), cluster), roles, deployment::newQuorum, duration, measureFrom);
+                        GroupIds.of(scenario.groups(), cluster),
+                        roles,
+                        deployment::newQuorum,
+                        standstill(scenario, deployment),
+                        duration,
+                        measureFrom);
+    }
+
+    /** Returns a test of whether a slowed replica needs longer for a message and a sync than any timeout allows. */
+    private static BiPredicate<Integer, Slowdown> standstill(Scenario scenario, Deployment<?> deployment) {
+        Map<Integer, ReplicaSettings> overridden = ReplicaSettings.ofOverridden(scenario);
+        long timeoutNanos = Collections.max(FaultModel.timeouts(deployment)).toNanos();
+        return (replica, slowdown) -> {
+            ReplicaSettings own = overridden.get(replica);
+            CostModel costs = own == null ? scenario.costs() : own.costs();
+            Disk disk = own == null ? scenario.disk() : own.disk();
+            long messageNanos = costs.receiveMessage().plus(costs.sendMessage()).toNanos();
+            return slowdown.cpuFactor() * messageNanos
+                            + slowdown.diskFactor() * disk.fsync().nanos().mean()
+                    > timeoutNanos;
+        };
     }
 
     Optional<LeaderMeasure> observer() {

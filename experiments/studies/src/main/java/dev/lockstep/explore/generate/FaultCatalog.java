@@ -200,6 +200,9 @@ public final class FaultCatalog {
                                 RARE,
                                 machines,
                                 slot -> new NodeFault.DiskFull(slot.node(), slot.at(), slot.lasts())));
+            case DISK_HANG ->
+                List.of(row.one(
+                        "", RARE, machines, slot -> new NodeFault.DiskHang(slot.node(), slot.at(), slot.lasts())));
             case RESTORE_BACKUP -> dataLoss(row, "", SlotFaults::oldBackup);
             case CORRUPT_DISK ->
                 concat(

@@ -31,7 +31,8 @@ final class MachineFaultGenerator {
             FaultType.RESTART,
             FaultType.CORRUPT_DISK,
             FaultType.DISK_ERRORS,
-            FaultType.DISK_FULL);
+            FaultType.DISK_FULL,
+            FaultType.DISK_HANG);
 
     private final KeyedDraw run;
     private final Deployment<?> deployment;

@@ -16,6 +16,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongPredicate;
+import java.util.function.LongUnaryOperator;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -150,6 +151,14 @@ public final class PageCache implements WriteCache {
             syncs.add(new Sync(doneNanos, inode, lastPosition, inode == null ? -1 : inode.barrier()));
         }
         nextSyncInode = ALL_FILES;
+    }
+
+    @Override
+    public void moveSyncs(LongUnaryOperator newTime) {
+        for (int left = syncs.size(); left > 0; left--) {
+            Sync sync = syncs.remove();
+            syncs.add(new Sync(newTime.applyAsLong(sync.doneNanos), sync.inode, sync.position, sync.barrier));
+        }
     }
 
     @Override
