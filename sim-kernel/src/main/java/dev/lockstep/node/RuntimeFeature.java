@@ -35,6 +35,8 @@ public enum RuntimeFeature {
     INBOUND_BANDWIDTH(5),
     /** A full NIC queue delays the messages of in-order links instead of dropping them. */
     BACKPRESSURE(5),
+    /** CPU and disk work in progress speeds up when the fault that slowed it down ends. */
+    SLOWDOWNS_END(5),
     /** A client of the protocol {@code queue} ignores duplicated responses. */
     QUEUE_DEDUPLICATION(5),
     /** The timeout of an operation on a whole server restarts when it gets a connection. */
