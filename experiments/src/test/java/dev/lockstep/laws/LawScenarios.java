@@ -19,6 +19,7 @@ final class LawScenarios {
     /** A resource that the load exhausts. */
     enum Bottleneck {
         NIC,
+        REGION_LINK,
         DISK,
         CPU
     }
@@ -46,6 +47,9 @@ final class LawScenarios {
             case NIC ->
                 "network: {bandwidth: {rate: " + 10 * size + "Mbps, queue: 64MiB}, ordering: "
                         + draw.oneOf("ordering", List.of(LinkOrdering.values())) + "}";
+            case REGION_LINK ->
+                "network: {topology: {regions: {names: [us-east-1, us-east-2, ca-central-1], links: [rate: " + size
+                        + "Mbps]}}}";
             case DISK -> "disk: {fsync: 1ms, writeByteNanos: " + 100 * size + "}";
             case CPU -> "costs: {apply: " + size + "ms}";
         };
@@ -60,6 +64,30 @@ final class LawScenarios {
                 "options: {initialState: {term: 1, leader: 0}}",
                 "workload: {closedLoop: {outstanding: 2, operations: {readShare: 0, valueSize: " + VALUE_BYTES
                         + "B}}}");
+    }
+
+    /** Returns faults that all but stop work, without their times. Link delays are omitted: a message in flight keeps its delay. */
+    static List<String> slowdowns(long seed) {
+        long factor = draw(seed).oneOf("factor", List.of(300_000L, 1_000_000L));
+        String node = seed % 4 == 1 ? "machine: 0" : "node: 0";
+        return List.of(
+                "slow: {" + node + ", diskFactor: " + factor,
+                "slow: {" + node + ", cpuFactor: " + factor,
+                "overload: {count: 4, cpuFactor: " + factor + ", diskFactor: " + factor,
+                "memoryPressure: {" + node + ", collection: 60s",
+                "diskHang: {" + node,
+                "pause: {" + node,
+                "stall: {" + node);
+    }
+
+    /** Returns a run of 25 s with one fault. Odd seeds share machines. */
+    static Scenario lightlyLoaded(String fault, long seed) {
+        return yaml(
+                "protocol: " + draw(seed).oneOf("protocol", List.of("raft", "pbft")),
+                seed % 2 == 0 ? "nodes: 4" : "nodes: 8, groups: 2, machines: {count: 4, cores: 1}",
+                "clients: 2, duration: 25s, disk: {fsync: 1ms}, costs: {receiveMessage: 100us}",
+                "workload: {openLoop: {rate: 10, operations: {readShare: 0}}}",
+                "faults: [" + fault + "}]");
     }
 
     static KeyedDraw draw(long seed) {

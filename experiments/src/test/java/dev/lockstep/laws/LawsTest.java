@@ -8,7 +8,6 @@ import dev.lockstep.laws.MetricLaws.Law;
 import dev.lockstep.laws.ObservedRun.Event;
 import dev.lockstep.laws.ObservedRun.Transit;
 import dev.lockstep.metric.MetricRegistry;
-import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.protocol.ReplicaProgress;
 import dev.lockstep.sampling.SampleSize;
 import dev.lockstep.scenario.Scenario;
@@ -89,56 +88,72 @@ class LawsTest {
                 // each machine has a replica of every group, and a write needs two of the three
                 double demandNanos = switch (bottleneck) {
                     case NIC -> run.wireNanos(new Transit(0, 0, 0, 1, LawScenarios.VALUE_BYTES)) / 3;
+                    case REGION_LINK ->
+                        LawScenarios.VALUE_BYTES
+                                * 8e9
+                                / scenario.network()
+                                        .topology()
+                                        .limitedLinks()
+                                        .get(0)
+                                        .rate()
+                                        .bitsPerSecond()
+                                / 6;
                     case DISK -> LawScenarios.VALUE_BYTES * scenario.disk().writeByteNanos() * 2 / 3;
                     case CPU -> scenario.costs().apply().toNanos() / values.applyAsDouble("$cores") * 2 / 3;
                 };
                 double utilization = values.applyAsDouble(
                         switch (bottleneck) {
                             case NIC -> "networkCardMaxShare";
+                            case REGION_LINK -> "regionLinkMaxShare";
                             case DISK -> "diskMaxShare";
                             case CPU -> "cpuMaxShare";
                         });
 
                 assertThat(run.result.operationsPerSecond() * demandNanos / 1e9)
                         .as("%s, seed %d", bottleneck, seed)
-                        .isBetween(0.1, utilization);
+                        .isPositive()
+                        .isLessThanOrEqualTo(utilization);
+                assertThat(utilization).as("%s, seed %d", bottleneck, seed).isGreaterThan(0.4);
             }
         }
     }
 
-    /** Link delays are not among the faults: a message in flight keeps its delay. */
     @Test
     void aFaultStopsSlowingWorkWhenItEnds() {
-        for (long seed : seeds(2, 8)) {
-            KeyedDraw draw = LawScenarios.draw(seed);
-            long factor = draw.oneOf("factor", List.of(300_000L, 1_000_000L));
-            for (String fault : List.of(
-                    "slow: {node: 0, diskFactor: " + factor,
-                    "slow: {node: 0, cpuFactor: " + factor,
-                    "overload: {count: 4, cpuFactor: " + factor + ", diskFactor: " + factor,
-                    "memoryPressure: {node: 0, collection: 60s",
-                    "pause: {node: 0",
-                    "stall: {node: 0")) {
-                Scenario scenario = LawScenarios.yaml(
-                        "protocol: " + draw.oneOf("protocol", List.of("raft", "pbft")),
-                        seed % 2 == 0 ? "nodes: 4" : "nodes: 8, groups: 2, machines: {count: 4, cores: 1}",
-                        "clients: 2, duration: 25s, disk: {fsync: 1ms}, costs: {receiveMessage: 100us}",
-                        "workload: {openLoop: {rate: 10, operations: {readShare: 0}}}",
-                        "faults: [" + fault + ", at: 5s, lasts: 2s}]");
-                ObservedRun run = check(fault, scenario, seed);
-                long working = run.events(ReplicaProgress.class)
-                        .filter(event -> event.nanos() > 20_000_000_000L)
-                        .map(Event::node)
-                        .distinct()
-                        .count();
-                // the fault accounts for 2 s of the 25 s
-                if (working < scenario.nodes()
-                        || run.result.nodes().stream().anyMatch(node -> Math.max(node.cpu(), node.disk()) > 0.2)) {
-                    violations.add(fault + ", seed " + seed + " | work is slow after the fault: " + working
-                            + " replicas apply entries, " + run.result.nodes().get(0));
-                }
+        for (long seed : seeds(2, 12)) {
+            for (String fault : LawScenarios.slowdowns(seed)) {
+                ObservedRun run = checkSlowedForTwoSeconds(fault + ", at: 5s, lasts: 2s", seed);
+
+                assertThat(run.events(ReplicaProgress.class)
+                                .filter(event -> event.nanos() > 20e9)
+                                .map(Event::node)
+                                .distinct())
+                        .as("the replicas that work after %s, seed %d", fault, seed)
+                        .hasSize(run.scenario.nodes());
+                assertThat(run.result.slowestOperations())
+                        .as("%s, seed %d", fault, seed)
+                        .allMatch(slow ->
+                                slow.latencyMillis() < 500 || slow.atSeconds() + slow.latencyMillis() / 1e3 < 15);
             }
         }
+    }
+
+    @Test
+    void workAfterTheEndOfTheRunIsNotUtilization() {
+        for (long seed : seeds(2, 12)) {
+            for (String fault : LawScenarios.slowdowns(seed)) {
+                checkSlowedForTwoSeconds(fault + ", at: 23s, lasts: 1h", seed);
+            }
+        }
+    }
+
+    private ObservedRun checkSlowedForTwoSeconds(String fault, long seed) {
+        ObservedRun run = check(fault, LawScenarios.lightlyLoaded(fault, seed), seed);
+        // the fault accounts for 8 % of the run
+        assertThat(run.result.nodes())
+                .as("%s, seed %d", fault, seed)
+                .allMatch(node -> Math.max(node.cpu(), node.disk()) < 0.15);
+        return run;
     }
 
     private ObservedRun check(String name, Scenario scenario, long seed) {

@@ -1,8 +1,10 @@
 package dev.lockstep.laws;
 
+import dev.lockstep.data.BitRate;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.network.Bandwidth;
+import dev.lockstep.network.Topology;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
@@ -14,6 +16,8 @@ import dev.lockstep.scenario.Scenario;
 import dev.lockstep.trace.Dispatch;
 import dev.lockstep.trace.DispatchListener;
 import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.ToIntFunction;
@@ -75,6 +79,32 @@ final class ObservedRun {
     double wireNanos(Transit transit) {
         Bandwidth nic = scenario.network().bandwidth();
         return nic == null ? 0 : transit.bytes * 8e9 / nic.rate().bitsPerSecond();
+    }
+
+    /** One direction of a link between regions. */
+    record Direction(String from, String to, BitRate rate) {
+        double wireNanos(Transit transit) {
+            return transit.bytes * 8e9 / rate.bitsPerSecond();
+        }
+    }
+
+    /** Returns the messages that crossed each limited link between regions. */
+    Map<Direction, List<Transit>> byRegionLink() {
+        Map<Direction, List<Transit>> crossings = new LinkedHashMap<>();
+        if (scenario.network().topology() instanceof Topology.Regions regions) {
+            for (Transit transit : transits) {
+                String from = regions.regionOf(transit.from, cluster);
+                String to = regions.regionOf(transit.to, cluster);
+                regions.limitedLinks().stream()
+                        .filter(link -> !from.equals(to)
+                                && (link.between() == null || link.between().containsAll(List.of(from, to))))
+                        .min(Comparator.comparing(link -> link.between() == null))
+                        .ifPresent(link -> crossings
+                                .computeIfAbsent(new Direction(from, to, link.rate()), first -> new ArrayList<>())
+                                .add(transit));
+            }
+        }
+        return crossings;
     }
 
     private final class Wire implements DispatchListener {

@@ -157,6 +157,13 @@ final class Quantities implements ToDoubleFunction<String> {
                 run.transits.stream().mapToLong(Transit::bytes).sum());
         values.put("$syncRequests", run.syncRequests);
         values.put(
+                "$busiestRegionLinkSeconds",
+                max(run.byRegionLink().entrySet().stream()
+                        .mapToDouble(link -> link.getValue().stream()
+                                        .mapToDouble(link.getKey()::wireNanos)
+                                        .sum()
+                                / 1e9)));
+        values.put(
                 "$busiestNicSeconds",
                 max(run.byNic(Transit::from).entrySet().stream()
                         .filter(nic -> nic.getKey() < run.cluster.machines())

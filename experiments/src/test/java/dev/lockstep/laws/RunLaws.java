@@ -6,6 +6,7 @@ import dev.lockstep.measure.KindLatency;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.measure.OperationCounts;
 import dev.lockstep.network.Topology;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.scenario.FaultImpact;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.MachineUse;
@@ -18,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
+import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 
@@ -34,6 +36,8 @@ final class RunLaws {
     static List<String> violations(ObservedRun run) {
         RunLaws laws = new RunLaws(run);
         laws.nicsKeepTheirRate();
+        run.byRegionLink()
+                .forEach((link, crossed) -> laws.requireFeasible(link + " keeps its rate", crossed, link::wireNanos));
         laws.nothingIsFasterThanItsPath();
         laws.partsAddUp();
         return laws.violations;
@@ -49,27 +53,29 @@ final class RunLaws {
         if (run.scenario.network().bandwidth() == null) {
             return;
         }
-        run.byNic(Transit::from).values().forEach(sent -> requireFeasible("a NIC sends within its rate", sent));
+        run.byNic(Transit::from)
+                .values()
+                .forEach(sent -> requireFeasible("a NIC sends within its rate", sent, run::wireNanos));
         // earlier revisions limit only the sender, and stored runs must repeat
-        if (run.scenario.effectiveRevision() >= 5) {
+        if (RuntimeFeature.INBOUND_BANDWIDTH.isIn(run.scenario.effectiveRevision())) {
             run.byNic(Transit::to)
                     .values()
-                    .forEach(received -> requireFeasible("a NIC receives within its rate", received));
+                    .forEach(received -> requireFeasible("a NIC receives within its rate", received, run::wireNanos));
         }
     }
 
     /**
-     * Requires that one NIC can carry each message between its sending and its arrival. Preemptive earliest deadline first finds
+     * Requires that one link can carry each message between its sending and its arrival. Preemptive earliest deadline first finds
      * such a schedule if any exists, so the law assumes nothing about the model's queues.
      */
-    private void requireFeasible(String law, List<Transit> transits) {
+    private void requireFeasible(String law, List<Transit> transits, ToDoubleFunction<Transit> wireNanos) {
         record Job(Transit transit, double remainingNanos) {}
         List<Transit> sorted = transits.stream()
                 .sorted(Comparator.comparingLong(Transit::sentNanos))
                 .toList();
         PriorityQueue<Job> ready = new PriorityQueue<>(Comparator.comparingLong(job -> job.transit.arrivedNanos()));
         for (int i = 0; i < sorted.size(); i++) {
-            ready.add(new Job(sorted.get(i), Math.floor(run.wireNanos(sorted.get(i)))));
+            ready.add(new Job(sorted.get(i), Math.floor(wireNanos.applyAsDouble(sorted.get(i)))));
             double now = (double) sorted.get(i).sentNanos();
             double next = i + 1 < sorted.size() ? (double) sorted.get(i + 1).sentNanos() : Double.POSITIVE_INFINITY;
             while (!ready.isEmpty() && now < next) {

@@ -58,6 +58,11 @@ final class DelayedNodes {
         return of(node) == null ? 1 : nodes.cpuFactor(node);
     }
 
+    long unfinishedCpuNanos(int node, long nowNanos) {
+        Delayed delayed = of(node);
+        return delayed == null || delayed.cpu == null ? 0 : delayed.cpu.remainingNanos(nowNanos);
+    }
+
     /** Applies a node's changed factors or hang to its work in progress. */
     void faultsChanged(int node, SimulatedStorage storage) {
         MachineCores cores = nodes.sharedCores(node);

@@ -30,7 +30,7 @@ final class Partition implements EventLoop, Host {
     final Processor processor;
 
     private final long seed;
-    private final DelayedNodes delayed;
+    final DelayedNodes delayed;
     private final NodeTable nodes;
     private final Prefetcher prefetcher;
     private final ActionList actions = new ActionList();

@@ -150,6 +150,17 @@ public final class SimulationHooks {
         return storage == null ? 0 : storage.storedBytes();
     }
 
+    /** Returns the CPU time that a slowed node has been charged for, but has not spent by the given time. */
+    public long unfinishedCpuNanos(int node, long nowNanos) {
+        return loop.of(node).delayed.unfinishedCpuNanos(node, nowNanos);
+    }
+
+    /** Returns the same for its disk. */
+    public long unfinishedDiskNanos(int node, long nowNanos) {
+        SimulatedStorage storage = nodes.storage(node);
+        return storage == null ? 0 : storage.unfinishedNanos(nowNanos);
+    }
+
     /**
      * Returns the number of messages and timers that have left a node's inbox. The count wraps around, so only
      * differences are meaningful.

@@ -234,6 +234,12 @@ public final class SimulatedStorage implements Storage {
         return queue.busyNanos();
     }
 
+    /** Returns the part of {@link #busyNanos} that slowed syncs have yet to spend. */
+    @Internal
+    public long unfinishedNanos(long nowNanos) {
+        return queue.unfinishedNanos(nowNanos);
+    }
+
     /** Returns the number of syncs started. */
     public long syncs() {
         return syncs;

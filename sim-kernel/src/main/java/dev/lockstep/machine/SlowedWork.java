@@ -25,7 +25,7 @@ public final class SlowedWork {
         return endNanos;
     }
 
-    long remainingNanos(long nowNanos) {
+    public long remainingNanos(long nowNanos) {
         return Math.max(0, endNanos - Math.max(nowNanos, startNanos));
     }
 

@@ -59,6 +59,17 @@ final class SyncQueue {
         return busyNanos;
     }
 
+    long unfinishedNanos(long nowNanos) {
+        long nanos = 0;
+        if (delayed != null) {
+            for (Sync sync : delayed) {
+                SlowedWork work = shared == null ? sync.ownWork : sync.sharedWork;
+                nanos += work == null ? 0 : work.remainingNanos(nowNanos);
+            }
+        }
+        return nanos;
+    }
+
     long sharedLatencyNanos() {
         return sharedLatencyNanos;
     }

@@ -144,8 +144,10 @@ public final class ResultCollector {
         result.messages = messages();
         result.drops = drops();
         result.damaged = traffic.damaged();
-        result.nodeCpuSeconds = nodeCpuSeconds(cpuNanos);
-        result.nodes = nodeUse(simulation, cpuNanos);
+        IntToLongFunction spentNanos =
+                node -> cpuNanos.applyAsLong(node) - simulation.hooks().unfinishedCpuNanos(node, endNanos);
+        result.nodeCpuSeconds = nodeCpuSeconds(spentNanos);
+        result.nodes = nodeUse(simulation, spentNanos);
         result.machines = measurements.ofCluster().machines(result.nodes, result.operationsPerSecond);
         result.clusterOverTime = measurements.ofCluster().overTime(endNanos);
         result.measures = withStorage(measures, simulation);
@@ -335,7 +337,10 @@ public final class ResultCollector {
                     simulation.inboxNanos(node) / nanos,
                     simulation.longestInbox(node),
                     Math.min(1, network.busierDirectionNanos(node) / nanos),
-                    Math.min(1, simulation.diskNanos(node) / nanos)));
+                    Math.min(
+                            1,
+                            (simulation.diskNanos(node) - simulation.hooks().unfinishedDiskNanos(node, endNanos))
+                                    / nanos)));
         }
         return List.copyOf(use);
     }

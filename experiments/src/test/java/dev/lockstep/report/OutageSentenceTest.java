@@ -1,0 +1,26 @@
+package dev.lockstep.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import org.junit.jupiter.api.Test;
+
+class OutageSentenceTest {
+
+    @Test
+    void anOutageOfManyInterruptionsShowsBothCounts() {
+        RunResult result = Runner.run(Scenario.fromYaml("""
+                protocol: raft
+                nodes: 3
+                clients: 1
+                workload: {closedLoop: {outstanding: 1, start: 3s}}
+                faults: [degrade: {at: 3100ms, loss: 0.02}]
+                duration: 6s
+                """), 1);
+
+        assertThat(RunSentences.unserved(result).orElseThrow())
+                .containsPattern("in \\d+ interruptions \\(1 outage\\), longest");
+    }
+}
