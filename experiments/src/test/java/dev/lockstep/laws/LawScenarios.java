@@ -62,8 +62,8 @@ final class LawScenarios {
                         ? "nodes: 3"
                         : "nodes: 12, groups: 4, machines: {count: 3, cores: " + (1 + draw.below("cores", 2)) + "}",
                 "options: {initialState: {term: 1, leader: 0}}",
-                "workload: {closedLoop: {outstanding: 2, operations: {readShare: 0, valueSize: " + VALUE_BYTES
-                        + "B}}}");
+                "workload: {closedLoop: {outstanding: 2, start: 200ms, operations: {readShare: 0, valueSize: "
+                        + VALUE_BYTES + "B}}}");
     }
 
     /** Returns faults that all but stop work, without their times. Link delays are omitted: a message in flight keeps its delay. */

@@ -114,6 +114,7 @@ class SweepExecutionTest {
                 "unavailableGroupSeconds",
                 "leaseExpiries",
                 "longestRenewalSeconds",
+                "regionLinkMaxShare",
                 "replicaLagMax",
                 "catchUpSecondsMax",
                 "laggingReplicasAtEnd"));
