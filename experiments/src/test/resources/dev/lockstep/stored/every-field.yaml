@@ -27,6 +27,7 @@ disk-faults:
   faults:
     - diskErrors: {node: 0, at: 3s, lasts: 100ms}
     - diskFull: {node: 1, at: 3s, lasts: 100ms}
+    - diskHang: {node: 2, at: 3s, lasts: 100ms}
     - stall: {node: 2, at: 2s, lasts: 100ms}
     - restoreBackup: {node: 3, at: 3s, age: 1s}
     - restoreBackup: {node: 2, at: 4s, takenAt: 3s}
@@ -104,7 +105,7 @@ files:
   protocol: raft
   options: {witnesses: [3], sessions: {timeout: 1h}}
   costs: costs.yaml
-  network: {topology: {regions: {names: [east, west], clients: [east], placement: {1: east}, csv: regions.csv}}}
+  network: {topology: {regions: {names: [east, west], clients: [east], placement: {1: east}, csv: regions.csv, links: [{between: [east, west], rate: 100Mbps, queue: 2MiB}]}}}
   workload: {trace: {csv: trace.csv, stop: 5s, spreadOver: 1s}}
   overrides:
     - {nodes: [2], disk: {fsync: 1ms}, costs: {receiveMessage: 20us}}

@@ -134,9 +134,10 @@ public final class CommonMetrics {
             Metric.fraction("cpuMaxShare", "CPU utilization of the busiest machine, over all its cores.")
                     .lowerIsBetter()
                     .absentWhen("utilization was not measured"),
-            Metric.fraction("networkCardMaxShare", "NIC utilization of the busiest machine.")
+            Metric.fraction("networkCardMaxShare", "NIC utilization of the busiest machine, in its busier direction.")
                     .lowerIsBetter()
-                    .absentWhen("utilization was not measured"),
+                    .absentWhen("utilization was not measured")
+                    .revised(1),
             Metric.fraction("diskMaxShare", "Disk utilization of the busiest machine.")
                     .lowerIsBetter()
                     .absentWhen("utilization was not measured"),
@@ -147,7 +148,7 @@ public final class CommonMetrics {
             Metric.seconds("recoveryMaxSeconds", "Longest time after a fault until throughput was back.")
                     .lowerIsBetter()
                     .absentWhen("no fault occurred under load, or throughput did not come back")
-                    .revised(2),
+                    .revised(3),
             Metric.seconds(
                             "peakRecoverySeconds",
                             "Longest time from the end of a load peak until its backlog was cleared.")
@@ -158,6 +159,11 @@ public final class CommonMetrics {
                             "Client messages per operation at the end of the load, as a multiple of those while that load was served.")
                     .lowerIsBetter()
                     .absentWhen("the run does not end in a retry storm, or is not simulated"),
+            Metric.fraction(
+                            "regionLinkMaxShare",
+                            "Utilization of the busiest link between regions, in its busier direction.")
+                    .lowerIsBetter()
+                    .absentWhen("no such link has a bandwidth limit, or the run is not simulated"),
             Metric.count(DecisionLog.OPTION_CHANGES, "Option values that controllers set.")
                     .neutral()
                     .absentWhen("there is no controller"),
@@ -220,6 +226,11 @@ public final class CommonMetrics {
                     .lowerIsBetter()
                     .absentWhen("no operation was invoked")
                     .revised(1),
+            Metric.count(
+                            "interruptions",
+                            "Outages with each repeated interruption counted separately, as in their lengths.")
+                    .lowerIsBetter()
+                    .absentWhen("no operation was invoked"),
             Metric.seconds(
                             "outageThresholdSeconds",
                             "Longest wait that counts as ordinary latency and not as an outage.")

@@ -144,12 +144,17 @@ public final class ResultCollector {
         result.messages = messages();
         result.drops = drops();
         result.damaged = traffic.damaged();
-        result.nodeCpuSeconds = nodeCpuSeconds(cpuNanos);
-        result.nodes = nodeUse(simulation, cpuNanos);
+        IntToLongFunction spentNanos =
+                node -> cpuNanos.applyAsLong(node) - simulation.hooks().unfinishedCpuNanos(node, endNanos);
+        result.nodeCpuSeconds = nodeCpuSeconds(spentNanos);
+        result.nodes = nodeUse(simulation, spentNanos);
         result.machines = measurements.ofCluster().machines(result.nodes, result.operationsPerSecond);
         result.clusterOverTime = measurements.ofCluster().overTime(endNanos);
         result.measures = withStorage(measures, simulation);
         retryAmplification(simulation).ifPresent(factor -> result.measures.putIfAbsent("retryAmplification", factor));
+        network.busiestRegionLinkNanos()
+                .ifPresent(nanos -> result.measures.putIfAbsent(
+                        "regionLinkMaxShare", Math.min(1, nanos / Math.max(1.0, (double) endNanos))));
         result.operationsByKind = clients.kinds();
         result.loadSteps = measurements.loadSteps();
         result.slowestOperations = clients.slowest().stream()
@@ -331,8 +336,11 @@ public final class ResultCollector {
                     Math.min(1, cpuNanos.applyAsLong(node) / nanos),
                     simulation.inboxNanos(node) / nanos,
                     simulation.longestInbox(node),
-                    Math.min(1, network.cardNanos(node) / nanos),
-                    Math.min(1, simulation.diskNanos(node) / nanos)));
+                    Math.min(1, network.busierDirectionNanos(node) / nanos),
+                    Math.min(
+                            1,
+                            (simulation.diskNanos(node) - simulation.hooks().unfinishedDiskNanos(node, endNanos))
+                                    / nanos)));
         }
         return List.copyOf(use);
     }
