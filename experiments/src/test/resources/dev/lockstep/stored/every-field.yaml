@@ -39,6 +39,7 @@ link-faults:
   network:
     topology: {mesh: {delay: {uniform: {min: 1ms, max: 2ms}}, clientDelay: {pareto: {scale: 1ms, shape: 3}}}}
     burstLoss: {}
+    congestionControl: CUBIC
     jitter: {extraDelay: {weibull: {scale: 1ms, shape: 2}}}
     bandwidth: {}
   workload: {openLoop: {rate: {stairs: {from: 10, step: 10, steps: 3, every: 1s}}, operations: {valueSize: {exponential: {mean: 50B}}}}}

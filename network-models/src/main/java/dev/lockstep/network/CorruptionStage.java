@@ -1,7 +1,6 @@
 package dev.lockstep.network;
 
 import dev.lockstep.node.ContentHash;
-import dev.lockstep.random.Draws;
 
 /** Corrupts each message independently with a fixed probability. */
 final class CorruptionStage implements LinkStage {
@@ -16,7 +15,7 @@ final class CorruptionStage implements LinkStage {
 
     @Override
     public void pass(Flight flight) {
-        if (Draws.happens(flight.draw(PURPOSE), probability)) {
+        if (flight.isHit(PURPOSE, probability)) {
             flight.corrupt();
         }
     }

@@ -40,7 +40,7 @@ final class DegradationStage implements LinkStage {
     @Override
     public void pass(Flight flight) {
         activation.markApplied();
-        if (Draws.happens(flight.draw(lossPurpose), rule.loss())) {
+        if (flight.isHit(lossPurpose, rule.loss())) {
             flight.drop(DropReason.LOSS);
             return;
         }
@@ -51,7 +51,7 @@ final class DegradationStage implements LinkStage {
         if (Draws.happens(flight.draw(duplicatePurpose), rule.duplicate())) {
             flight.duplicateAfter(DelaySampler.nanos(duplicateNanos, flight.draw(duplicateDelayPurpose)));
         }
-        if (Draws.happens(flight.draw(corruptPurpose), rule.corrupt())) {
+        if (flight.isHit(corruptPurpose, rule.corrupt())) {
             flight.corrupt();
         }
     }

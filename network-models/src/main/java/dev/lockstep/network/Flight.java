@@ -2,6 +2,7 @@ package dev.lockstep.network;
 
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Transmission;
+import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
 import org.jspecify.annotations.Nullable;
 
@@ -21,6 +22,7 @@ final class Flight {
     private boolean corrupted;
     private boolean duplicated;
     private long copyDelayNanos;
+    private double lossProbability;
 
     Flight(Transmission first) {
         this.transmission = first;
@@ -43,6 +45,7 @@ final class Flight {
         corrupted = false;
         duplicated = false;
         copyDelayNanos = 0;
+        lossProbability = 0;
     }
 
     int from() {
@@ -70,6 +73,17 @@ final class Flight {
     long draw(long purpose) {
         long bits = transmission.draw(purpose);
         return attempt == 0 ? bits : Mix.mix(bits, attempt);
+    }
+
+    /** Returns whether an independent loss or corruption with this probability hits the message, and records the risk. */
+    boolean isHit(long purpose, double probability) {
+        lossProbability += (1 - lossProbability) * probability;
+        return Draws.happens(draw(purpose), probability);
+    }
+
+    /** Returns the combined probability of the calls of {@link #isHit} for this transmission. */
+    double lossProbability() {
+        return lossProbability;
     }
 
     void delay(long nanos) {

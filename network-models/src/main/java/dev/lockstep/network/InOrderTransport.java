@@ -30,8 +30,8 @@ import java.util.TreeMap;
  * receive them is gone.
  *
  * <p>Simplifications: acknowledgements are never lost and take the mean delay; each message is one segment; there are
- * no spurious retransmissions; there is no handshake, slow start, send buffer limit or tail loss probe; and
- * retransmissions bypass the sender's NIC queue.
+ * no spurious retransmissions; there is no handshake, send buffer limit or tail loss probe; and
+ * retransmissions bypass the sender's NIC queue. {@link WindowedTransport} adds packets and congestion control.
  */
 final class InOrderTransport implements Transport {
 

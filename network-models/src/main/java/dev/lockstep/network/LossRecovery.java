@@ -104,6 +104,9 @@ final class LossRecovery {
     }
 
     private void send(Segment segment, long nowNanos) {
+        if (segment.message instanceof WindowedStream.Packet packet) {
+            packet.lost(isTimedOut, nowNanos);
+        }
         Flight retransmission = flight;
         if (retransmission == null) {
             retransmission = new Flight(segment.message);
@@ -122,6 +125,9 @@ final class LossRecovery {
         segment.sentNanos = passed.sentNanos();
         if (passed.arrives()) {
             segment.arriveAt(passed.arrivalNanos());
+            if (segment.message instanceof WindowedStream.Packet packet) {
+                packet.arrives(passed.arrivalNanos());
+            }
             deliver();
             scheduleAck(segment);
         } else {

@@ -4,9 +4,11 @@ import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Network;
 import dev.lockstep.host.Transmission;
+import dev.lockstep.node.CongestionControl;
 import dev.lockstep.node.DatagramMessage;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
+import dev.lockstep.node.SocketMessage;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.TypeNames;
 import dev.lockstep.random.Distribution;
@@ -14,6 +16,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.OptionalDouble;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -29,11 +33,24 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ModeledNetwork implements Network {
 
+    private static final Retransmission NO_RETRANSMISSION =
+            new Retransmission(Duration.ofSeconds(1), Duration.ofSeconds(1), 0);
+
     private final @Nullable NicQueues nics;
     private final BlockStage blocks;
     private final DegradationsStage degradations;
     private final Supplier<Transport> transports;
     private final Transport datagrams;
+    private final CongestionControl congestionControl;
+    private final WindowedStream.@Nullable Shared windows;
+    private final LossyLinkMeter lossyLinks;
+
+    /** Whether the links themselves stand for TCP connections. */
+    private final boolean isReliable;
+
+    /** Keeps the order of segments, but leaves their loss to the congestion control of the sockets. */
+    private final Supplier<Transport> socketTransports;
+
     private final Lane lane;
     private final ProbeNetwork probes;
     private final List<ActiveRule> added = new ArrayList<>();
@@ -75,9 +92,21 @@ public final class ModeledNetwork implements Network {
         LinkPipeline pipeline = new LinkPipeline(blocks, stages(config, delays, seed), degradations);
         RetransmissionTiming timing = new RetransmissionTiming(delays, config.retransmission());
         this.datagrams = new DatagramTransport(pipeline);
+        this.congestionControl = Objects.requireNonNullElse(config.congestionControl(), CongestionControl.NONE);
+        this.isReliable = config.ordering() == LinkOrdering.IN_ORDER && timing.attempts() > 0;
+        WindowedStream.Shared shared = isReliable && congestionControl != CongestionControl.NONE
+                ? new WindowedStream.Shared(congestionControl, timing, bandwidth, cluster.size())
+                : null;
+        this.windows = shared;
+        this.lossyLinks = new LossyLinkMeter(delays, config.burstLoss(), cluster.size());
+        this.socketTransports =
+                () -> new InOrderTransport(pipeline, new RetransmissionTiming(delays, NO_RETRANSMISSION));
         this.transports = () -> switch (config.ordering()) {
             case DATAGRAM -> datagrams;
-            case IN_ORDER -> new InOrderTransport(pipeline, timing);
+            case IN_ORDER ->
+                shared == null
+                        ? new InOrderTransport(pipeline, timing)
+                        : new WindowedTransport(new InOrderTransport(pipeline, timing), shared);
         };
         this.lane = new Lane();
         this.probes = new ProbeNetwork(nics, pipeline, seed);
@@ -103,6 +132,25 @@ public final class ModeledNetwork implements Network {
     @Override
     public boolean reset(int node, int peer) {
         return lane.reset(node, peer);
+    }
+
+    @Internal
+    @Override
+    public CongestionControl congestionControl() {
+        return congestionControl;
+    }
+
+    /** Returns for how long a node's links have sent messages that waited over a round trip for the congestion window. */
+    @Internal
+    public long windowLimitedNanos(int node) {
+        return windows == null ? 0 : windows.limitedNanos[node];
+    }
+
+    /** Returns the highest factor by which a lossy link has exceeded the rate of loss-based TCP, if any has. */
+    @Internal
+    public OptionalDouble tcpRateExcess() {
+        double excess = lossyLinks.excess();
+        return excess > 0 ? OptionalDouble.of(excess) : OptionalDouble.empty();
     }
 
     /**
@@ -263,6 +311,8 @@ public final class ModeledNetwork implements Network {
     /** Holds all state that changes per message, except the NICs, each of which a single lane uses. */
     private final class Lane implements Network {
         private final Transport transport = transports.get();
+        private final @Nullable Transport sockets =
+                congestionControl == CongestionControl.NONE ? null : socketTransports.get();
         private final TypeNames types = new TypeNames();
         private @Nullable Flight flight;
         private long[] clientMessages = {};
@@ -297,8 +347,13 @@ public final class ModeledNetwork implements Network {
                 transmission.drop(dropped);
             } else if (transmission.message() instanceof DatagramMessage) {
                 datagrams.carry(transmission, current);
+            } else if (sockets != null) {
+                (transmission.message() instanceof SocketMessage ? sockets : transport).carry(transmission, current);
             } else {
                 transport.carry(transmission, current);
+                if (lossyLinks.counts(current) && (isReliable || transmission.message() instanceof SocketMessage)) {
+                    lossyLinks.record(current);
+                }
             }
         }
 
@@ -313,6 +368,9 @@ public final class ModeledNetwork implements Network {
         @Override
         public void disconnect(int node) {
             transport.disconnect(node);
+            if (sockets != null) {
+                sockets.disconnect(node);
+            }
         }
 
         @Override

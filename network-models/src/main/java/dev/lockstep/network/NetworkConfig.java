@@ -3,6 +3,8 @@ package dev.lockstep.network;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.Quantities;
 import dev.lockstep.data.Share;
+import dev.lockstep.node.CongestionControl;
+import dev.lockstep.node.Internal;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param jitter episodes of increased delay, or null for none
  * @param bandwidth the speed and send queue of each node's NIC, or null for unlimited
  * @param retransmission how in-order links recover from loss
+ * @param congestionControl the congestion window of in-order links and simulated sockets, or null for none
  */
 public record NetworkConfig(
         Topology topology,
@@ -32,16 +35,44 @@ public record NetworkConfig(
         Reordering reordering,
         @Nullable JitterEpisodes jitter,
         @Nullable Bandwidth bandwidth,
-        Retransmission retransmission) {
+        Retransmission retransmission,
+        @Nullable CongestionControl congestionControl) {
 
     /**
      * Validates the probabilities.
      *
      * @throws IllegalArgumentException if a probability is outside [0, 1]
      */
+    @Internal
     public NetworkConfig {
         Quantities.requireProbability("loss", loss);
         Quantities.requireProbability("corruption", corruption);
+    }
+
+    /** Creates a network without congestion control. */
+    public NetworkConfig(
+            Topology topology,
+            LinkOrdering ordering,
+            double loss,
+            @Nullable BurstLoss burstLoss,
+            double corruption,
+            Duplication duplication,
+            Reordering reordering,
+            @Nullable JitterEpisodes jitter,
+            @Nullable Bandwidth bandwidth,
+            Retransmission retransmission) {
+        this(
+                topology,
+                ordering,
+                loss,
+                burstLoss,
+                corruption,
+                duplication,
+                reordering,
+                jitter,
+                bandwidth,
+                retransmission,
+                null);
     }
 
     /**
@@ -120,6 +151,11 @@ public record NetworkConfig(
         return edited(draft -> draft.retransmission = changed);
     }
 
+    /** Returns a copy whose in-order links and simulated sockets use the given congestion control. */
+    public NetworkConfig withCongestionControl(CongestionControl changed) {
+        return edited(draft -> draft.congestionControl = changed);
+    }
+
     /** Returns a copy whose links neither order nor retransmit messages, like UDP. */
     public NetworkConfig withDatagrams() {
         return withOrdering(LinkOrdering.DATAGRAM);
@@ -143,6 +179,7 @@ public record NetworkConfig(
         private @Nullable JitterEpisodes jitter;
         private @Nullable Bandwidth bandwidth;
         private Retransmission retransmission;
+        private @Nullable CongestionControl congestionControl;
 
         Draft(NetworkConfig original) {
             topology = original.topology;
@@ -155,6 +192,7 @@ public record NetworkConfig(
             jitter = original.jitter;
             bandwidth = original.bandwidth;
             retransmission = original.retransmission;
+            congestionControl = original.congestionControl;
         }
 
         NetworkConfig build() {
@@ -168,7 +206,8 @@ public record NetworkConfig(
                     reordering,
                     jitter,
                     bandwidth,
-                    retransmission);
+                    retransmission,
+                    congestionControl);
         }
     }
 }

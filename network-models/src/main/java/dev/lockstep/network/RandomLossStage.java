@@ -2,7 +2,6 @@ package dev.lockstep.network;
 
 import dev.lockstep.host.DropReason;
 import dev.lockstep.node.ContentHash;
-import dev.lockstep.random.Draws;
 
 /** Drops each message independently with a fixed probability. */
 final class RandomLossStage implements LinkStage {
@@ -17,7 +16,7 @@ final class RandomLossStage implements LinkStage {
 
     @Override
     public void pass(Flight flight) {
-        if (Draws.happens(flight.draw(PURPOSE), probability)) {
+        if (flight.isHit(PURPOSE, probability)) {
             flight.drop(DropReason.LOSS);
         }
     }

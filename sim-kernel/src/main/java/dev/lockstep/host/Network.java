@@ -1,5 +1,6 @@
 package dev.lockstep.host;
 
+import dev.lockstep.node.CongestionControl;
 import dev.lockstep.node.Internal;
 
 /** A network model, which decides whether each message is delayed, dropped, duplicated or corrupted. */
@@ -21,6 +22,12 @@ public interface Network {
      * those sent on the old connections. Messages already in flight are still delivered.
      */
     default void disconnect(int node) {}
+
+    /** Returns the congestion control that the sockets of the nodes must use. */
+    @Internal
+    default CongestionControl congestionControl() {
+        return CongestionControl.NONE;
+    }
 
     /**
      * Closes the connections between a node and a peer, or all peers if {@code peer} is negative. Returns whether that

@@ -8,6 +8,7 @@ import dev.lockstep.machine.ExitActions;
 import dev.lockstep.machine.LocalClock;
 import dev.lockstep.machine.SimulatedStorage;
 import dev.lockstep.machine.StorageHost;
+import dev.lockstep.node.CongestionControl;
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.DiagnosticEvent;
 import dev.lockstep.node.HostServices;
@@ -36,6 +37,7 @@ final class Callback implements NodeContext, StorageHost {
     private final long seed;
     private final HostServices services = new Services();
     private final int runtimeRevision;
+    private final CongestionControl congestionControl;
     private final boolean toleratesExit;
     private final NodeTable nodes;
     private final TimerTable timers;
@@ -68,6 +70,7 @@ final class Callback implements NodeContext, StorageHost {
         this.drawSlots = drawSlots;
         seed = builder.seed;
         runtimeRevision = builder.runtimeRevision;
+        congestionControl = builder.network.congestionControl();
         toleratesExit = builder.nodeFailures != NodeFailures.VIOLATION;
         this.nodes = nodes;
         this.timers = timers;
@@ -318,6 +321,11 @@ final class Callback implements NodeContext, StorageHost {
         @Override
         public boolean toleratesExit() {
             return toleratesExit;
+        }
+
+        @Override
+        public CongestionControl congestionControl() {
+            return congestionControl;
         }
 
         @Override

@@ -44,6 +44,11 @@ public abstract class ForwardingHostServices implements HostServices {
     }
 
     @Override
+    public CongestionControl congestionControl() {
+        return delegate().congestionControl();
+    }
+
+    @Override
     public int runtimeRevision() {
         return delegate().runtimeRevision();
     }

@@ -38,6 +38,11 @@ public interface HostServices {
     /** Registers the sockets of this incarnation, on which the faults {@code kill} and {@code resetConnection} act. */
     default void attach(SocketStack sockets) {}
 
+    /** Returns the congestion control of this node's sockets. */
+    default CongestionControl congestionControl() {
+        return CongestionControl.NONE;
+    }
+
     /** Returns whether the run continues if this process exits, now or at any later time. */
     default boolean toleratesExit() {
         return false;

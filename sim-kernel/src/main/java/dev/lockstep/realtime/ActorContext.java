@@ -7,6 +7,7 @@ import dev.lockstep.machine.ExitActions;
 import dev.lockstep.machine.LocalClock;
 import dev.lockstep.machine.SimulatedStorage;
 import dev.lockstep.machine.StorageHost;
+import dev.lockstep.node.CongestionControl;
 import dev.lockstep.node.CpuWork;
 import dev.lockstep.node.HostServices;
 import dev.lockstep.node.Message;
@@ -381,6 +382,11 @@ final class ActorContext implements NodeContext, StorageHost {
         @Override
         public boolean isResumedRun() {
             return run.earlierRuns() > 0;
+        }
+
+        @Override
+        public CongestionControl congestionControl() {
+            return run.congestionControl();
         }
 
         @Override

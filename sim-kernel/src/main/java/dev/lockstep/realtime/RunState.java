@@ -3,6 +3,7 @@ package dev.lockstep.realtime;
 import dev.lockstep.check.FailedCode;
 import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.host.NodeFailures;
+import dev.lockstep.node.CongestionControl;
 import java.time.Duration;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ final class RunState {
 
     private final long seed;
     private final int runtimeRevision;
+    private final CongestionControl congestionControl;
     private final int earlierRuns;
     private final @Nullable NodeFailures nodeFailures;
     private final HostClock clock = new HostClock();
@@ -36,6 +38,7 @@ final class RunState {
     RunState(RealTimeHostBuilder builder) {
         seed = builder.seed;
         runtimeRevision = builder.runtimeRevision;
+        congestionControl = builder.network.congestionControl();
         earlierRuns = builder.disks == null ? 0 : builder.disks.earlierRuns();
         nodeFailures = builder.nodeFailures;
         inboxLimit = builder.inboxLimit;
@@ -66,6 +69,10 @@ final class RunState {
 
     int runtimeRevision() {
         return runtimeRevision;
+    }
+
+    CongestionControl congestionControl() {
+        return congestionControl;
     }
 
     int earlierRuns() {

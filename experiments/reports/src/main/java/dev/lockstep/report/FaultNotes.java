@@ -2,6 +2,7 @@ package dev.lockstep.report;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.data.NumberFormats;
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Block;
 import dev.lockstep.page.Page;
@@ -85,10 +86,22 @@ public final class FaultNotes {
         List<String> listed = new ArrayList<>();
         byCause.forEach((cause, cells) ->
                 listed.add(position(cause.fault(), listed), note(cause.fault(), inRuns(cells), cause.reason())));
-        return lines(
+        List<String> notes = lines(
                 listed,
                 generated.stream().mapToLong(Count::occurrences).sum(),
                 ", in " + ReportNumbers.counted(runs(generated), "run"));
+        if (faults.runsAboveTcpRate() > 0) {
+            notes.add(aboveTcpRate(
+                    faults.tcpRateExcess(), " in " + ReportNumbers.counted(faults.runsAboveTcpRate(), "run")));
+        }
+        return notes;
+    }
+
+    /** Returns the note on loss that slowed a link less than it would slow TCP. */
+    static String aboveTcpRate(double excess, String runs) {
+        return "note: congestion control would limit a lossy link" + runs + ", which carried up to "
+                + NumberFormats.significant(excess, 2)
+                + " times what loss-based TCP sustains; set network.congestionControl=CUBIC";
     }
 
     /** Returns the page with the notes appended to its first section. */

@@ -195,6 +195,10 @@ final class RunSummary {
                     + NumberFormats.significant(factor.doubleValue(), 2)
                     + " times as many messages per operation as when this load was served");
         }
+        Number excess = result.measures().get("tcpRateExcess");
+        if (excess != null) {
+            notes.add(FaultNotes.aboveTcpRate(excess.doubleValue(), ""));
+        }
         long dropped = result.drops().getOrDefault(DropReason.QUEUE_FULL.name(), 0L);
         if (dropped > 0) {
             notes.add("note: a full NIC queue dropped " + ReportNumbers.counted(dropped, "message")

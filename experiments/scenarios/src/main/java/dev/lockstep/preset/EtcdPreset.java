@@ -119,6 +119,7 @@ final class EtcdPreset implements Preset {
                 .put("incremental", true)
                 .put("trailingEntries", catchUpEntries(settings));
         fields.putObject("network")
+                .put("congestionControl", "CUBIC")
                 .putObject("retransmission")
                 .put("attempts", STREAM_RETRANSMISSIONS)
                 .put("longest", (DIAL_ALLOWANCE_MILLIS + wholeTicksMillis) + "ms");

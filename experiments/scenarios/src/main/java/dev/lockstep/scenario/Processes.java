@@ -27,6 +27,7 @@ public record Processes(List<String> jvmOptions, @Nullable Path directory) {
             "logicalProcesses",
             "runtimeRevision",
             "network.ordering",
+            "network.congestionControl",
             "network.retransmission");
 
     /** Copies the list. */

@@ -62,6 +62,8 @@ public final class StoredFaults {
             result.path("faults")
                     .forEach(fault -> windows.add(LockstepMapper.json().bind(fault, FaultWindow.class)));
             faults.add(cell, windows);
+            faults.addTcpRateExcess(
+                    result.path("measures").path("tcpRateExcess").numberValue());
         }
     }
 }

@@ -96,6 +96,7 @@ class SweepExecutionTest {
                 "recoveryMaxSeconds",
                 "peakRecoverySeconds",
                 "retryAmplification",
+                "tcpRateExcess",
                 "appendAvailability",
                 "compareAndSetAvailability",
                 "deleteAvailability",

@@ -123,7 +123,8 @@ final class ThreadedNode implements NodeWrapper {
             toGuest = Boundary.toGuest(incarnation.loader());
             context.hostServices().onExit(new Exit(lease));
             incarnation.provide(SystemProperties.class, new SystemProperties(program.properties()));
-            tcp = Tcp.install(incarnation, program.tcp(), context.draw(Seeds.TCP));
+            tcp = Tcp.install(
+                    incarnation, program.tcp(), context.hostServices().congestionControl(), context.draw(Seeds.TCP));
             context.hostServices().attach(tcp);
             port.beginCallback(context);
             NodeFiles files = new NodeFiles(context.storage(), port);

@@ -8,8 +8,11 @@ import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.Network;
 import dev.lockstep.host.Transmission;
 import dev.lockstep.kernel.Simulation;
+import dev.lockstep.node.CongestionControl;
+import dev.lockstep.random.Draws;
 import dev.lockstep.threads.GuestProgram;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -20,11 +23,14 @@ import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
 import java.nio.channels.SocketChannel;
 import java.util.Arrays;
+import java.util.Locale;
 import java.util.Random;
 import java.util.function.Predicate;
 import jdk.net.ExtendedSocketOptions;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -118,6 +124,70 @@ class TcpFaultsTest {
             }
             assertThat(stage.run().said).as("seed %d", seed).containsExactly("intact");
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "PAUSE")
+    void aStreamArrivesIntactWithACongestionWindow(Fault fault) {
+        for (int seed = 1; seed <= 6; seed++) {
+            GuestProgram program = GuestProgram.of(Echo.class)
+                    .withHosts(2)
+                    .withSocketBuffer(seed % 3 == 0 ? 2_000 : 65_536)
+                    .withShortTransfers(seed % 2 * 2);
+            assertThat(stage(seed, program, withCubic(fault::transmit)).run().said)
+                    .as("seed %d", seed)
+                    .containsExactly("intact");
+        }
+    }
+
+    /** The client sends 40 MB, and the server reports the bytes per second after a warm-up of 10 MB. */
+    static final class Bulk extends Script {
+        @Override
+        void run() throws Exception {
+            try (Socket socket = services.id() == 0 ? new ServerSocket(PORT).accept() : new Socket("node-0", PORT)) {
+                if (services.id() == 0) {
+                    socket.getInputStream().skipNBytes(10_000_000);
+                    long startNanos = System.nanoTime();
+                    long bytes = socket.getInputStream().transferTo(OutputStream.nullOutputStream());
+                    say(SECONDS.toNanos(bytes) / (System.nanoTime() - startNanos));
+                } else {
+                    socket.getOutputStream().write(new byte[40_000_000]);
+                }
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvFileSource(
+            files = "../../network-models/src/test/resources/dev/lockstep/network/linux-tcp-first.csv",
+            numLinesToSkip = 1)
+    @Tag("validation")
+    void throughputUnderLossIsCloseToThatOfLinux(int rttMillis, double loss, double linuxRate) {
+        Network lossy = message -> {
+            if (!Draws.happens(message.draw(0), loss)) {
+                message.deliver(message.sentNanos() + MILLISECONDS.toNanos(rttMillis) / 2);
+            }
+        };
+        double rate = Double.parseDouble(stage(1, GuestProgram.of(Bulk.class).withHosts(2), withCubic(lossy))
+                .run()
+                .said
+                .get(0));
+        System.out.printf(Locale.ROOT, "| %d | %s | %.2f |%n", rttMillis, loss, rate / linuxRate);
+        assertThat(rate / linuxRate).isBetween(1 / 1.5, 1.5);
+    }
+
+    private static Network withCubic(Network network) {
+        return new Network() {
+            @Override
+            public void transmit(Transmission message) {
+                network.transmit(message);
+            }
+
+            @Override
+            public CongestionControl congestionControl() {
+                return CongestionControl.CUBIC;
+            }
+        };
     }
 
     /** The server accepts connections and ignores them. The client reports how its action ends, and in which second. */

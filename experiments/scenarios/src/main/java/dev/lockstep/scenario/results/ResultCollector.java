@@ -150,6 +150,7 @@ public final class ResultCollector {
         result.clusterOverTime = measurements.ofCluster().overTime(endNanos);
         result.measures = withStorage(measures, simulation);
         retryAmplification(simulation).ifPresent(factor -> result.measures.putIfAbsent("retryAmplification", factor));
+        network.tcpRateExcess().ifPresent(factor -> result.measures.putIfAbsent("tcpRateExcess", factor));
         result.operationsByKind = clients.kinds();
         result.loadSteps = measurements.loadSteps();
         result.slowestOperations = clients.slowest().stream()

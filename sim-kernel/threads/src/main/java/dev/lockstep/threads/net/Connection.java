@@ -9,6 +9,8 @@ import static java.nio.channels.SelectionKey.OP_WRITE;
 import static java.util.concurrent.TimeUnit.SECONDS;
 import static jdk.net.ExtendedSocketOptions.TCP_KEEPCOUNT;
 
+import dev.lockstep.node.CongestionControl;
+import dev.lockstep.node.CongestionWindow;
 import dev.lockstep.threads.net.Segment.Flow;
 import dev.lockstep.threads.net.Segment.Kind;
 import java.io.IOException;
@@ -24,12 +26,12 @@ import org.jspecify.annotations.Nullable;
 /** One end of a TCP connection. The limits are Linux's defaults, whose sysctl names the comments give. */
 final class Connection extends Endpoint {
     static final String REFUSED = "Connection refused";
+    static final int DUPLICATE_ACKS = 3; // tcp_reordering
 
     private static final int SYN_RETRIES = 6; // tcp_syn_retries
     private static final int SYN_ACK_RETRIES = 5; // tcp_synack_retries
     private static final int DATA_RETRIES = 15; // tcp_retries2
     private static final long ORPHAN_NANOS = SECONDS.toNanos(60); // tcp_fin_timeout
-    private static final int DUPLICATE_ACKS = 3; // tcp_reordering
     private static final String RESET = "Connection reset";
 
     @Nullable
@@ -45,6 +47,9 @@ final class Connection extends Endpoint {
     private Flow flow = new Flow(0, 0, 0, 0, 0, 0);
     private @Nullable Listener listener;
     private @Nullable String error;
+
+    /** Null without congestion control, and on the loopback interface. */
+    private @Nullable NewReno congestion;
 
     /** The handshake segment or probe to send in the next flush. */
     private @Nullable Kind pending;
@@ -262,6 +267,11 @@ final class Connection extends Endpoint {
         }
         state = State.ESTABLISHED;
         wasEstablished = true;
+        if (tcp.congestionControl != CongestionControl.NONE && peer() != tcp.node) {
+            congestion = new NewReno(new CongestionWindow(tcp.congestionControl), out);
+            out.limitSegments(CongestionWindow.PACKET_BYTES);
+            in.acknowledgeEvery(CongestionWindow.PACKET_BYTES);
+        }
         pending = null;
         timer.acknowledged(0, nowNanos);
         signal();
@@ -269,18 +279,24 @@ final class Connection extends Endpoint {
     }
 
     private void receiveAck(Segment segment, long nowNanos) {
+        long before = out.acknowledged();
         if (out.acknowledge(segment)) {
             duplicateAcks = 0;
             timer.acknowledged(out.acknowledged(), nowNanos);
+            if (congestion != null) {
+                congestion.acknowledged(out.acknowledged() - before, nowNanos);
+            }
         } else if (!out.isInFlight()) {
             if (out.canSend()) {
                 timer.reset(); // the window has opened
             }
-        } else if (segment.kind == Kind.ACK
-                && segment.acknowledged == out.acknowledged()
-                && ++duplicateAcks == DUPLICATE_ACKS) {
-            timer.discardMeasurement();
-            out.rewind();
+        } else if (segment.kind == Kind.ACK && segment.acknowledged == out.acknowledged()) {
+            if (congestion != null) {
+                congestion.duplicateAcknowledged();
+            } else if (++duplicateAcks == DUPLICATE_ACKS) {
+                timer.discardMeasurement();
+                out.rewind();
+            }
         }
     }
 
@@ -315,6 +331,9 @@ final class Connection extends Endpoint {
         timer.backOff();
         if (state == State.ESTABLISHED) {
             pending = out.isInFlight() ? null : Kind.PROBE;
+            if (congestion != null && out.isInFlight()) {
+                congestion.timedOut();
+            }
             out.rewind();
             countTimeout(DATA_RETRIES);
         } else {
@@ -334,6 +353,12 @@ final class Connection extends Endpoint {
         if (state == State.ENDED) {
             return;
         }
+        if (congestion != null) {
+            congestion.resume(nowNanos, timer.timeoutNanos());
+            if (congestion.takeRepair()) {
+                retransmitOldest();
+            }
+        }
         long highestBefore = out.highest();
         boolean isFresh = out.next() == highestBefore;
         sendData();
@@ -352,11 +377,25 @@ final class Connection extends Endpoint {
     }
 
     private void sendData() {
-        while (state == State.ESTABLISHED && out.canSend()) {
-            long sequence = out.next();
-            byte[] data = out.take();
-            send(out.hasTakenFin() ? Kind.FIN : Kind.DATA, sequence, data);
+        while (state == State.ESTABLISHED && out.canSend() && (congestion == null || congestion.admits())) {
+            sendSegment();
+            if (congestion != null) {
+                congestion.sent();
+            }
         }
+    }
+
+    private void retransmitOldest() {
+        timer.discardMeasurement();
+        out.rewind();
+        sendSegment();
+        out.skipSent();
+    }
+
+    private void sendSegment() {
+        long sequence = out.next();
+        byte[] data = out.take();
+        send(out.hasTakenFin() ? Kind.FIN : Kind.DATA, sequence, data);
     }
 
     private void acknowledgeIfDue(long nowNanos) {

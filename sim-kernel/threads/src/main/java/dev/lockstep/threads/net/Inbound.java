@@ -20,9 +20,16 @@ final class Inbound {
     private long announcedConsumed;
     private long ackDueNanos = NEVER;
     private boolean hasEnded;
+    private int ackEveryBytes;
 
     Inbound(int capacity) {
         this.capacity = capacity;
+        this.ackEveryBytes = capacity / 4;
+    }
+
+    /** Delays no acknowledgement of this many bytes, because the peer's congestion window waits for it. */
+    void acknowledgeEvery(int bytes) {
+        ackEveryBytes = Math.min(ackEveryBytes, bytes);
     }
 
     /** Takes the data or FIN of a segment. */
@@ -36,7 +43,7 @@ final class Inbound {
                 append(outOfOrder.pollFirstEntry().getValue());
             }
         }
-        boolean canWait = isExpected && !hasEnded && received - announcedReceived < capacity / 4;
+        boolean canWait = isExpected && !hasEnded && received - announcedReceived < ackEveryBytes;
         ackDueNanos = canWait ? Math.min(ackDueNanos, nowNanos + ACK_DELAY_NANOS) : NOW;
     }
 

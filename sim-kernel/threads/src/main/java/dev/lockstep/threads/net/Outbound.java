@@ -18,9 +18,14 @@ final class Outbound {
     private long written;
     private long limit;
     private boolean isShut;
+    private int segmentBytes = MAX_SEGMENT_BYTES;
 
     Outbound(int capacity) {
         this.capacity = capacity;
+    }
+
+    void limitSegments(int bytes) {
+        segmentBytes = bytes;
     }
 
     int space() {
@@ -60,7 +65,7 @@ final class Outbound {
 
     /** Returns the data of the next segment. Requires {@link #canSend}. */
     byte[] take() {
-        int count = (int) Math.min(MAX_SEGMENT_BYTES, Math.min(written, limit) - next);
+        int count = (int) Math.min(segmentBytes, Math.min(written, limit) - next);
         byte[] data = buffer.copy((int) (next - acknowledged), count);
         next += count;
         if (isShut && next == written) {
@@ -78,6 +83,11 @@ final class Outbound {
     /** Sends everything that is unacknowledged again. */
     void rewind() {
         next = acknowledged;
+    }
+
+    /** Continues with new data after a {@link #rewind}. */
+    void skipSent() {
+        next = highest;
     }
 
     long next() {

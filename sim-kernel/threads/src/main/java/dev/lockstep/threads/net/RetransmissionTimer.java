@@ -52,10 +52,13 @@ final class RetransmissionTimer {
     /** Starts the timer unless it is running. */
     void start(long nowNanos) {
         if (deadlineNanos == NEVER) {
-            long base =
-                    smoothedNanos < 0 ? INITIAL_NANOS : smoothedNanos + Math.max(MIN_MARGIN_NANOS, 4 * variationNanos);
-            deadlineNanos = nowNanos + Math.min(MAX_NANOS, base << doublings);
+            deadlineNanos = nowNanos + Math.min(MAX_NANOS, timeoutNanos() << doublings);
         }
+    }
+
+    /** Returns the timeout without backoff. */
+    long timeoutNanos() {
+        return smoothedNanos < 0 ? INITIAL_NANOS : smoothedNanos + Math.max(MIN_MARGIN_NANOS, 4 * variationNanos);
     }
 
     /** Stops the timer after a timeout, and doubles the next one. */

@@ -1,5 +1,6 @@
 package dev.lockstep.threads.net;
 
+import dev.lockstep.node.CongestionControl;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.NodeContext;
 import dev.lockstep.node.SocketStack;
@@ -19,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class Tcp implements SocketStack {
     final int node;
     final TcpSettings settings;
+    final CongestionControl congestionControl;
     final Scheduler scheduler;
     final Ports ports;
     final Udp udp;
@@ -43,16 +45,18 @@ public final class Tcp implements SocketStack {
     }
 
     /** Creates the stack of an incarnation, and makes it available to the incarnation's threads. */
-    public static Tcp install(Incarnation incarnation, TcpSettings settings, long seed) {
+    public static Tcp install(
+            Incarnation incarnation, TcpSettings settings, CongestionControl congestionControl, long seed) {
         JdkConnectionGuard.install();
-        Tcp tcp = new Tcp(incarnation, settings, seed);
+        Tcp tcp = new Tcp(incarnation, settings, congestionControl, seed);
         incarnation.provide(Tcp.class, tcp);
         incarnation.provide(TcpSettings.class, settings);
         return tcp;
     }
 
-    private Tcp(Incarnation incarnation, TcpSettings settings, long seed) {
+    private Tcp(Incarnation incarnation, TcpSettings settings, CongestionControl congestionControl, long seed) {
         this.settings = settings;
+        this.congestionControl = congestionControl;
         node = incarnation.node();
         scheduler = incarnation.scheduler();
         random = new SplittableRandom(seed);

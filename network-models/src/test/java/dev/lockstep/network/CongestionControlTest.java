@@ -1,0 +1,188 @@
+package dev.lockstep.network;
+
+import static dev.lockstep.node.CongestionControl.CUBIC;
+import static dev.lockstep.node.CongestionControl.NONE;
+import static dev.lockstep.node.CongestionControl.RENO;
+import static dev.lockstep.node.CongestionWindow.PACKET_BYTES;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.host.DropReason;
+import dev.lockstep.protocol.Cluster;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.OptionalDouble;
+import java.util.Random;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
+
+class CongestionControlTest {
+
+    private static final long MS = 1_000_000;
+    private static final long SECOND = 1_000 * MS;
+    private static final NetworkConfig WAN =
+            Networks.mesh(Duration.ofMillis(50)).withCongestionControl(CUBIC);
+
+    /** The stream from node 0 to node 1. */
+    private static final class Link {
+        final FakeTime time = new FakeTime();
+        final ModeledNetwork network;
+
+        Link(NetworkConfig config) {
+            network = new ModeledNetwork(config, new Cluster(2, 0), 1);
+        }
+
+        FakeTransmission send(long atNanos, int bytes) {
+            time.passUntil(atNanos);
+            FakeTransmission message = new FakeTransmission(1, 0, 1, atNanos, bytes, time);
+            network.transmit(message);
+            return message;
+        }
+
+        long delayMillis(long atNanos, int bytes) {
+            FakeTransmission message = send(atNanos, bytes);
+            time.pass();
+            return message.delay() / MS;
+        }
+
+        List<FakeTransmission> sendEvery(long gapNanos, int count, int bytes) {
+            return LongStream.range(0, count)
+                    .mapToObj(i -> send(i * gapNanos, bytes))
+                    .toList();
+        }
+    }
+
+    @Test
+    void slowStartDoublesTenPacketsInEachRoundTrip() {
+        assertThat(new Link(WAN).delayMillis(0, 10 * PACKET_BYTES)).isEqualTo(50);
+        assertThat(new Link(WAN).delayMillis(0, 70 * PACKET_BYTES)).isEqualTo(250);
+        assertThat(new Link(WAN).delayMillis(0, 70 * PACKET_BYTES + 1)).isEqualTo(350);
+    }
+
+    @Test
+    void anIdleConnectionStartsSlowlyAgain() {
+        Link link = new Link(WAN);
+        link.send(0, 150 * PACKET_BYTES);
+        assertThat(link.delayMillis(450 * MS, 70 * PACKET_BYTES)).isEqualTo(50);
+        assertThat(link.delayMillis(10 * SECOND, 70 * PACKET_BYTES)).isEqualTo(250);
+    }
+
+    @Test
+    void withoutLossALargeMessageReachesTheRateOfTheNic() {
+        Link link = new Link(WAN.withBandwidth(Bandwidth.ofMegabits(8)));
+        assertThat(link.delayMillis(0, 20_000_000)).isBetween(20_050L, 20_500L);
+    }
+
+    @Test
+    void messagesOfAnySizeArriveOnceAndInOrder() {
+        NetworkConfig lossy = WAN.withLoss(0.1)
+                .withTopology(Networks.mesh(Duration.ZERO, Duration.ofMillis(9)).topology());
+        for (NetworkConfig config : List.of(lossy, lossy.withBandwidth(Bandwidth.ofMegabits(2)))) {
+            Link link = new Link(config);
+            Random random = new Random(1);
+            List<FakeTransmission> sent = LongStream.range(0, 5_000)
+                    .mapToObj(i -> link.send(i * 20 * MS, random.nextInt(1 << random.nextInt(16))))
+                    .toList();
+            link.time.pass();
+            assertThat(sent.stream()
+                            .mapToLong(FakeTransmission::arrival)
+                            .distinct()
+                            .toArray())
+                    .hasSameSizeAs(sent)
+                    .isSorted();
+        }
+    }
+
+    @Test
+    void aClosedConnectionDropsWhatWaitsForTheWindow() {
+        Link link = new Link(WAN);
+        FakeTransmission large = link.send(0, 1_000_000);
+        link.network.disconnect(1);
+        assertThat(link.delayMillis(MS, 100)).isEqualTo(50);
+        assertThat(large.dropped()).isEqualTo(DropReason.RECEIVER_DOWN);
+
+        Link dead = new Link(WAN.withLoss(1));
+        List<FakeTransmission> sent = dead.sendEvery(MS, 100, 1_000);
+        dead.time.pass();
+        assertThat(sent).allMatch(FakeTransmission::isLost);
+    }
+
+    @Test
+    void onlyABacklogCountsAsLimitedByTheWindow() {
+        Link link = new Link(WAN.withLoss(0.01));
+        link.sendEvery(100 * MS, 100, 100);
+        assertThat(link.network.windowLimitedNanos(0)).isZero();
+        long nanos = link.delayMillis(10 * SECOND, 2_000_000) * MS;
+        assertThat(link.network.windowLimitedNanos(0)).isBetween(nanos * 9 / 10, nanos);
+    }
+
+    @Test
+    void withoutAWindowARateAboveThatOfTcpIsReported() {
+        NetworkConfig plain = WAN.withCongestionControl(NONE);
+        // Mathis: 177 kB/s
+        assertThat(excess(plain.withLoss(0.01), 1_770_000).orElseThrow()).isBetween(9.5, 10.5);
+        assertThat(excess(plain.withCorruption(0.01), 1_770_000)).isPresent();
+        assertThat(excess(plain.withBurstLoss(BurstLoss.defaults()), 50_000_000))
+                .isPresent();
+        assertThat(excess(plain.withBurstLoss(BurstLoss.defaults()), 500_000)).isEmpty();
+        assertThat(excess(plain.withLoss(0.01), 150_000)).isEmpty();
+        assertThat(excess(plain, 1_770_000)).isEmpty();
+        assertThat(excess(plain.withLoss(0.01).withDatagrams(), 1_770_000)).isEmpty();
+        assertThat(excess(WAN.withLoss(0.01), 1_770_000)).isEmpty();
+    }
+
+    private static OptionalDouble excess(NetworkConfig config, int bytesPerSecond) {
+        Link link = new Link(config);
+        link.sendEvery(SECOND / 50, 3_000, bytesPerSecond / 50);
+        return link.network.tcpRateExcess();
+    }
+
+    /** Prints the rows of docs/validation-tcp.md. */
+    @ParameterizedTest
+    @CsvFileSource(resources = "linux-tcp-first.csv", numLinesToSkip = 1)
+    @Tag("validation")
+    void throughputUnderLossIsCloseToThatOfLinux(
+            int rttMillis, double loss, double cubic, double reno, double mean, double p50, double p99) {
+        NetworkConfig path =
+                Networks.mesh(Duration.ofMillis(rttMillis).dividedBy(2)).withLoss(loss);
+        double cubicRatio = throughput(path.withCongestionControl(CUBIC)) / cubic;
+        double renoRatio = throughput(path.withCongestionControl(RENO)) / reno;
+        Link link = new Link(path.withCongestionControl(CUBIC));
+        List<FakeTransmission> sent = link.sendEvery(20 * MS, 51_000, 200);
+        link.time.pass();
+        long[] delays = sent.stream()
+                .skip(1_000)
+                .mapToLong(FakeTransmission::delay)
+                .sorted()
+                .toArray();
+        System.out.printf(
+                Locale.ROOT,
+                "| %d | %.1f | %.0f | %.2f | %.0f | %.2f | %.1f / %.1f | %.1f / %.1f | %.0f / %.0f |%n",
+                rttMillis,
+                100 * loss,
+                cubic / 1e3,
+                cubicRatio,
+                reno / 1e3,
+                renoRatio,
+                mean,
+                LongStream.of(delays).average().orElseThrow() / 1e6,
+                p50,
+                delays[delays.length / 2] / 1e6,
+                p99,
+                delays[delays.length * 99 / 100] / 1e6);
+        assertThat(cubicRatio).isBetween(1 / 1.5, 1.5);
+        assertThat(renoRatio).isBetween(1 / 1.5, 1.5);
+    }
+
+    /** Returns the bytes per second of 100 MB, after a warm-up of 10 MB. */
+    private static double throughput(NetworkConfig config) {
+        Link link = new Link(config);
+        FakeTransmission warmUp = link.send(0, 10_000_000);
+        FakeTransmission measured = link.send(1, 100_000_000);
+        link.time.pass();
+        return 1e8 * SECOND / (measured.arrival() - warmUp.arrival());
+    }
+}
