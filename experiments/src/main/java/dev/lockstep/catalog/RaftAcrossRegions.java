@@ -20,6 +20,9 @@ import java.time.Duration;
  * <p>What to expect: each leader fault causes an outage of about one election timeout plus a round trip, followed by a
  * throughput peak when clients retry. The loss raises tail latency but causes no downtime. A client's latency is its
  * round trip to the leader plus the leader's round trip to the nearest majority.
+ *
+ * <p>The links have no congestion window, and during the loss they carry more than loss-based TCP could. With
+ * {@code network.congestionControl=CUBIC}, a backlog builds up in that minute.
  */
 public final class RaftAcrossRegions implements CatalogEntry {
 

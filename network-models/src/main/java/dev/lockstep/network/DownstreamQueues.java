@@ -61,7 +61,7 @@ final class DownstreamQueues {
 
     /** Delays a message that has passed the link stages. Only a datagram is dropped by a full queue. */
     void pass(Flight flight, boolean isDatagram) {
-        long bytes = flight.sizeBytes() + headerBytes;
+        long bytes = flight.wireBytes(headerBytes);
         SharedLink nic = inboundOf(flight.to());
         long nicNanos = nic == null ? 0 : nic.transmissionNanos(bytes);
         SharedLink link = regionLink(flight.from(), flight.to());

@@ -160,8 +160,7 @@ public final class ModeledNetwork implements Network {
     }
 
     /** Returns for how long a node's links have sent messages that waited over a round trip for the congestion window. */
-    @Internal
-    public long windowLimitedNanos(int node) {
+    long windowLimitedNanos(int node) {
         return windows == null ? 0 : windows.limitedNanos[node];
     }
 
@@ -215,21 +214,21 @@ public final class ModeledNetwork implements Network {
 
     /**
      * Returns the accepted work of each queue that a node's messages pass: the outbound and the inbound side of its NIC,
-     * and then the links from and to its region. The result is empty if bandwidth is unlimited.
+     * its congestion windows, and then the links from and to its region. The result is empty if there are none.
      *
      * @param isShared whether the work of the NIC includes that for the other nodes on the machine
      */
     @Internal
     public double[] queueWorkNanos(int node, boolean isShared) {
         if (downstream == null) {
-            return UNLIMITED;
+            return windows == null ? UNLIMITED : new double[] {0, 0, (double) windowLimitedNanos(node)};
         }
         List<SharedLink> links = regionLinks == null ? List.of() : regionLinks.adjacentTo(node);
-        double[] work = new double[2 + links.size()];
+        double[] work = new double[3 + links.size()];
         work[0] = isShared ? sharedNicNanos(node) : cardNanos(node);
-        work[1] = (double) downstream.receivedNanos(node, isShared);
+        work[1] = (double) downstream.receivedNanos(node, isShared); work[2] = (double) windowLimitedNanos(node);
         for (int i = 0; i < links.size(); i++) {
-            work[2 + i] = (double) links.get(i).busyNanos();
+            work[3 + i] = (double) links.get(i).busyNanos();
         }
         return work;
     }
@@ -237,7 +236,7 @@ public final class ModeledNetwork implements Network {
     /** Returns the name of the resource at an index of {@link #queueWorkNanos}. */
     @Internal
     public static String queueName(int index) {
-        return index < 2 ? "NIC" : "inter-region link";
+        return index < 2 ? "NIC" : index == 2 ? "congestion window" : "inter-region link";
     }
 
     /** Returns the accepted work of the busiest direction of any link between regions, if one has a limit. */

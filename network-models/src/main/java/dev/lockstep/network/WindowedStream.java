@@ -59,7 +59,8 @@ final class WindowedStream {
         /** See {@link ModeledNetwork#windowLimitedNanos}. */
         final long[] limitedNanos;
 
-        private final CongestionControl control;
+        private final long[] limitedUntilNanos;
+private final CongestionControl control;
         private final RetransmissionTiming timing;
         private final double nicNanosPerByte;
 
@@ -67,8 +68,12 @@ final class WindowedStream {
             this.control = control;
             this.timing = timing;
             this.nicNanosPerByte = nic == null ? 0 : 8e9 / nic.rate().bitsPerSecond();
-            this.limitedNanos = new long[nodes];
-        }
+            this.limitedNanos = new long[nodes]; this.limitedUntilNanos = new long[nodes]; }
+
+/** Counts a period once, however many streams of the node were limited in it. */
+private void countLimited(int node, long fromNanos, long untilNanos) {
+limitedNanos[node] += Math.max(0, untilNanos - Math.max(fromNanos, limitedUntilNanos[node]));
+limitedUntilNanos[node] = untilNanos; }
     }
 
     WindowedStream(Transport link, Shared shared, Transmission first) {
@@ -128,7 +133,7 @@ final class WindowedStream {
             long readyNanos = nextReadyNanos();
             if (nowNanos - readyNanos > 2 * ackDelayNanos) {
                 // a longer gap is an outage of the link, not a limit of the window
-                shared.limitedNanos[from] += Math.max(0, Math.min(nowNanos - lastSentNanos, timeoutNanos));
+                shared.countLimited(from, Math.max(lastSentNanos, nowNanos - timeoutNanos), nowNanos);
             }
             long atNanos = Math.max(nowNanos, readyNanos);
             send(nextPacket(nowNanos, atNanos), atNanos);
@@ -225,6 +230,8 @@ final class WindowedStream {
             this.sentNanos = sentNanos;
             this.completed = completed;
         }
+
+int completedMessages() { return completed.size(); }
 
         /** Records that the packet reaches the receiver, which acknowledges it even if an earlier one is missing. */
         void arrives(long atNanos) {

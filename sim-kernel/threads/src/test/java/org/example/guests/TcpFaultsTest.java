@@ -159,7 +159,7 @@ class TcpFaultsTest {
 
     @ParameterizedTest
     @CsvFileSource(
-            files = "../../network-models/src/test/resources/dev/lockstep/network/linux-tcp-first.csv",
+            files = "../../network-models/src/test/resources/dev/lockstep/network/linux-tcp-second.csv",
             numLinesToSkip = 1)
     @Tag("validation")
     void throughputUnderLossIsCloseToThatOfLinux(int rttMillis, double loss, double linuxRate) {
