@@ -58,16 +58,18 @@ class FaultNotesTest {
         assertThat(Files.readString(page)).contains("had no effect").containsOnlyOnce("partition [0, 1]");
     }
 
-@Tag("ci")
-@ParameterizedTest
-@CsvSource({"run FILE, link", "run FILE --trials 2, link in 2 runs", "sweep FILE --seeds 1..2, link in 2 runs"})
-void aCommandReportsALossyLinkThatIsFasterThanTcp(String command, String where) throws IOException {
-String lossy = command + " --set network.loss=0.02 --set network.topology.mesh.delay=25ms" + " --set workload.openLoop.operations.valueSize=30kB";
-String note = "congestion control would limit a lossy " + where;
+    @Tag("ci")
+    @ParameterizedTest
+    @CsvSource({"run FILE, link", "run FILE --trials 2, link in 2 runs", "sweep FILE --seeds 1..2, link in 2 runs"})
+    void aCommandReportsALossyLinkThatIsFasterThanTcp(String command, String where) throws IOException {
+        String lossy = command + " --set network.loss=0.02 --set network.topology.mesh.delay=25ms"
+                + " --set workload.openLoop.operations.valueSize=30kB";
+        String note = "congestion control would limit a lossy " + where;
 
-assertThat(output(lossy + " --report PAGE")).containsOnlyOnce(note);
-assertThat(Files.readString(directory.resolve("report.html"))).containsOnlyOnce(note);
-assertThat(output(lossy + " --set network.congestionControl=CUBIC")).doesNotContain(note); }
+        assertThat(output(lossy + " --report PAGE")).containsOnlyOnce(note);
+        assertThat(Files.readString(directory.resolve("report.html"))).containsOnlyOnce(note);
+        assertThat(output(lossy + " --set network.congestionControl=CUBIC")).doesNotContain(note);
+    }
 
     @Test
     void generatedFaultsAreOnlyCounted() throws IOException {

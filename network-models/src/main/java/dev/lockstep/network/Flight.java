@@ -60,8 +60,11 @@ final class Flight {
         return transmission.sizeBytes();
     }
 
-/** Returns the size with one header per message, so that packets add up to what the sender's NIC has counted. */
-long wireBytes(long headerBytes) { return sizeBytes() + headerBytes * (transmission instanceof WindowedStream.Packet packet ? packet.completedMessages() : 1); }
+    /** Returns the size with one header per message, so that packets add up to what the sender's NIC has counted. */
+    long wireBytes(long headerBytes) {
+        return sizeBytes()
+                + headerBytes * (transmission instanceof WindowedStream.Packet packet ? packet.completedMessages() : 1);
+    }
 
     /** Returns the time at which the node sent the message, which is never in the future. */
     long submittedNanos() {

@@ -8,9 +8,9 @@ import dev.lockstep.node.CongestionControl;
 import dev.lockstep.node.DatagramMessage;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
-import dev.lockstep.node.SocketMessage;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.RuntimeRevision;
+import dev.lockstep.node.SocketMessage;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.TypeNames;
 import dev.lockstep.random.Distribution;
@@ -226,7 +226,8 @@ public final class ModeledNetwork implements Network {
         List<SharedLink> links = regionLinks == null ? List.of() : regionLinks.adjacentTo(node);
         double[] work = new double[3 + links.size()];
         work[0] = isShared ? sharedNicNanos(node) : cardNanos(node);
-        work[1] = (double) downstream.receivedNanos(node, isShared); work[2] = (double) windowLimitedNanos(node);
+        work[1] = (double) downstream.receivedNanos(node, isShared);
+        work[2] = (double) windowLimitedNanos(node);
         for (int i = 0; i < links.size(); i++) {
             work[3 + i] = (double) links.get(i).busyNanos();
         }

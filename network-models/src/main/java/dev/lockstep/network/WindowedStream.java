@@ -60,7 +60,7 @@ final class WindowedStream {
         final long[] limitedNanos;
 
         private final long[] limitedUntilNanos;
-private final CongestionControl control;
+        private final CongestionControl control;
         private final RetransmissionTiming timing;
         private final double nicNanosPerByte;
 
@@ -68,12 +68,15 @@ private final CongestionControl control;
             this.control = control;
             this.timing = timing;
             this.nicNanosPerByte = nic == null ? 0 : 8e9 / nic.rate().bitsPerSecond();
-            this.limitedNanos = new long[nodes]; this.limitedUntilNanos = new long[nodes]; }
+            this.limitedNanos = new long[nodes];
+            this.limitedUntilNanos = new long[nodes];
+        }
 
-/** Counts a period once, however many streams of the node were limited in it. */
-private void countLimited(int node, long fromNanos, long untilNanos) {
-limitedNanos[node] += Math.max(0, untilNanos - Math.max(fromNanos, limitedUntilNanos[node]));
-limitedUntilNanos[node] = untilNanos; }
+        /** Counts a period once, however many streams of the node were limited in it. */
+        private void countLimited(int node, long fromNanos, long untilNanos) {
+            limitedNanos[node] += Math.max(0, untilNanos - Math.max(fromNanos, limitedUntilNanos[node]));
+            limitedUntilNanos[node] = untilNanos;
+        }
     }
 
     WindowedStream(Transport link, Shared shared, Transmission first) {
@@ -231,7 +234,9 @@ limitedUntilNanos[node] = untilNanos; }
             this.completed = completed;
         }
 
-int completedMessages() { return completed.size(); }
+        int completedMessages() {
+            return completed.size();
+        }
 
         /** Records that the packet reaches the receiver, which acknowledges it even if an earlier one is missing. */
         void arrives(long atNanos) {

@@ -142,7 +142,9 @@ class CongestionControlTest {
 
     /** Prints the rows of docs/validation-tcp.md. */
     @ParameterizedTest
-    @CsvFileSource(resources = {"linux-tcp-first.csv", "linux-tcp-second.csv"}, numLinesToSkip = 1)
+    @CsvFileSource(
+            resources = {"linux-tcp-first.csv", "linux-tcp-second.csv"},
+            numLinesToSkip = 1)
     @Tag("validation")
     void throughputUnderLossIsCloseToThatOfLinux(
             int rttMillis, double loss, double cubic, double reno, double mean, double p50, double p99) {

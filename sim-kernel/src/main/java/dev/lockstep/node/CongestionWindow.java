@@ -45,7 +45,8 @@ public final class CongestionWindow {
      */
     public static double sustainableRate(double loss, double roundTripSeconds) {
         double reno = Math.sqrt(1.5 / loss);
-        double cubic = 1.054 * StrictMath.pow(roundTripSeconds / loss, 0.75);
+        double root = Math.sqrt(roundTripSeconds / loss);
+        double cubic = 1.054 * root * Math.sqrt(root);
         return Math.max(reno, cubic) * PACKET_BYTES / roundTripSeconds;
     }
 
