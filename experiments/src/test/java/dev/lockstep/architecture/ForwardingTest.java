@@ -59,6 +59,9 @@ class ForwardingTest {
             new Exemption(
                     "PbftInvariants.(name|interests|observe|finish|undecided|examined) .*",
                     "dispatches to its parts through a table, and also refers to one directly"),
+            new Exemption(
+                    "Backpressure.Buffered.(message|postpone) .*",
+                    "keeps the message and its release time, which the delegate lacks"),
             new Exemption("ManualOperations.interests .*", "names the events of its delegate, and its own"),
             new Exemption(
                     "GroupedProtocol.behaviours .*",

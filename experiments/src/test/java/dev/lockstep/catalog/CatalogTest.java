@@ -179,6 +179,7 @@ class CatalogTest {
         switch (result.scenario()) {
             case "gossip-anti-entropy-under-faults" ->
                 assertPassedExcept(result, "replicas-become-equal", "newest-write-wins");
+            case "raft-wiped-machine" -> assertPassedExcept(result, "raft-safety");
             case "pbft-byzantine" -> assertPassedExcept(result, "replicas-catch-up");
             case "pbft-recovery", "pbft-view-change" -> assertPassedExcept(result, "recovery");
             case "pbft-large", "pbft-untuned" -> assertPassedExcept(result, "progress");

@@ -1,5 +1,6 @@
 package dev.lockstep.raft;
 
+import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Synchrony;
 import java.time.Duration;
 
@@ -8,7 +9,7 @@ import java.time.Duration;
  * most 10<sup>-9</sup>.
  *
  * <pre>
- *   T + F + E (max + 4 d) + 2 R + Q
+ *   T + F + E (max + 4 d) + 2 R + Q + S
  *
  *   T     length of the asynchronous period, whose backlog of requests is served first
  *   F     delay of the failure detector, with quiescence
@@ -16,6 +17,7 @@ import java.time.Duration;
  *   d     maximum time to deliver and handle a message
  *   R     retry timeout of a client, including backoff
  *   Q     request timeout of a forwarding member
+ *   S     time that a throttle takes to admit the preloaded records, which a member of the quorum may lack
  *   E     consecutive failed elections: 30, if each fails with a probability of at most 1/2
  * </pre>
  *
@@ -30,7 +32,7 @@ final class LivenessBound {
 
     private LivenessBound() {}
 
-    static Duration of(RaftOptions options, Synchrony synchrony) {
+    static Duration of(RaftOptions options, Cluster cluster, Synchrony synchrony) {
         Duration election = options.electionTimeoutMax().plus(synchrony.hop().multipliedBy(HOPS));
         return synchrony
                 .since()
@@ -38,6 +40,7 @@ final class LivenessBound {
                 .plus(election.multipliedBy(ELECTIONS))
                 .plus(options.retryTimeout().multipliedBy(2))
                 .plus(options.requests().maxBackoff().multipliedBy(2))
-                .plus(options.requests().timeout());
+                .plus(options.requests().timeout())
+                .plusNanos(options.snapshots().throttleNanos(Preloading.maxBytes(cluster)));
     }
 }

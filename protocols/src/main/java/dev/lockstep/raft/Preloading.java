@@ -2,6 +2,7 @@ package dev.lockstep.raft;
 
 import dev.lockstep.node.Storage;
 import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.statemachine.KeyValueStore;
 import dev.lockstep.statemachine.ReplicatedMachine;
 import dev.lockstep.statemachine.ReplicatedState;
@@ -17,7 +18,15 @@ final class Preloading {
     private static final long INDEX = 1;
     private static final long TERM = 0;
 
+    private static final long RECORD_OVERHEAD_BYTES = 16;
+
     private Preloading() {}
+
+    /** Returns an upper estimate of the size of the preloaded records in a snapshot. */
+    static long maxBytes(Cluster cluster) {
+        InitialRecords records = cluster.initialRecords();
+        return records.count() * (records.valueBytes() + RECORD_OVERHEAD_BYTES);
+    }
 
     /** Returns the state in the preloaded snapshot, or null if there are no initial records. */
     static @Nullable ReplicatedState state(RaftOptions options, Cluster cluster) {

@@ -232,6 +232,8 @@ final class RaftNode implements Node {
                 sessionClock.onTimeout(context, leader);
             } else if (timer == RaftTimer.BATCH) {
                 replication.onBatchTimeout(context, leader);
+            } else if (timer == RaftTimer.SNAPSHOT) {
+                snapshotSender.onTimeout(context, leader);
             }
             if (server.adaptive != null) {
                 server.adaptive.onTimeout(context, (RaftTimer) timer);

@@ -182,7 +182,7 @@ public final class RaftProtocol
                         : Invariant.notApplicable(
                                 "steady-leadership",
                                 "elections.adaptive.floor is below four times checks.synchronousHop"),
-                new MembersCatchUp(options, cluster.replicas(), initial, synchrony),
+                new MembersCatchUp(options, cluster.replicas(), initial, synchrony, Preloading.maxBytes(cluster)),
                 actionsEnd(options, cluster, synchrony));
     }
 
@@ -198,7 +198,7 @@ public final class RaftProtocol
                 cluster.replicas(),
                 options.membership().initial(cluster),
                 synchrony,
-                LivenessBound.of(options, synchrony));
+                LivenessBound.of(options, cluster, synchrony));
     }
 
     @Override
@@ -374,6 +374,7 @@ public final class RaftProtocol
     public boolean mayRecoverSlowly(Record options) {
         ReplicationOptions replication = ((RaftOptions) options).replication();
         return shedsLoad(options)
+                || ((RaftOptions) options).snapshots().bytesPerSecond() > 0
                 || replication.pipelineEntries() < NARROW_PIPELINE_ENTRIES
                 || replication.pipelineBytes() < NARROW_PIPELINE_BYTES;
     }
@@ -390,6 +391,10 @@ public final class RaftProtocol
         RaftOptions raft = (RaftOptions) options;
         if (shedsLoad(options)) {
             return "the leader sheds load (options.requests.maxUncommitted)";
+        }
+        if (raft.snapshots().bytesPerSecond() > 0
+                && (raft.requests().forwarding() || !raft.giveUpAfter().isZero())) {
+            return "a throttled snapshot may be outdated when it arrives (options.snapshots.bytesPerSecond)";
         }
         return raft.snapshots().chunkBytes() < SnapshotOptions.DEFAULTS.chunkBytes()
                         && (raft.requests().forwarding() || !raft.giveUpAfter().isZero())
@@ -409,13 +414,13 @@ public final class RaftProtocol
 
     @Override
     public Duration livenessBound(RaftOptions options, Cluster cluster, Synchrony synchrony) {
-        return LivenessBound.of(options, synchrony);
+        return LivenessBound.of(options, cluster, synchrony);
     }
 
     /** Returns twice the liveness bound: once to make progress, and once for lagging members to catch up. */
     @Override
     public Duration convergenceBound(RaftOptions options, Cluster cluster, Synchrony synchrony) {
-        return LivenessBound.of(options, synchrony).multipliedBy(2);
+        return LivenessBound.of(options, cluster, synchrony).multipliedBy(2);
     }
 
     @Override

@@ -29,5 +29,7 @@ enum RaftTimer implements Timer {
     /** The oldest request of a member's attached clients times out. */
     REQUEST,
     /** A leader with adaptive timeouts probes the links that have been idle for their heartbeat interval. */
-    PROBE
+    PROBE,
+    /** The throttle of a snapshot transfer admits the next chunk. */
+    SNAPSHOT
 }

@@ -1,7 +1,8 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
+
 import dev.lockstep.protocol.Cluster;
-import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.KeyedDraw;
 import java.time.Duration;
 import java.util.List;
@@ -15,7 +16,6 @@ final class RandomOptions {
     private static final double HALF = 0.5;
 
     private static final int MAX_PRELOADED_CHUNKS = 40;
-    private static final long RECORD_OVERHEAD_BYTES = 16;
 
     private final RaftOptions base;
     private final Cluster cluster;
@@ -118,14 +118,21 @@ final class RandomOptions {
                 byBytes ? draw.oneOf("times last", List.of(0.0, 0.5, 4.0)) : 0,
                 draw.mostly("trailing", draw.oneOf("trailing", List.of(0, 0, 3, 20)), List.of(1)),
                 Math.max(minChunkBytes(), draw.oneOf("chunk", List.of(100, 300, 1_000, 1 << 20))),
-                base.snapshots().incremental());
+                base.snapshots().incremental(),
+                draw.oneOf("snapshot window", List.of(1, 2, 32)),
+                draw.rarely("snapshot throttle") ? throttle() : 0);
     }
 
-    /** Each chunk takes a round trip, which the liveness bounds allow for only if there are few. */
+    /** Returns a rate that admits a small chunk several times per heartbeat interval. */
+    private long throttle() {
+        long bytes = Math.max(minChunkBytes(), draw.oneOf("throttled bytes", List.of(1_000, 10_000)));
+        return (long) Math.ceil(
+                4 * bytes * NANOS_PER_SECOND / base.heartbeatInterval().toNanos());
+    }
+
+    /** Each chunk may take a round trip, which the liveness bounds allow for only if there are few. */
     private int minChunkBytes() {
-        InitialRecords records = cluster.initialRecords();
-        long bytes = records.count() * (records.valueBytes() + RECORD_OVERHEAD_BYTES);
-        return (int) Math.min(Integer.MAX_VALUE, bytes / MAX_PRELOADED_CHUNKS);
+        return (int) Math.min(Integer.MAX_VALUE, Preloading.maxBytes(cluster) / MAX_PRELOADED_CHUNKS);
     }
 
     private MembershipOptions membership() {

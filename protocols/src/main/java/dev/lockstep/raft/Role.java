@@ -31,9 +31,6 @@ sealed interface Role {
         /** The round of the latest AppendEntries or InstallSnapshot, which acknowledgments echo. */
         long round;
 
-        /** The partially received snapshot, or null (§7). */
-        SnapshotReceiver.@Nullable Incoming incoming;
-
         Follower(int leader) {
             this.leader = leader;
         }

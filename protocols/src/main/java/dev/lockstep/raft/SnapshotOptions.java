@@ -1,6 +1,9 @@
 package dev.lockstep.raft;
 
+import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
+
 import dev.lockstep.node.Internal;
+import java.time.Duration;
 
 /**
  * Options for log compaction and snapshot transfer (§7; dissertation, chapter 5).
@@ -15,6 +18,8 @@ import dev.lockstep.node.Internal;
  * @param chunkBytes the maximum number of snapshot bytes in one InstallSnapshot
  * @param incremental whether the state machine keeps its data on disk, so that taking a snapshot copies nothing
  *     (dissertation 5.2). Sending, installing and loading a snapshot still cost its full size
+ * @param windowChunks the maximum number of unacknowledged chunks of one transfer
+ * @param bytesPerSecond the maximum rate of one transfer; 0 means no limit
  */
 public record SnapshotOptions(
         long everyEntries,
@@ -22,7 +27,12 @@ public record SnapshotOptions(
         double timesLastSnapshot,
         long trailingEntries,
         int chunkBytes,
-        boolean incremental) {
+        boolean incremental,
+        int windowChunks,
+        long bytesPerSecond) {
+
+    /** As many bytes as the window of log replication. */
+    private static final int WINDOW_CHUNKS = 32;
 
     /** The default options, which follow production systems. */
     public static final SnapshotOptions DEFAULTS = new SnapshotOptions(
@@ -47,6 +57,10 @@ public record SnapshotOptions(
         requireNotNegative("snapshots.everyEntries", everyEntries);
         requireNotNegative("snapshots.everyLogBytes", everyLogBytes);
         requireNotNegative("snapshots.trailingEntries", trailingEntries);
+        requireNotNegative("snapshots.bytesPerSecond", bytesPerSecond);
+        if (windowChunks < 1) {
+            throw new IllegalArgumentException("snapshots.windowChunks=" + windowChunks + " must be at least 1");
+        }
         if (chunkBytes < 1) {
             throw new IllegalArgumentException("snapshots.chunkBytes=" + chunkBytes + " must be at least 1");
         }
@@ -56,10 +70,71 @@ public record SnapshotOptions(
         }
     }
 
-    /** Creates options under which each snapshot copies the whole state. */
+    /** Creates options under which each snapshot copies the whole state, and is streamed without a throttle. */
     public SnapshotOptions(
             long everyEntries, long everyLogBytes, double timesLastSnapshot, long trailingEntries, int chunkBytes) {
         this(everyEntries, everyLogBytes, timesLastSnapshot, trailingEntries, chunkBytes, false);
+    }
+
+    /** Creates options with the default window and no throttle. */
+    @Internal
+    public SnapshotOptions(
+            long everyEntries,
+            long everyLogBytes,
+            double timesLastSnapshot,
+            long trailingEntries,
+            int chunkBytes,
+            boolean incremental) {
+        this(
+                everyEntries,
+                everyLogBytes,
+                timesLastSnapshot,
+                trailingEntries,
+                chunkBytes,
+                incremental,
+                WINDOW_CHUNKS,
+                0);
+    }
+
+    /** Returns a copy with the given number of chunks in flight. With 1, each chunk takes a round trip. */
+    public SnapshotOptions withWindowChunks(int chunks) {
+        return new SnapshotOptions(
+                everyEntries,
+                everyLogBytes,
+                timesLastSnapshot,
+                trailingEntries,
+                chunkBytes,
+                incremental,
+                chunks,
+                bytesPerSecond);
+    }
+
+    /** Returns a copy that throttles each transfer to the given rate; 0 means no limit. */
+    public SnapshotOptions withBytesPerSecond(long rate) {
+        return new SnapshotOptions(
+                everyEntries,
+                everyLogBytes,
+                timesLastSnapshot,
+                trailingEntries,
+                chunkBytes,
+                incremental,
+                windowChunks,
+                rate);
+    }
+
+    /** Returns the size of chunks. A throttle shrinks them, so that a transfer advances twice per heartbeat interval. */
+    @Internal
+    public int pacedChunkBytes(Duration heartbeatInterval) {
+        double paced = bytesPerSecond * (heartbeatInterval.toNanos() / NANOS_PER_SECOND) / 2;
+        return bytesPerSecond == 0 ? chunkBytes : (int) Math.max(1, Math.min(chunkBytes, paced));
+    }
+
+    /** Returns the time that the throttle takes to admit this many bytes, capped so that sums cannot overflow. */
+    @Internal
+    public long throttleNanos(long bytes) {
+        return bytesPerSecond == 0
+                ? 0
+                : Math.min(Long.MAX_VALUE / 64, (long) Math.ceil(bytes * NANOS_PER_SECOND / bytesPerSecond));
     }
 
     /** Returns whether snapshots are enabled. */

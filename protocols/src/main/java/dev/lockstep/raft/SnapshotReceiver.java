@@ -5,10 +5,12 @@ import static dev.lockstep.node.NodeAssertions.checkEqual;
 import static dev.lockstep.raft.RaftMessage.NO_ROUND;
 
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.raft.Role.Follower;
 import dev.lockstep.raft.ServerMessage.InstallSnapshot;
 import dev.lockstep.raft.ServerMessage.Rejected;
 import dev.lockstep.raft.ServerMessage.SnapshotReceived;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The follower's side of InstallSnapshot: receiver implementation (Figure 13).
@@ -24,6 +26,7 @@ final class SnapshotReceiver {
     private final AppendEntriesReceiver appendReceiver;
     private final LogApplier applier;
     private final Compaction compaction;
+    private @Nullable Incoming partial;
 
     SnapshotReceiver(Server server, AppendEntriesReceiver appendReceiver, LogApplier applier, Compaction compaction) {
         this.server = server;
@@ -43,17 +46,19 @@ final class SnapshotReceiver {
         follower.round = Math.max(follower.round, message.round());
         // 6. The log already has all entries that the snapshot covers.
         if (message.lastIndex() <= server.commitIndex || server.log.matches(message.lastIndex(), message.lastTerm())) {
-            follower.incoming = null;
+            partial = null;
             applier.commitTo(context, message.lastIndex(), false);
             appendReceiver.onVerified(context, follower, message.lastIndex());
             return;
         }
         checkEqual(message.term(), server.term(), "chunks are accepted only in the current term");
         checkBelow(server.commitIndex, message.lastIndex(), "a snapshot never moves the state back");
-        Incoming incoming = follower.incoming;
-        if (incoming == null || incoming.lastIndex < message.lastIndex()) { // 2. and 5.
-            incoming = new Incoming(message.lastIndex());
-            follower.incoming = incoming;
+        Incoming incoming = partial;
+        if (incoming == null
+                || !incoming.isValid(context, follower, server.term())
+                || incoming.lastIndex < message.lastIndex()) { // 2. and 5.
+            incoming = new Incoming(follower, server.term(), message.lastIndex());
+            partial = incoming;
         } else if (incoming.lastIndex > message.lastIndex()) {
             return; // a delayed chunk of an older snapshot
         }
@@ -80,7 +85,7 @@ final class SnapshotReceiver {
                 server.log.lastIndex() > snapshot.lastIndex(), "a snapshot replaces a longer, conflicting log");
         server.assume(snapshot.lastTerm() <= server.term());
         server.persistent.checkSaved();
-        follower.incoming = null;
+        partial = null;
         Compaction.write(context.storage(), snapshot, lastChunkBytes);
         server.log.replaceBy(context.storage(), snapshot);
         compaction.onInstalled(snapshot);
@@ -90,13 +95,22 @@ final class SnapshotReceiver {
     }
 
     /** A partially received snapshot. */
-    static final class Incoming {
+    private static final class Incoming {
 
+        private final Follower role;
+        private final long term;
         private final long lastIndex;
         private long receivedBytes;
 
-        private Incoming(long lastIndex) {
+        private Incoming(Follower role, long term, long lastIndex) {
+            this.role = role;
+            this.term = term;
             this.lastIndex = lastIndex;
+        }
+
+        /** On a congested link, the election timeout can expire between two chunks. That must not restart the transfer. */
+        private boolean isValid(NodeContext context, Follower currentRole, long currentTerm) {
+            return RuntimeFeature.STREAMED_SNAPSHOTS.isIn(context) ? term == currentTerm : role == currentRole;
         }
     }
 }

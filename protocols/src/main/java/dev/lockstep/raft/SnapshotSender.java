@@ -3,6 +3,8 @@ package dev.lockstep.raft;
 import static dev.lockstep.node.NodeAssertions.checkAtMost;
 
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
+import dev.lockstep.protocol.RecoveryThrottled;
 import dev.lockstep.raft.Role.Leader;
 import dev.lockstep.raft.ServerMessage.InstallSnapshot;
 import dev.lockstep.raft.ServerMessage.SnapshotReceived;
@@ -11,21 +13,24 @@ import dev.lockstep.raft.ServerMessage.SnapshotReceived;
  * The leader's side of InstallSnapshot (§7, Figure 13). Sends the latest snapshot, in chunks, to a follower that needs
  * compacted entries.
  *
- * <p>One chunk is in flight to a follower at a time. Until it is acknowledged, heartbeats are empty chunks, which cost
- * almost nothing if the follower is down. The response to such a heartbeat reveals a lost chunk, and gives the offset
- * at which to resume.
+ * <p>The window of chunks in flight starts at one, so that little is sent to a follower that is down, and grows by one with
+ * each acknowledgement. While it is full, heartbeats are empty chunks. The response to such a heartbeat reveals a lost
+ * chunk, and gives the offset at which to resume (go-back-N). A follower discards chunks after a gap, so each loss halves
+ * the largest window of the transfer.
  */
 final class SnapshotSender {
 
     private final Server server;
     private final Compaction compaction;
+    private final SnapshotOptions options;
     private final int chunkBytes;
     private final int silentHeartbeats;
 
     SnapshotSender(Server server, Compaction compaction) {
         this.server = server;
         this.compaction = compaction;
-        this.chunkBytes = server.options.snapshots().chunkBytes();
+        this.options = server.options.snapshots();
+        this.chunkBytes = options.pacedChunkBytes(server.options.heartbeatInterval());
         this.silentHeartbeats = server.options.replication().silentHeartbeats();
     }
 
@@ -41,17 +46,17 @@ final class SnapshotSender {
         Progress progress = leader.progress[follower];
         Transfer transfer = progress.transfer();
         if (transfer == null) {
-            transfer = begin(progress, follower);
+            transfer = begin(context, progress, follower);
             if (!progress.isUnresponsive(silentHeartbeats)) {
-                sendChunk(context, leader, follower, transfer);
+                sendChunks(context, leader, follower, transfer);
                 return;
             }
         }
-        context.send(follower, chunk(leader, transfer, 0));
+        context.send(follower, chunk(leader, transfer.snapshot, transfer.offset, 0));
         progress.skipNextHeartbeat();
     }
 
-    /** Sends the chunk at the offset that a follower has reported. */
+    /** Continues from the offset that a follower has reported. */
     void onReceived(NodeContext context, Leader leader, int follower, SnapshotReceived reply) {
         if (reply.term() != server.term() || !leader.sendsTo(follower)) {
             return;
@@ -64,14 +69,26 @@ final class SnapshotSender {
         }
         boolean isHeartbeatResponse = reply.round() > transfer.round;
         if (reply.offset() > transfer.offset) {
-            transfer.offset = reply.offset();
-            sendChunk(context, leader, follower, transfer);
+            transfer.acknowledge(reply.offset());
+            sendChunks(context, leader, follower, transfer);
         } else if (isHeartbeatResponse && reply.offset() == 0) {
             // The follower has restarted or received nothing. Start over, because there may be a newer snapshot.
-            sendChunk(context, leader, follower, begin(progress, follower));
-        } else if (isHeartbeatResponse) {
-            transfer.offset = reply.offset();
-            sendChunk(context, leader, follower, transfer);
+            Transfer restarted = begin(context, progress, follower);
+            restarted.nextChunkNanos = transfer.nextChunkNanos;
+            sendChunks(context, leader, follower, restarted);
+        } else if (isHeartbeatResponse && reply.offset() < transfer.sentBytes) {
+            transfer.rewind(reply.offset());
+            sendChunks(context, leader, follower, transfer);
+        }
+    }
+
+    /** Resumes the transfers that wait for their throttle. */
+    void onTimeout(NodeContext context, Leader leader) {
+        for (int follower : leader.receivers) {
+            Transfer transfer = leader.progress[follower].transfer();
+            if (transfer != null && transfer.isThrottled) {
+                sendChunks(context, leader, follower, transfer);
+            }
         }
     }
 
@@ -85,37 +102,59 @@ final class SnapshotSender {
         }
     }
 
-    private Transfer begin(Progress progress, int follower) {
+    private Transfer begin(NodeContext context, Progress progress, int follower) {
         Snapshot snapshot = compaction.latest();
         if (snapshot == null) {
             throw new IllegalStateException(
                     "entries up to " + server.log.baseIndex() + " were removed without a snapshot");
         }
-        Transfer transfer =
-                new Transfer(server.options.isWitness(follower) ? Witnesses.metadataOf(snapshot) : snapshot);
+        Transfer transfer = new Transfer(
+                server.options.isWitness(follower) ? Witnesses.metadataOf(snapshot) : snapshot,
+                RuntimeFeature.STREAMED_SNAPSHOTS.isIn(context) ? options.windowChunks() : 1);
         checkAtMost(server.log.baseIndex(), snapshot.lastIndex(), "the log continues after the snapshot that is sent");
         checkAtMost(snapshot.lastIndex(), server.commitIndex, "a snapshot that is sent is committed");
         progress.becomeSnapshot(transfer);
         return transfer;
     }
 
-    private void sendChunk(NodeContext context, Leader leader, int follower, Transfer transfer) {
-        leader.nextRound();
-        transfer.round = leader.round;
-        long remaining = transfer.snapshot.sizeBytes() - transfer.offset;
-        context.send(follower, chunk(leader, transfer, (int) Math.min(chunkBytes, remaining)));
-        leader.progress[follower].skipNextHeartbeat();
+    /** Sends as many chunks as the window and the throttle allow. */
+    private void sendChunks(NodeContext context, Leader leader, int follower, Transfer transfer) {
+        long nowNanos = context.monotonicNanos();
+        while (transfer.hasRoom(chunkBytes) && transfer.nextChunkNanos <= nowNanos) {
+            leader.nextRound();
+            transfer.round = leader.round;
+            int bytes = (int) Math.min(chunkBytes, transfer.snapshot.sizeBytes() - transfer.sentBytes);
+            context.send(follower, chunk(leader, transfer.snapshot, transfer.sentBytes, bytes));
+            leader.progress[follower].skipNextHeartbeat();
+            transfer.sentBytes += bytes;
+            transfer.nextChunkNanos = nowNanos + options.throttleNanos(bytes);
+        }
+        transfer.isThrottled = transfer.hasRoom(chunkBytes);
+        if (transfer.isThrottled) {
+            context.emit(new RecoveryThrottled(follower));
+            context.setTimer(RaftTimer.SNAPSHOT, Math.max(1, firstDueNanos(leader) - nowNanos));
+        }
     }
 
-    private InstallSnapshot chunk(Leader leader, Transfer transfer, int dataBytes) {
-        Snapshot snapshot = transfer.snapshot;
-        boolean done = dataBytes > 0 && transfer.offset + dataBytes == snapshot.sizeBytes();
+    private static long firstDueNanos(Leader leader) {
+        long dueNanos = Long.MAX_VALUE;
+        for (int follower : leader.receivers) {
+            Transfer transfer = leader.progress[follower].transfer();
+            if (transfer != null && transfer.isThrottled) {
+                dueNanos = Math.min(dueNanos, transfer.nextChunkNanos);
+            }
+        }
+        return dueNanos;
+    }
+
+    private InstallSnapshot chunk(Leader leader, Snapshot snapshot, long offset, int dataBytes) {
+        boolean done = dataBytes > 0 && offset + dataBytes == snapshot.sizeBytes();
         return new InstallSnapshot(
                 server.term(),
                 server.id,
                 snapshot.lastIndex(),
                 snapshot.lastTerm(),
-                transfer.offset,
+                offset,
                 dataBytes,
                 done ? snapshot : null,
                 leader.round);
@@ -130,8 +169,34 @@ final class SnapshotSender {
         /** The round in which the last chunk was sent. */
         private long round;
 
-        private Transfer(Snapshot snapshot) {
+        private long sentBytes;
+        private int window = 1;
+        private int maxWindow;
+        /** When the throttle admits the next chunk. */
+        private long nextChunkNanos = Long.MIN_VALUE;
+        /** Whether only the throttle delays the next chunk. */
+        private boolean isThrottled;
+
+        private Transfer(Snapshot snapshot, int maxWindow) {
             this.snapshot = snapshot;
+            this.maxWindow = maxWindow;
+        }
+
+        private boolean hasRoom(long chunkBytes) {
+            return sentBytes < snapshot.sizeBytes() && sentBytes - offset < window * chunkBytes;
+        }
+
+        private void acknowledge(long receivedBytes) {
+            offset = receivedBytes;
+            sentBytes = Math.max(sentBytes, receivedBytes);
+            window = Math.min(maxWindow - 1, window) + 1;
+        }
+
+        private void rewind(long receivedBytes) {
+            offset = receivedBytes;
+            sentBytes = receivedBytes;
+            maxWindow = Math.max(1, window / 2);
+            window = 1;
         }
     }
 }

@@ -23,7 +23,7 @@ class InstallSnapshotTest {
 
     private static final int CHUNK_BYTES = 20;
     private static final RaftOptions OPTIONS =
-            RaftOptions.DEFAULTS.withSnapshots(new SnapshotOptions(8, 0, 0, 0, CHUNK_BYTES));
+            RaftOptions.DEFAULTS.withSnapshots(new SnapshotOptions(8, 0, 0, 0, CHUNK_BYTES).withWindowChunks(1));
 
     /** The leader of term 2 whose log begins behind entry 8, and who has sent its first chunk to follower 3. */
     private final ServerUnderTest leader = leaderThatSendsASnapshot();

@@ -35,6 +35,8 @@ public enum RuntimeFeature {
     INBOUND_BANDWIDTH(5),
     /** A full NIC queue delays the messages of in-order links instead of dropping them. */
     BACKPRESSURE(5),
+    /** Raft keeps several chunks of a snapshot in flight, and a partial snapshot survives a failed pre-vote. */
+    STREAMED_SNAPSHOTS(5),
     /** A client of the protocol {@code queue} ignores duplicated responses. */
     QUEUE_DEDUPLICATION(5),
     /** The timeout of an operation on a whole server restarts when it gets a connection. */

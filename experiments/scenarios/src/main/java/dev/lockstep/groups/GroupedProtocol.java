@@ -277,12 +277,12 @@ public final class GroupedProtocol<O extends Record> implements Protocol<O> {
 
     @Override
     public @Nullable Duration livenessBound(O options, Cluster cluster, Synchrony synchrony) {
-        return protocol.livenessBound(options, ids(cluster).one(), synchrony);
+        return protocol.livenessBound(options, ids(cluster).one(0), synchrony);
     }
 
     @Override
     public Duration convergenceBound(O options, Cluster cluster, Synchrony synchrony) {
-        return protocol.convergenceBound(options, ids(cluster).one(), synchrony);
+        return protocol.convergenceBound(options, ids(cluster).one(0), synchrony);
     }
 
     @Override

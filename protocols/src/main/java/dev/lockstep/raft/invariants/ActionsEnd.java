@@ -15,6 +15,7 @@ import dev.lockstep.raft.Configuration;
 import dev.lockstep.raft.RaftAction;
 import dev.lockstep.raft.RaftEvent;
 import dev.lockstep.raft.RaftOptions;
+import dev.lockstep.raft.SnapshotOptions;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -34,6 +35,7 @@ public final class ActionsEnd implements Invariant {
     private final StabilityTracker tracker;
     private final long boundNanos;
     private final long roundTripNanos;
+    private final SnapshotOptions snapshots;
     private final int chunkBytes;
     private final Map<Integer, Pending> pending = new LinkedHashMap<>();
     private final BitSet down = new BitSet();
@@ -56,7 +58,8 @@ public final class ActionsEnd implements Invariant {
         tracker = new StabilityTracker(options, servers, initial, synchrony);
         boundNanos = bound.toNanos();
         roundTripNanos = 2 * synchrony.hop().toNanos();
-        chunkBytes = options.snapshots().chunkBytes();
+        snapshots = options.snapshots();
+        chunkBytes = snapshots.pacedChunkBytes(options.heartbeatInterval());
         progressNanos = synchrony.since().toNanos();
     }
 
@@ -98,7 +101,9 @@ public final class ActionsEnd implements Invariant {
         } else if (event instanceof NodeLifecycle.Started) {
             down.clear(node);
         } else if (event instanceof RaftEvent.SnapshotTaken snapshot) {
-            snapshotNanos = Math.max(snapshotNanos, snapshot.sizeBytes() / chunkBytes * roundTripNanos);
+            snapshotNanos = Math.max(
+                    snapshotNanos,
+                    snapshot.sizeBytes() / chunkBytes * roundTripNanos + snapshots.throttleNanos(snapshot.sizeBytes()));
         }
         if (!pending.isEmpty() && isProgress(node, event)) {
             progressNanos = Math.max(progressNanos, timeNanos);

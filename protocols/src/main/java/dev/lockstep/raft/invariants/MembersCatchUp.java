@@ -6,11 +6,13 @@ import static dev.lockstep.raft.RaftMessage.NOBODY;
 import dev.lockstep.check.Examined;
 import dev.lockstep.check.Invariant;
 import dev.lockstep.check.Undecided;
+import dev.lockstep.node.Internal;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Synchrony;
 import dev.lockstep.raft.Configuration;
 import dev.lockstep.raft.RaftEvent;
 import dev.lockstep.raft.RaftOptions;
+import dev.lockstep.raft.SnapshotOptions;
 import java.util.ArrayDeque;
 import java.util.List;
 
@@ -22,8 +24,10 @@ import java.util.List;
 public final class MembersCatchUp implements Invariant {
 
     private final StabilityTracker tracker;
+    private final SnapshotOptions snapshots;
     private final int chunkBytes;
     private final long hopNanos;
+    private final long preloadedBytes;
     private final long[] commitIndexes;
     /** When the commit index of each server last changed. */
     private final long[] lastAdvanceNanos;
@@ -44,8 +48,17 @@ public final class MembersCatchUp implements Invariant {
 
     /** Creates the check for one run. */
     public MembersCatchUp(RaftOptions options, int servers, Configuration initial, Synchrony synchrony) {
+        this(options, servers, initial, synchrony, 0);
+    }
+
+    /** Creates the check for a run that starts with a snapshot of this size. */
+    @Internal
+    public MembersCatchUp(
+            RaftOptions options, int servers, Configuration initial, Synchrony synchrony, long preloadedBytes) {
+        this.preloadedBytes = preloadedBytes;
         tracker = new StabilityTracker(options, servers, initial, synchrony);
-        chunkBytes = options.snapshots().chunkBytes();
+        snapshots = options.snapshots();
+        chunkBytes = snapshots.pacedChunkBytes(options.heartbeatInterval());
         hopNanos = synchrony.hop().toNanos();
         commitIndexes = new long[servers];
         lastAdvanceNanos = new long[servers];
@@ -111,7 +124,9 @@ public final class MembersCatchUp implements Invariant {
     }
 
     private void check(long timeNanos) {
-        long timeoutNanos = tracker.boundNanos() + 2 * hopNanos * (1 + largestSnapshotBytes / chunkBytes);
+        long timeoutNanos = tracker.boundNanos()
+                + 2 * hopNanos * (1 + largestSnapshotBytes / chunkBytes)
+                + snapshots.throttleNanos(Math.max(preloadedBytes, largestSnapshotBytes));
         while (!samples.isEmpty() && timeNanos - samples.element().nanos > timeoutNanos) {
             due = samples.remove();
         }

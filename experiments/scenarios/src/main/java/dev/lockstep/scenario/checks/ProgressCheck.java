@@ -95,13 +95,16 @@ final class ProgressCheck implements ProgressLimits {
     }
 
     private Invariant watchdogPerGroup() {
-
+        boolean mayThrottle = ThrottleGuard.isNeeded(scenario);
         return groups.perGroup(group -> {
             Watchdog check = watchdogOf(group);
             watchdogs.add(check);
             // a starved client is reported at the end, with the period for which it has already consulted overload()
             return saturation.guard(
-                    check, group, watchdog, violation -> violation.facts().occurredNanos() == null);
+                    ThrottleGuard.wrapIf(mayThrottle, check, watchdog),
+                    group,
+                    watchdog,
+                    violation -> violation.facts().occurredNanos() == null);
         });
     }
 

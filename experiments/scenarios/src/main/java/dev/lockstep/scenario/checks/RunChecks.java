@@ -337,9 +337,13 @@ public final class RunChecks {
                 Duration longest = Objects.requireNonNullElse(
                         deployment.patience(synchrony), run.scenario().duration());
                 monitor = new SynchronyMonitor(synchrony, longest, run.cluster().replicas(), run.network());
+                boolean mayThrottle = ThrottleGuard.isNeeded(run.scenario());
                 Optional.ofNullable(deployment.livenessBound(synchrony))
-                        .map(bound ->
-                                recovery(since, bound, DerivedDeadlines.ofRecovery(run), UnaryOperator.identity()))
+                        .map(bound -> recovery(
+                                since,
+                                bound,
+                                DerivedDeadlines.ofRecovery(run),
+                                check -> ThrottleGuard.wrapIf(mayThrottle, check, bound)))
                         .map(check -> DerivedDeadlines.guard(run, check))
                         .map(monitor::guard)
                         .ifPresent(bounds::add);
@@ -377,17 +381,21 @@ public final class RunChecks {
                 liveness.within(),
                 liveness.optional(),
                 DerivedDeadlines.ofLiveness(deployment, liveness));
+        boolean mayThrottle = liveness.optional() && ThrottleGuard.isNeeded(run.scenario());
         addGuarded(
                 groups.perGroup(group -> withAdvice(
                         saturation.guard(
                                 DerivedDeadlines.guardLiveness(
                                         run,
                                         liveness,
-                                        new CoreLiveness(
-                                                groups.one(),
-                                                node -> groups.inRun(group, node),
-                                                deployment.guarantees(),
-                                                demand)),
+                                        ThrottleGuard.wrapIf(
+                                                mayThrottle,
+                                                new CoreLiveness(
+                                                        groups.one(),
+                                                        node -> groups.inRun(group, node),
+                                                        deployment.guarantees(),
+                                                        demand),
+                                                liveness.within())),
                                 group,
                                 liveness.within()),
                         "liveness.within")),

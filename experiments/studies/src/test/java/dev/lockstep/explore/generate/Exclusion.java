@@ -21,7 +21,11 @@ record Exclusion(List<String> protocols, List<String> items, String reason) {
     static final List<Exclusion> ALL = List.of(
             of(RAFT, "reads may be stale by design", "options.reads.mode=LOCAL_STALE"),
             of(RAFT, "loses committed entries by design", "options.membership.ownTermFirst=false"),
-            of(RAFT, "too slow for the liveness bound", "options.snapshots.chunkBytes=1"),
+            of(
+                    RAFT,
+                    "too slow for the liveness bound",
+                    "options.snapshots.chunkBytes=1",
+                    "options.snapshots.bytesPerSecond=1"),
             of(
                     RAFT,
                     "generates none of the retries that sessions must deduplicate",

@@ -1,0 +1,111 @@
+package dev.lockstep.scenario;
+
+import static dev.lockstep.scenario.Verdicts.assertPassedExcept;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** Snapshots through NICs, links between regions and throttles. A wiped disk is outside Raft's fault model. */
+class BulkTransferTest {
+
+    private static final String WIPED_FOLLOWER = """
+            protocol: raft
+            nodes: 3
+            clients: 1
+            preload: {size: 100MB, valueSize: 1MB}
+            workload: {openLoop: {rate: 5, operations: {readShare: 0}}}
+            faults: [{crash: {node: 2, at: 1s, restartAfter: 1s, disk: WIPE}}]
+            duration: 20s
+            options:
+              initialState: {term: 1, leader: 0}
+            """;
+
+    @Test
+    void aSnapshotFillsALongLinkUnlessItsWindowIsOneChunk() {
+        String link = "network: {topology: {mesh: {delay: 40ms}}, bandwidth: {rate: 200Mbps}}";
+
+        assertThat(catchUpSeconds(WIPED_FOLLOWER + link)).isBetween(4.0, 5.5);
+        assertThat(catchUpSeconds(WIPED_FOLLOWER + "  snapshots: {windowChunks: 1}\n" + link))
+                .isGreaterThan(11);
+        assertThat(catchUpSeconds(WIPED_FOLLOWER + "runtimeRevision: 4\nnetwork: {topology: {mesh: {delay: 40ms}}}"))
+                .isGreaterThan(7);
+    }
+
+    @Test
+    void aSnapshotArrivesOverLossyDatagramLinks() {
+        assertThat(catchUpSeconds(
+                        WIPED_FOLLOWER + "network: {ordering: DATAGRAM, loss: 0.05, bandwidth: {rate: 200Mbps}}"))
+                .isBetween(4.0, 12.0);
+    }
+
+    @Test
+    void aThrottleSetsTheRate() {
+        assertThat(catchUpSeconds(WIPED_FOLLOWER + "  snapshots: {bytesPerSecond: 10000000}"))
+                .isBetween(9.9, 11.0);
+    }
+
+    @Test
+    void aLinkBetweenRegionsSetsTheRate() {
+        RunResult result = run(
+                WIPED_FOLLOWER
+                        + "network: {topology: {regions: {names: [us-east-1, us-east-2, eu-west-1], links: [{rate: 80Mbps}]}}}");
+
+        assertPassedExcept(result, "raft-safety");
+        assertThat(metric(result, "catchUpSecondsMax")).isBetween(10.0, 11.5);
+        assertThat(metric(result, "regionLinkMaxShare")).isBetween(0.5, 0.51);
+    }
+
+    @Test
+    void aMachineReceivesAtTheRateOfItsNicEvenIfChunksAreFurtherApartThanItsElectionTimeout() {
+        RunResult result = run("""
+                protocol: raft
+                groups: 8
+                nodes: 24
+                clients: 8
+                machines: {count: 4}
+                network: {bandwidth: {rate: 16Mbps}}
+                preload: {size: 40MB, valueSize: 100kB}
+                workload: {openLoop: {rate: 10, start: 3s, operations: {readShare: 0}}}
+                faults: [{crash: {machine: 3, at: 3s, restartAfter: 4s, disk: WIPE}}]
+                duration: 30s
+                """);
+
+        assertPassedExcept(result, "raft-safety");
+        assertThat(metric(result, "catchUpSecondsMax")).isBetween(15.0, 18.0);
+        assertThat(result.machines().get(3).networkCard()).isBetween(0.5, 0.6);
+    }
+
+    @Test
+    void aQuorumThatWaitsForAThrottledSnapshotIsNoViolation() {
+        RunResult result = run("""
+                protocol: raft
+                nodes: 3
+                clients: 1
+                options:
+                  initialState: {term: 1, leader: 0}
+                  snapshots: {everyEntries: 5, trailingEntries: 0, bytesPerSecond: 1000}
+                workload: {openLoop: {rate: 2, operations: {readShare: 0, valueSize: 20kB}}}
+                faults: [{crash: {node: 2, at: 1s, restartAfter: 9s}}, {crash: {node: 1, at: 11s}}]
+                duration: 130s
+                """);
+
+        assertPassedExcept(result, "progress");
+        assertThat(result.undecided().toString()).contains("a throttle was delaying");
+    }
+
+    private static double catchUpSeconds(String yaml) {
+        RunResult result = run(yaml);
+        assertPassedExcept(result, "raft-safety");
+        assertThat(metric(result, "snapshotsInstalled")).isEqualTo(1);
+        return metric(result, "catchUpSecondsMax");
+    }
+
+    private static double metric(RunResult result, String name) {
+        return Objects.requireNonNull(result.measures().get(name), name).doubleValue();
+    }
+
+    private static RunResult run(String yaml) {
+        return Runner.run(Scenario.fromYaml(yaml), 1);
+    }
+}
