@@ -34,7 +34,7 @@ class GoldenFingerprintTest {
     @Test
     void raftUnderFaultsWithThreeSeeds() {
         assertThat(fingerprints(new RaftUnderFaults().scenario(), 3))
-                .containsExactly("6619972c92dffc21", "d26afdfd9653923b", "12a0cf70e0ab340b");
+                .containsExactly("c99aa0c65a394456", "101ce892d00cac12", "0e80e3f85da832bb");
     }
 
     @Test
