@@ -4,11 +4,13 @@ import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Network;
 import dev.lockstep.host.Transmission;
+import dev.lockstep.node.CongestionControl;
 import dev.lockstep.node.DatagramMessage;
 import dev.lockstep.node.Internal;
 import dev.lockstep.node.Message;
 import dev.lockstep.node.RuntimeFeature;
 import dev.lockstep.node.RuntimeRevision;
+import dev.lockstep.node.SocketMessage;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.TypeNames;
 import dev.lockstep.random.Distribution;
@@ -16,6 +18,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
+import java.util.OptionalDouble;
 import java.util.OptionalLong;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
@@ -33,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ModeledNetwork implements Network {
 
+    private static final Retransmission NO_RETRANSMISSION =
+            new Retransmission(Duration.ofSeconds(1), Duration.ofSeconds(1), 0);
     private static final double[] UNLIMITED = {};
 
     private final @Nullable NicQueues nics;
@@ -43,6 +49,16 @@ public final class ModeledNetwork implements Network {
     private final DegradationsStage degradations;
     private final Supplier<Transport> transports;
     private final Transport datagrams;
+    private final CongestionControl congestionControl;
+    private final WindowedStream.@Nullable Shared windows;
+    private final LossyLinkMeter lossyLinks;
+
+    /** Whether the links themselves stand for TCP connections. */
+    private final boolean isReliable;
+
+    /** Keeps the order of segments, but leaves their loss to the congestion control of the sockets. */
+    private final Supplier<Transport> socketTransports;
+
     private final Lane lane;
     private final ProbeNetwork probes;
     private final List<ActiveRule> added = new ArrayList<>();
@@ -95,9 +111,21 @@ public final class ModeledNetwork implements Network {
         LinkPipeline pipeline = new LinkPipeline(blocks, stages(config, delays, seed), degradations, downstream);
         RetransmissionTiming timing = new RetransmissionTiming(delays, config.retransmission());
         this.datagrams = new DatagramTransport(pipeline);
+        this.congestionControl = Objects.requireNonNullElse(config.congestionControl(), CongestionControl.NONE);
+        this.isReliable = config.ordering() == LinkOrdering.IN_ORDER && timing.attempts() > 0;
+        WindowedStream.Shared shared = isReliable && congestionControl != CongestionControl.NONE
+                ? new WindowedStream.Shared(congestionControl, timing, bandwidth, cluster.size())
+                : null;
+        this.windows = shared;
+        this.lossyLinks = new LossyLinkMeter(delays, config.burstLoss(), cluster.size());
+        this.socketTransports =
+                () -> new InOrderTransport(pipeline, new RetransmissionTiming(delays, NO_RETRANSMISSION));
         this.transports = () -> switch (config.ordering()) {
             case DATAGRAM -> datagrams;
-            case IN_ORDER -> new InOrderTransport(pipeline, timing);
+            case IN_ORDER ->
+                shared == null
+                        ? new InOrderTransport(pipeline, timing)
+                        : new WindowedTransport(new InOrderTransport(pipeline, timing), shared);
         };
         this.lane = new Lane();
         this.probes = new ProbeNetwork(nics, pipeline, seed);
@@ -123,6 +151,24 @@ public final class ModeledNetwork implements Network {
     @Override
     public boolean reset(int node, int peer) {
         return lane.reset(node, peer);
+    }
+
+    @Internal
+    @Override
+    public CongestionControl congestionControl() {
+        return congestionControl;
+    }
+
+    /** Returns for how long a node's links have sent messages that waited over a round trip for the congestion window. */
+    long windowLimitedNanos(int node) {
+        return windows == null ? 0 : windows.limitedNanos[node];
+    }
+
+    /** Returns the highest factor by which a lossy link has exceeded the rate of loss-based TCP, if any has. */
+    @Internal
+    public OptionalDouble tcpRateExcess() {
+        double excess = lossyLinks.excess();
+        return excess > 0 ? OptionalDouble.of(excess) : OptionalDouble.empty();
     }
 
     /**
@@ -168,21 +214,22 @@ public final class ModeledNetwork implements Network {
 
     /**
      * Returns the accepted work of each queue that a node's messages pass: the outbound and the inbound side of its NIC,
-     * and then the links from and to its region. The result is empty if bandwidth is unlimited.
+     * its congestion windows, and then the links from and to its region. The result is empty if there are none.
      *
      * @param isShared whether the work of the NIC includes that for the other nodes on the machine
      */
     @Internal
     public double[] queueWorkNanos(int node, boolean isShared) {
         if (downstream == null) {
-            return UNLIMITED;
+            return windows == null ? UNLIMITED : new double[] {0, 0, (double) windowLimitedNanos(node)};
         }
         List<SharedLink> links = regionLinks == null ? List.of() : regionLinks.adjacentTo(node);
-        double[] work = new double[2 + links.size()];
+        double[] work = new double[3 + links.size()];
         work[0] = isShared ? sharedNicNanos(node) : cardNanos(node);
         work[1] = (double) downstream.receivedNanos(node, isShared);
+        work[2] = (double) windowLimitedNanos(node);
         for (int i = 0; i < links.size(); i++) {
-            work[2 + i] = (double) links.get(i).busyNanos();
+            work[3 + i] = (double) links.get(i).busyNanos();
         }
         return work;
     }
@@ -190,7 +237,7 @@ public final class ModeledNetwork implements Network {
     /** Returns the name of the resource at an index of {@link #queueWorkNanos}. */
     @Internal
     public static String queueName(int index) {
-        return index < 2 ? "NIC" : "inter-region link";
+        return index < 2 ? "NIC" : index == 2 ? "congestion window" : "inter-region link";
     }
 
     /** Returns the accepted work of the busiest direction of any link between regions, if one has a limit. */
@@ -326,6 +373,8 @@ public final class ModeledNetwork implements Network {
     /** Holds all state that changes per message, except the NICs and region links, each of which a single lane uses. */
     private final class Lane implements Network {
         private final Transport transport = transports.get();
+        private final @Nullable Transport sockets =
+                congestionControl == CongestionControl.NONE ? null : socketTransports.get();
         private final TypeNames types = new TypeNames();
         private final @Nullable Backpressure backpressure =
                 hasBackpressure && downstream != null ? new Backpressure(nics, downstream, this::send) : null;
@@ -372,8 +421,13 @@ public final class ModeledNetwork implements Network {
                 transmission.drop(dropped);
             } else if (transmission.message() instanceof DatagramMessage) {
                 datagrams.carry(transmission, current);
+            } else if (sockets != null) {
+                (transmission.message() instanceof SocketMessage ? sockets : transport).carry(transmission, current);
             } else {
                 transport.carry(transmission, current);
+                if (lossyLinks.counts(current) && (isReliable || transmission.message() instanceof SocketMessage)) {
+                    lossyLinks.record(current);
+                }
             }
         }
 
@@ -388,6 +442,9 @@ public final class ModeledNetwork implements Network {
         @Override
         public void disconnect(int node) {
             transport.disconnect(node);
+            if (sockets != null) {
+                sockets.disconnect(node);
+            }
             if (backpressure != null) {
                 backpressure.close(node, -1, DropReason.RECEIVER_DOWN);
             }

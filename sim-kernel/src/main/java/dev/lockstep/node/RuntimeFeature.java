@@ -39,6 +39,8 @@ public enum RuntimeFeature {
     BACKPRESSURE(5),
     /** CPU and disk work in progress speeds up when the fault that slowed it down ends. */
     SLOWDOWNS_END(5),
+    /** Raft keeps several chunks of a snapshot in flight, and a partial snapshot survives a failed pre-vote. */
+    STREAMED_SNAPSHOTS(5),
     /** A client of the protocol {@code queue} ignores duplicated responses. */
     QUEUE_DEDUPLICATION(5),
     /** The timeout of an operation on a whole server restarts when it gets a connection. */

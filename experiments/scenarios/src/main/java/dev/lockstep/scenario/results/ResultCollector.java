@@ -152,6 +152,7 @@ public final class ResultCollector {
         result.clusterOverTime = measurements.ofCluster().overTime(endNanos);
         result.measures = withStorage(measures, simulation);
         retryAmplification(simulation).ifPresent(factor -> result.measures.putIfAbsent("retryAmplification", factor));
+        network.tcpRateExcess().ifPresent(factor -> result.measures.putIfAbsent("tcpRateExcess", factor));
         network.busiestRegionLinkNanos()
                 .ifPresent(nanos -> result.measures.putIfAbsent(
                         "regionLinkMaxShare", Math.min(1, nanos / Math.max(1.0, (double) endNanos))));
