@@ -43,8 +43,10 @@ final class SyncQueue {
         private long requestNanos;
         private long doneNanos;
 
-        /** The CPU time between the arrival at a shared disk and the request. */
-        private long leadNanos;
+        /** The latency on a shared disk, and the factor of that disk, when it accepted the sync. */
+        private long sharedNanos;
+
+        private double sharedFactor;
 
         private @Nullable SlowedWork ownWork;
         private @Nullable SlowedWork sharedWork;
@@ -114,6 +116,7 @@ final class SyncQueue {
 
     private long submitUnlessHung(Sync sync, long nowNanos) {
         if (!isHung) {
+            sync.requestNanos = Math.max(nowNanos, sync.requestNanos);
             return submit(nowNanos, sync.requestNanos, sync.fsyncNanos, sync.writeNanos, sync.blocks, sync);
         }
         // the times are distinct, because they identify the syncs when these move
@@ -152,7 +155,8 @@ final class SyncQueue {
             sharedLatencyNanos += busyUntilNanos - requestNanos;
             blockedUntilNanos = blocks ? doneNanos : blockedUntilNanos;
             if (sync != null) {
-                sync.leadNanos = requestNanos - arrivalNanos;
+                sync.sharedNanos = doneNanos - arrivalNanos;
+                sync.sharedFactor = shared.factor();
                 sync.sharedWork = shared.recordLast(this, nowNanos, tookNanos);
             }
         }
@@ -205,11 +209,11 @@ final class SyncQueue {
         long oldResumeNanos = nowNanos;
         long newResumeNanos = nowNanos;
         for (Sync sync : delayed) {
-            boolean follows = sync.requestNanos >= oldResumeNanos;
-            long cpuNanos = Math.max(0, sync.requestNanos - (follows ? oldResumeNanos : nowNanos));
-            sync.requestNanos =
-                    (follows ? newResumeNanos : nowNanos) + SlowedWork.shorten(cpuNanos, sync.cpuFactor, cpuFactor);
-            sync.leadNanos = SlowedWork.shorten(sync.leadNanos, sync.cpuFactor, cpuFactor);
+            if (sync.requestNanos > nowNanos) {
+                boolean follows = sync.requestNanos >= oldResumeNanos;
+                long cpuNanos = sync.requestNanos - (follows ? oldResumeNanos : nowNanos);
+                sync.requestNanos = (follows ? newResumeNanos : nowNanos) + SlowedWork.shorten(cpuNanos, sync.cpuFactor, cpuFactor);
+            }
             sync.cpuFactor = Math.min(sync.cpuFactor, cpuFactor);
             long oldNanos = sync.doneNanos;
             boolean isSubmitted = sync.ownWork != null || sync.sharedWork != null;
@@ -231,8 +235,9 @@ final class SyncQueue {
             refund(shared == null ? savedNanos : 0);
             doneNanos = Math.max(doneNanos, sync.ownWork.endNanos());
         }
-        if (sync.sharedWork != null) {
-            doneNanos = Math.max(doneNanos, sync.sharedWork.endNanos() + sync.leadNanos);
+        if (shared != null && sync.sharedWork != null) {
+            long latencyNanos = SlowedWork.shorten(sync.sharedNanos, sync.sharedFactor, shared.factor());
+            doneNanos = Math.max(doneNanos, Math.max(sync.sharedWork.endNanos(), sync.requestNanos + latencyNanos));
             sharedLatencyNanos -= Math.max(0, sync.doneNanos - doneNanos);
             blockedUntilNanos = sync.blocks ? sync.sharedWork.endNanos() : blockedUntilNanos;
         }
