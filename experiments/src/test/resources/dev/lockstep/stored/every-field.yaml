@@ -72,7 +72,7 @@ machines:
   nodes: 12
   groups: 4
   clients: 4
-  machines: {count: 4}
+  machines: {count: 4, placement: {2: [2]}}
   workload: {openLoop: {rate: 20, operations: {keys: {choice: ZIPFIAN}, writes: {insert: 1}}}}
   network: {topology: {mesh: {delay: 1ms, localDelay: 10us}}}
   controllers: [leaderBalancing: {}]

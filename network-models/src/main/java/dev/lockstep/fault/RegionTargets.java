@@ -72,7 +72,8 @@ public final class RegionTargets {
         return nodes;
     }
 
-    private static boolean matches(String name, String region) {
+    /** Returns whether a name, or a prefix followed by {@code *}, selects a region. */
+    public static boolean matches(String name, String region) {
         if (name.endsWith(WILDCARD)) {
             String prefix = name.substring(0, name.length() - 1);
             return region.toLowerCase(Locale.ROOT).startsWith(prefix.toLowerCase(Locale.ROOT));

@@ -212,7 +212,8 @@ final class SyncQueue {
             if (sync.requestNanos > nowNanos) {
                 boolean follows = sync.requestNanos >= oldResumeNanos;
                 long cpuNanos = sync.requestNanos - (follows ? oldResumeNanos : nowNanos);
-                sync.requestNanos = (follows ? newResumeNanos : nowNanos) + SlowedWork.shorten(cpuNanos, sync.cpuFactor, cpuFactor);
+                sync.requestNanos =
+                        (follows ? newResumeNanos : nowNanos) + SlowedWork.shorten(cpuNanos, sync.cpuFactor, cpuFactor);
             }
             sync.cpuFactor = Math.min(sync.cpuFactor, cpuFactor);
             long oldNanos = sync.doneNanos;

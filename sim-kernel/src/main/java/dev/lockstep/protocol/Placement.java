@@ -3,8 +3,15 @@ package dev.lockstep.protocol;
 import dev.lockstep.node.Internal;
 import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -14,6 +21,9 @@ import org.jspecify.annotations.Nullable;
  * <p>The replicas of a group are on distinct machines, and take the regions in turn; machine m is in region
  * {@code m mod regions}. Within a region, replica counts differ by at most one. Replica i is on machine i until every
  * machine of its region has one. After that the order is shuffled, so that a machine shares groups with many others.
+ *
+ * <p>A position within the groups can be pinned to some machines. The other positions then use the remaining machines,
+ * and each replica goes to the permitted region in which its group has the fewest.
  */
 @Internal
 public final class Placement {
@@ -22,6 +32,7 @@ public final class Placement {
     private final int replicas;
     private final int groupSize;
     private final int regions;
+    private final SortedMap<Integer, List<Integer>> pinned;
 
     /** Computed on first use, because most callers need only the counts. */
     private volatile @Nullable Tables tables;
@@ -32,6 +43,16 @@ public final class Placement {
      * @throws IllegalArgumentException if a group has more replicas than there are machines
      */
     public Placement(int machines, int replicas, int groupSize, int regions) {
+        this(machines, replicas, groupSize, regions, Collections.emptySortedMap());
+    }
+
+    /**
+     * Creates a placement with pinned positions.
+     *
+     * @param pinned the machines of each pinned position. Any two lists are equal or disjoint
+     * @throws IllegalArgumentException if the replicas of a group cannot be on distinct machines
+     */
+    public Placement(int machines, int replicas, int groupSize, int regions, SortedMap<Integer, List<Integer>> pinned) {
         if (groupSize > machines) {
             throw new IllegalArgumentException("machines.count=" + machines + " must be at least " + groupSize
                     + ", the number of replicas in a group, because each needs a different machine");
@@ -40,6 +61,24 @@ public final class Placement {
         this.replicas = replicas;
         this.groupSize = Math.max(1, groupSize);
         this.regions = Math.min(regions, machines);
+        this.pinned = pinned;
+        if (!pinned.isEmpty()) {
+            requireRoom();
+        }
+    }
+
+    private void requireRoom() {
+        if (pinned.lastKey() >= groupSize) {
+            throw new IllegalArgumentException("machines.placement." + pinned.lastKey()
+                    + " must be a replica of a group, from 0 to " + (groupSize - 1));
+        }
+        int free = machines
+                - pinned.values().stream().distinct().mapToInt(List::size).sum();
+        if (free < groupSize - pinned.size()) {
+            throw new IllegalArgumentException(
+                    "machines.placement=" + pinned + " must leave a machine for each of the other "
+                            + (groupSize - pinned.size()) + " replicas of a group, but leaves " + free);
+        }
     }
 
     /** Returns the number of machines. */
@@ -73,7 +112,7 @@ public final class Placement {
     private Tables tables() {
         Tables known = tables;
         if (known == null) {
-            known = new Tables(assign(), machines);
+            known = new Tables(pinned.isEmpty() ? assign() : assignPinned(), machines);
             tables = known;
         }
         return known;
@@ -101,18 +140,61 @@ public final class Placement {
         return machineOf;
     }
 
+    private int[] assignPinned() {
+        List<Integer> free =
+                new ArrayList<>(IntStream.range(0, machines).boxed().toList());
+        pinned.values().forEach(taken -> free.removeAll(new TreeSet<>(taken)));
+        Map<List<Integer>, List<Rotation>> pools = new LinkedHashMap<>();
+        // pinned positions choose first, so that the others can avoid their regions
+        Map<Integer, List<Rotation>> poolOf = new LinkedHashMap<>();
+        pinned.forEach((position, own) -> poolOf.put(position, pools.computeIfAbsent(own, this::byRegion)));
+        List<Rotation> others = byRegion(free);
+        IntStream.range(0, groupSize).forEach(position -> poolOf.putIfAbsent(position, others));
+        int[] lastGroupOn = new int[machines];
+        Arrays.fill(lastGroupOn, -1);
+        int[] machineOf = new int[replicas];
+        for (int group = 0; group < replicas / groupSize; group++) {
+            int[] inRegion = new int[regions];
+            for (Map.Entry<Integer, List<Rotation>> position : poolOf.entrySet()) {
+                List<Rotation> pool = new ArrayList<>(position.getValue());
+                pool.sort(Comparator.comparingInt((Rotation region) -> inRegion[region.order[0] % regions])
+                        .thenComparingDouble(Rotation::replicasPerMachine));
+                int machine = -1;
+                for (int i = 0; machine < 0; i++) {
+                    machine = pool.get(i).nextWithout(group, lastGroupOn);
+                }
+                inRegion[machine % regions]++;
+                lastGroupOn[machine] = group;
+                machineOf[group * groupSize + position.getKey()] = machine;
+            }
+        }
+        return machineOf;
+    }
+
+    private List<Rotation> byRegion(List<Integer> pool) {
+        return IntStream.range(0, regions)
+                .mapToObj(region -> pool.stream()
+                        .mapToInt(Integer::intValue)
+                        .filter(machine -> machine % regions == region)
+                        .toArray())
+                .filter(ofRegion -> ofRegion.length > 0)
+                .map(Rotation::new)
+                .toList();
+    }
+
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof Placement that
                 && machines == that.machines
                 && replicas == that.replicas
                 && groupSize == that.groupSize
-                && regions == that.regions;
+                && regions == that.regions
+                && pinned.equals(that.pinned);
     }
 
     @Override
     public int hashCode() {
-        return Long.hashCode(Mix.key(machines, replicas, groupSize, regions, 0));
+        return Long.hashCode(Mix.key(machines, replicas, groupSize, regions, pinned.hashCode()));
     }
 
     @Override
@@ -162,6 +244,10 @@ public final class Placement {
                 }
             }
             return -1;
+        }
+
+        double replicasPerMachine() {
+            return passes + (double) position / order.length;
         }
 
         private void shuffle() {

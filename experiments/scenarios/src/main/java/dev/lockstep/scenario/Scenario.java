@@ -24,6 +24,7 @@ import dev.lockstep.protocol.InitialRecords;
 import dev.lockstep.protocol.Milestones;
 import dev.lockstep.protocol.Placement;
 import dev.lockstep.protocol.Places;
+import dev.lockstep.scenario.syntax.PlacementNotes;
 import dev.lockstep.scenario.syntax.ScenarioValidation;
 import dev.lockstep.workload.KeyOwnership;
 import dev.lockstep.workload.OperationKinds;
@@ -367,6 +368,7 @@ public record Scenario(
                     + " does not support preloading: the store begins empty, without the workload's " + expected);
         }
         notes.addAll(deployment().notes(String.valueOf(overrides)));
+        notes.addAll(PlacementNotes.of(this));
         notes.addAll(presetWarnings());
         if (targetsMissingLeader()) {
             notes.add("protocol " + protocol + " declares no leader, so faults on \"leader\" hit an arbitrary replica");
@@ -448,7 +450,7 @@ public record Scenario(
 
     /** Returns the replicas and clients of this scenario. */
     public Cluster cluster() {
-        Placement placement = machines == null ? null : machines.placement(nodes, groups, network.topology());
+        Placement placement = machines == null ? null : machines.place(nodes, groups, network.topology());
         return new Cluster(nodes, clients, Places.ONE, InitialRecords.NONE, placement);
     }
 

@@ -17,6 +17,7 @@ import dev.lockstep.scenario.syntax.FaultExpansion;
 import dev.lockstep.scenario.syntax.FaultTypeNames;
 import dev.lockstep.scenario.syntax.FieldAssignment;
 import dev.lockstep.scenario.syntax.JsonTrees;
+import dev.lockstep.scenario.syntax.LocationExpansion;
 import dev.lockstep.workload.KeyChoice;
 import dev.lockstep.workload.OpenLoop;
 import dev.lockstep.workload.Routing;
@@ -197,7 +198,8 @@ public final class ScenarioTree {
      */
     public Scenario bind() {
         try {
-            return expanded().bindExpanded(presetSource());
+            ScenarioTree located = withoutLocations();
+            return located.withoutPreset().bindExpanded(located.presetSource());
         } catch (InvalidInputException e) {
             throw e;
         } catch (IllegalArgumentException e) {
@@ -206,12 +208,33 @@ public final class ScenarioTree {
     }
 
     /**
-     * Returns the same scenario with its preset expanded into ordinary fields.
+     * Returns the same scenario with its preset and locations expanded into ordinary fields.
      *
      * @throws IllegalArgumentException if the preset or its settings are invalid
      */
     @Internal
     public ScenarioTree expanded() {
+        return withoutLocations().withoutPreset();
+    }
+
+    private ScenarioTree withoutLocations() {
+        return new ScenarioTree(LocationExpansion.expand(root, this::bindCluster), file, unset);
+    }
+
+    /** Binds the fields that decide where the replicas are, without validating them against each other. */
+    private Scenario bindCluster(ObjectNode fields) {
+        ScenarioTree plain =
+                new ScenarioTree(fields.deepCopy().remove(List.of(OPTIONS, "overrides")), file, unset).withoutPreset();
+        ObjectNode cluster = plain.root.deepCopy().retain("nodes", "clients", "groups", "machines", "network");
+        MeasuredParts.FIELDS.forEach(field -> MeasuredParts.resolve(cluster, field, file));
+        if (file != null) {
+            RelativeFiles.resolve(cluster, file);
+        }
+        return LockstepMapper.json()
+                .bindOver(Scenario.builder(plain.protocol().name()).unvalidated(), cluster);
+    }
+
+    private ScenarioTree withoutPreset() {
         ObjectNode source = loadedSource();
         ObjectNode fields = source != null && PresetSource.isAssigned(root)
                 ? PresetSource.expandAgain(source, root)
@@ -272,13 +295,17 @@ public final class ScenarioTree {
         return value.isMissingNode() ? List.of() : List.of(value);
     }
 
-    private Scenario bindExpanded(@Nullable ObjectNode presetSource) {
+    private Protocol<?> protocol() {
         JsonNode name = root.path(PROTOCOL);
         if (!name.isTextual()) {
             throw new InvalidInputException((name.isMissingNode() ? "protocol is missing," : "protocol=" + name)
                     + " must be one of: " + Protocols.names());
         }
-        Protocol<?> protocol = Protocols.named(name.textValue());
+        return Protocols.named(name.textValue());
+    }
+
+    private Scenario bindExpanded(@Nullable ObjectNode presetSource) {
+        Protocol<?> protocol = protocol();
         ObjectNode rest = withLocatedClasses();
         Record options = bindOptions(protocol.defaultOptions(), rest.path(OPTIONS));
         // validate later: the options must fit the tree's number of nodes, not the default one

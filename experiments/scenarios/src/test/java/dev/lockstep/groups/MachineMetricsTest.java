@@ -62,6 +62,8 @@ class MachineMetricsTest {
                 "{crash: {node: 3, at: 4s}}, {crash: {node: 4, at: 4s}} | 1",
                 "{pause: {node: 3, at: 4s, lasts: 1m}}, {pause: {node: 4, at: 4s, lasts: 1m}} | 1",
                 "{partition: {groups: [[3], [4], [5]], at: 4s}} | 1",
+                "{diskHang: {node: [3, 4], at: 4s}} | 1",
+                "{slow: {node: [3, 4], at: 4s, diskFactor: 2}}, {slow: {node: [3, 4], at: 4s, lasts: 10ms, diskFactor: 100000}} | 0.01",
                 "{oneWay: {from: [3, 4], to: [3, 4, 5], at: 4s}} | 1",
                 "{partition: {groups: [[3], [4], [5]], at: 4s, lasts: 10ms}} | 0.01"
             })

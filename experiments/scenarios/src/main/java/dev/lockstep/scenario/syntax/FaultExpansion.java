@@ -94,6 +94,7 @@ public final class FaultExpansion {
         if (written.isArray() && !isPlain(written, complete.path(FAULTS))) {
             complete.set(FAULTS, written);
         }
+        LocationExpansion.restore(tree.toJson(), complete);
         return ScenarioTree.of(complete);
     }
 

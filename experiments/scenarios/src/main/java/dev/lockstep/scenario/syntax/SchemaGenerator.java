@@ -56,13 +56,42 @@ public final class SchemaGenerator {
             choices.add(optionsOf(protocol, types));
         }
         FaultSchemas.widen(types);
-        types.definitions()
-                .withObjectProperty(NodeOverride.class.getSimpleName())
-                .withObjectProperty("properties")
-                .putObject(Presets.SETTINGS)
-                .put("type", "object");
+        widenOverride(types.definitions().withObjectProperty(NodeOverride.class.getSimpleName()));
         schema.set("$defs", types.definitions());
         return schema;
+    }
+
+    private static void widenOverride(ObjectNode override) {
+        ObjectNode properties = override.withObjectProperty("properties");
+        properties.putObject(Presets.SETTINGS).put("type", "object");
+        ArrayNode targets = override.putArray("oneOf");
+        targets.addObject().set("required", override.remove("required"));
+        for (String selector : Layout.SELECTORS) {
+            properties
+                    .putObject(selector)
+                    .putArray("type")
+                    .add(selector.startsWith(Layout.MACHINE) ? "integer" : "string")
+                    .add("array");
+            targets.addObject().putArray("required").add(selector);
+        }
+    }
+
+    private static void allowLocations(Record options, ObjectNode properties) {
+        if (LocationExpansion.acceptsLocations(options, LocationExpansion.WITNESSES)) {
+            ObjectNode witnesses = properties.withObjectProperty(LocationExpansion.WITNESSES);
+            witnesses.putArray("type").add("array").add("string").add("object");
+            witnesses
+                    .putObject("items")
+                    .putArray("type")
+                    .add("integer")
+                    .add("string")
+                    .add("object");
+        }
+        if (LocationExpansion.acceptsLocations(options, LocationExpansion.PRIORITIES)) {
+            ObjectNode priorities = properties.withObjectProperty(LocationExpansion.PRIORITIES);
+            priorities.putArray("type").add("array").add("object");
+            priorities.putObject("additionalProperties").put("type", "integer");
+        }
     }
 
     private static ObjectNode orName(JsonNode part) {
@@ -86,6 +115,7 @@ public final class SchemaGenerator {
         properties.set(
                 OPTIONS,
                 types.ofRecord(options.getClass(), LockstepMapper.json().toTree(options)));
+        allowLocations(options, properties.withObjectProperty(OPTIONS).withObjectProperty("properties"));
         properties.set(ADMINISTRATION, administrationOf(protocol, types));
         return choice;
     }

@@ -1,0 +1,65 @@
+package dev.lockstep.scenario.syntax;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.network.Topology;
+import dev.lockstep.node.Internal;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.scenario.Machines;
+import dev.lockstep.scenario.Scenario;
+import java.util.ArrayList;
+import java.util.IntSummaryStatistics;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Warns of placements that are valid, but may not be what the user intended. */
+@Internal
+public final class PlacementNotes {
+
+    private PlacementNotes() {}
+
+    /** Returns the notes of a scenario, one line each. */
+    public static List<String> of(Scenario scenario) {
+        List<String> notes = new ArrayList<>();
+        Machines machines = scenario.machines();
+        Map<Integer, List<Integer>> pinned = machines == null ? null : machines.placement();
+        if (scenario.groups() > 1
+                && scenario.network().topology() instanceof Topology.Regions regions
+                && LocationExpansion.acceptsLocations(scenario.options(), LocationExpansion.WITNESSES)) {
+            scatteredWitness(scenario, regions, pinned).ifPresent(notes::add);
+        }
+        if (pinned != null) {
+            Cluster cluster = scenario.cluster();
+            IntSummaryStatistics counts = IntStream.range(0, cluster.machines())
+                    .map(machine -> cluster.replicasOn(machine).size())
+                    .summaryStatistics();
+            if (counts.getMax() > 2 * counts.getMin() + 1) {
+                notes.add(
+                        "machines hold from " + counts.getMin() + " to " + counts.getMax()
+                                + " replicas, because every group has a replica in each location of its witnesses, priorities or machines.placement");
+            }
+        }
+        return notes;
+    }
+
+    private static Optional<String> scatteredWitness(
+            Scenario scenario, Topology.Regions regions, @Nullable Map<Integer, List<Integer>> pinned) {
+        Cluster cluster = scenario.cluster();
+        int groupSize = scenario.nodes() / scenario.groups();
+        for (JsonNode witness : LockstepMapper.json().toTree(scenario.options()).path(LocationExpansion.WITNESSES)) {
+            List<String> used = IntStream.range(0, scenario.groups())
+                    .mapToObj(group -> regions.regionOf(group * groupSize + witness.asInt(), cluster))
+                    .distinct()
+                    .toList();
+            if (used.size() > 1 && (pinned == null || !pinned.containsKey(witness.asInt()))) {
+                return Optional.of("witness " + witness + " is in a different region from group to group ("
+                        + String.join(", ", used) + "); to keep it in one, set options.witnesses=[" + used.get(0)
+                        + "]");
+            }
+        }
+        return Optional.empty();
+    }
+}
