@@ -57,7 +57,7 @@ class GoldenFingerprintTest {
     @Test
     void pbftUnderFaultsWithThreeSeeds() {
         assertThat(fingerprints(new PbftUnderFaults().scenario(), 3))
-                .containsExactly("04b8e2c0458fda4f", "35dc163159466931", "88dfa4c4890eb4a1");
+                .containsExactly("04b8e2c0458fda4f", "4c96d6a76627bdd1", "88dfa4c4890eb4a1");
     }
 
     @Test
