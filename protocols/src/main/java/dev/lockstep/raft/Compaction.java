@@ -25,15 +25,21 @@ final class Compaction {
     private final Server server;
     private final ReplicatedMachine machine;
     private final SnapshotOptions policy;
+    private final GuardOptions guards;
     private @Nullable Snapshot latest;
     private @Nullable Snapshot beingStored;
     private long bytesSinceSnapshot;
+    private long pausedUntilNanos = Long.MIN_VALUE;
 
-    Compaction(Server server, ReplicatedMachine machine, @Nullable Snapshot recovered) {
+    /** If the snapshot being stored has no sync of its own, the first entry written after it, whose sync covers it. */
+    private long coveringIndex = Long.MAX_VALUE;
+
+    Compaction(Server server, ReplicatedMachine machine, @Nullable Snapshot recovered, GuardOptions guards) {
         this.server = server;
         this.machine = machine;
         this.policy = server.options.snapshots();
         this.latest = recovered;
+        this.guards = guards;
     }
 
     /** Returns the stored snapshot, or null if there is none. */
@@ -60,12 +66,28 @@ final class Compaction {
         if (!policy.areTaken()) {
             return;
         }
+        if (beingStored != null && server.log.durableIndex() >= coveringIndex) {
+            onStored(context, beingStored.lastIndex());
+        }
         bytesSinceSnapshot += entries.sizeBytes();
         long lastIndex = latest == null ? 0 : latest.lastIndex();
         long lastBytes = latest == null ? 0 : latest.sizeBytes();
         if (beingStored == null && policy.isDue(lastApplied - lastIndex, bytesSinceSnapshot, lastBytes)) {
             take(context, lastApplied);
+            sync(context, lastApplied);
+        } else if (beingStored == null && isDueEarly(lastApplied - lastIndex)) {
+            take(context, lastApplied);
+            coveringIndex = server.log.lastIndex() + 1;
         }
+    }
+
+    private boolean isDueEarly(long entries) {
+        return guards.compactEveryEntries() > 0 && entries > guards.compactEveryEntries() && policy.incremental();
+    }
+
+    /** Retains the log for {@link GuardOptions#compactionPause}, because a follower is receiving a snapshot. */
+    void pause(NodeContext context) {
+        pausedUntilNanos = context.monotonicNanos() + guards.compactionPause().toNanos();
     }
 
     /** Compacts the log once a local snapshot is durable, retaining the trailing entries for lagging followers. */
@@ -76,7 +98,7 @@ final class Compaction {
         latest = beingStored;
         beingStored = null;
         long index = snapshotIndex - policy.trailingEntries();
-        if (index > server.log.baseIndex()) {
+        if (index > server.log.baseIndex() && context.monotonicNanos() >= pausedUntilNanos) {
             server.log.compactTo(context.storage(), index);
             context.emit(new RaftEvent.LogCompacted(index, snapshotIndex));
             checkAtMost(server.log.baseIndex(), latest.lastIndex(), "a durable snapshot covers all compacted entries");
@@ -106,6 +128,10 @@ final class Compaction {
         long unwrittenBytes =
                 snapshot.sizeBytes() - (policy.incremental() ? snapshot.state().sizeBytes() : 0);
         write(context.storage(), snapshot, unwrittenBytes);
+    }
+
+    private void sync(NodeContext context, long index) {
+        coveringIndex = Long.MAX_VALUE;
         RaftMessage.SnapshotSynced done = new RaftMessage.SnapshotSynced(index);
         if (server.options.persistence() == Persistence.BLOCKING) {
             context.storage().force();

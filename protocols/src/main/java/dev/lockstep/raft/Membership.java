@@ -26,28 +26,39 @@ final class Membership {
     private final AdminWaiters waiters;
     private final ClientRequestHandler clients;
     private final MembershipOptions options;
+    private final GuardOptions guards;
+    private @Nullable MembershipGuard guard;
     private @Nullable Leader leaderRole;
     private @Nullable Change change;
     private long settledIndex;
 
-    Membership(Server server, Replication replication, AdminWaiters waiters, ClientRequestHandler clients) {
+    Membership(
+            Server server,
+            Replication replication,
+            AdminWaiters waiters,
+            ClientRequestHandler clients,
+            GuardOptions guards) {
         this.server = server;
         this.replication = replication;
         this.waiters = waiters;
         this.clients = clients;
+        this.guards = guards;
         this.options = server.options.membership();
     }
 
     /** Starts a change that an administrator requested, or rejects it. */
     void begin(NodeContext context, Leader leader, RaftAction action) {
-        resetIfNewLeader(leader);
+        resetIfNewLeader(context, leader);
         String argumentError = Reconfiguration.argumentError(action, server.servers);
         if (argumentError != null) {
             waiters.reject(context, action, argumentError);
         } else if (change != null) {
             waiters.reject(context, action, "another change is under way: " + change.action);
         } else {
-            change = new Change(action);
+            change = new Change(action, context.monotonicNanos());
+            if (server.options.quiescence().enabled()) {
+                resetGuard(context); // quiescent followers are silent although they are connected
+            }
             // The leader of the initial state has not appended a no-op.
             if (server.log.lastIndex() < leader.firstIndex) {
                 replication.propose(context, leader, Command.NoOp.INSTANCE);
@@ -60,8 +71,11 @@ final class Membership {
         return change != null;
     }
 
-    /** Passes a follower's reply to the catch-up in progress, if any. */
+    /** Passes a follower's reply to the guard and the catch-up in progress, if any. */
     void onReply(NodeContext context, Leader leader, int from, ServerMessage reply) {
+        if (guard != null) {
+            guard.onResponse(from, context.monotonicNanos());
+        }
         if (change != null && change.catchUp != null && reply.term() == server.term()) {
             change.catchUp.onReply(context, leader, from, reply);
         }
@@ -74,7 +88,7 @@ final class Membership {
             change = null;
             return;
         }
-        resetIfNewLeader(leader);
+        resetIfNewLeader(context, leader);
         if (isCommitted() && server.log.configurations().latestIndex() > settledIndex) {
             onCommitted(context, leader);
         }
@@ -83,11 +97,18 @@ final class Membership {
         }
     }
 
-    private void resetIfNewLeader(Leader leader) {
+    private void resetIfNewLeader(NodeContext context, Leader leader) {
         if (leaderRole != leader) {
             leaderRole = leader;
             change = null;
             settledIndex = -1;
+            resetGuard(context);
+        }
+    }
+
+    private void resetGuard(NodeContext context) {
+        if (guards.reconfiguration() != GuardOptions.Check.NONE || guards.maxLearners() > 0) {
+            guard = new MembershipGuard(server, guards, context.monotonicNanos());
         }
     }
 
@@ -139,12 +160,18 @@ final class Membership {
 
     private void evaluate(NodeContext context, Leader leader, Change current) {
         Configuration latest = server.configuration();
+        if (guard != null && guard.isUndecided(latest, current.requestedNanos, context.monotonicNanos())) {
+            return;
+        }
         Configuration from = latest.isJoint() ? latest.next() : latest;
         Configuration to = Reconfiguration.target(from, current.action);
         boolean isSettled = isCommitted() && !latest.isJoint();
         String transitionError = Reconfiguration.transitionError(from, to, options.changes());
         if (transitionError == null) {
             transitionError = Witnesses.votersError(server.options, to.voters());
+        }
+        if (transitionError == null && guard != null) {
+            transitionError = guard.error(from, to, context.monotonicNanos());
         }
         if (to.equals(from)) {
             if (isSettled) {
@@ -219,6 +246,7 @@ final class Membership {
     private static final class Change {
 
         private final RaftAction action;
+        private final long requestedNanos;
 
         /** The catch-up of the new voters, while it is in progress. */
         private @Nullable CatchUp catchUp;
@@ -226,8 +254,9 @@ final class Membership {
         /** Whether the log has an entry for this change that is not yet known to be committed. */
         private boolean isProposed;
 
-        Change(RaftAction action) {
+        Change(RaftAction action, long requestedNanos) {
             this.action = action;
+            this.requestedNanos = requestedNanos;
         }
     }
 }

@@ -137,6 +137,15 @@ final class RaftMetrics {
                     .lowerIsBetter(),
             Metric.count("catchUpRounds", "Replication rounds that new servers needed to catch up.")
                     .neutral(),
+            Metric.count("oversizedWrites", "Committed writes larger than guards.maxRequestBytes.")
+                    .lowerIsBetter()
+                    .absentWhen("that limit is not set"),
+            Metric.count("writesOverQuota", "Writes committed after the total written exceeded guards.quotaBytes.")
+                    .lowerIsBetter()
+                    .absentWhen("that limit is not set"),
+            Metric.count("applyBacklogs", "Times that a server had more than guards.maxApplyBacklog entries to apply.")
+                    .lowerIsBetter()
+                    .absentWhen("that limit is not set"),
             Metric.fraction("quiescentShare", "Fraction of the run for which the average server was quiescent.")
                     .neutral()
                     .absentWhen("quiescence is disabled"),

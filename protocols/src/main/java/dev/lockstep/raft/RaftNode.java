@@ -86,7 +86,8 @@ final class RaftNode implements Node {
             machine.restore(snapshot.state());
             server.commitIndex = snapshot.lastIndex();
         }
-        compaction = new Compaction(server, machine, snapshot);
+        GuardOptions guards = options.guards().inEffect(context);
+        compaction = new Compaction(server, machine, snapshot, guards);
         OpenRequests attached = new OpenRequests(options.requests().timeout());
         applier = new LogApplier(server, machine, compaction, attached);
         snapshotSender = new SnapshotSender(server, compaction);
@@ -98,7 +99,7 @@ final class RaftNode implements Node {
         adminWaiters = new AdminWaiters(server);
         transfer = new LeadershipTransfer(server, adminWaiters);
         clients = new ClientRequestHandler(server, machine, replication, transfer);
-        membership = new Membership(server, replication, adminWaiters, clients);
+        membership = new Membership(server, replication, adminWaiters, clients, guards);
         adminHandler = new AdminRequestHandler(server, adminWaiters, transfer, membership);
         reads = new Reads(server, machine, applier, replication);
         sessionClock = new SessionClock(server, replication, transfer);
@@ -304,6 +305,7 @@ final class RaftNode implements Node {
                 replication.onRejected(context, leader, from, reply);
                 reads.onReply(leader, from, reply.term(), reply.round());
             } else if (message instanceof SnapshotReceived reply) {
+                compaction.pause(context);
                 snapshotSender.onReceived(context, leader, from, reply);
                 reads.onReply(leader, from, reply.term(), reply.round());
             }

@@ -37,6 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param witnesses the servers that vote and store log metadata, but hold no data, serve no clients and never lead.
  *     Default: none
  * @param quiescence whether an idle group stops its heartbeats and timers. Default: disabled
+ * @param guards etcd's guards and limits. Default: none
  */
 public record RaftOptions(
         Duration electionTimeoutMin,
@@ -57,7 +58,8 @@ public record RaftOptions(
         List<Integer> leaderPriorities,
         RequestOptions requests,
         List<Integer> witnesses,
-        QuiescenceOptions quiescence)
+        QuiescenceOptions quiescence,
+        GuardOptions guards)
         implements FailureDetection.Options {
 
     /** With fewer ticks, the minimum election timeout could expire between two heartbeats. */
@@ -163,7 +165,8 @@ public record RaftOptions(
                 List.of(),
                 RequestOptions.DEFAULTS,
                 List.of(),
-                QuiescenceOptions.DEFAULTS);
+                QuiescenceOptions.DEFAULTS,
+                GuardOptions.NONE);
     }
 
     @Internal
@@ -320,6 +323,13 @@ public record RaftOptions(
         return edited(draft -> draft.quiescence = other);
     }
 
+    /** Returns the guards and limits. */
+    @Internal
+    @Override
+    public GuardOptions guards() {
+        return guards;
+    }
+
     private RaftOptions edited(Consumer<Draft> change) {
         Draft draft = new Draft(this);
         change.accept(draft);
@@ -360,6 +370,7 @@ public record RaftOptions(
         private RequestOptions requests;
         private List<Integer> witnesses;
         private QuiescenceOptions quiescence;
+        private final GuardOptions guards;
 
         Draft(RaftOptions original) {
             electionTimeoutMin = original.electionTimeoutMin;
@@ -381,6 +392,7 @@ public record RaftOptions(
             requests = original.requests;
             witnesses = original.witnesses;
             quiescence = original.quiescence;
+            guards = original.guards;
         }
 
         RaftOptions finished() {
@@ -403,7 +415,8 @@ public record RaftOptions(
                     leaderPriorities,
                     requests,
                     witnesses,
-                    quiescence);
+                    quiescence,
+                    guards);
         }
     }
 }

@@ -41,6 +41,7 @@ import dev.lockstep.raft.invariants.SteadyLeadership;
 import dev.lockstep.raft.measures.AppliedOrder;
 import dev.lockstep.raft.measures.AppliedWrites;
 import dev.lockstep.raft.measures.LeadershipMeasure;
+import dev.lockstep.raft.measures.LimitsMeasure;
 import dev.lockstep.raft.measures.MembershipMeasure;
 import dev.lockstep.raft.measures.QuiescenceMeasure;
 import dev.lockstep.raft.measures.RaftMilestones;
@@ -262,6 +263,9 @@ public final class RaftProtocol
                 new LeadershipMeasure(), new ReplicationMeasure(), new SnapshotMeasure(), new MembershipMeasure()));
         if (options.quiescence().enabled()) {
             measures.add(new QuiescenceMeasure(cluster.replicas()));
+        }
+        if (options.guards().hasLimits()) {
+            measures.add(new LimitsMeasure(options.guards(), cluster));
         }
         return measures;
     }

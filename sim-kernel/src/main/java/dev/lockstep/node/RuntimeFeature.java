@@ -31,6 +31,10 @@ public enum RuntimeFeature {
     SEEDED_SHA1PRNG(4),
     /** The built-in protocols limit their retries and the requests in flight, and a PBFT replica catches up under load. */
     FLOW_CONTROL(5),
+    /** Raft's guards on membership changes and compaction apply, which the etcd presets enable. */
+    RAFT_GUARDS(5),
+    /** The size of SWIM's state sync can include every member, as in the memberlist presets. */
+    FULL_STATE_SYNC(5),
     /** A client of the protocol {@code queue} ignores duplicated responses. */
     QUEUE_DEDUPLICATION(5),
     /** The timeout of an operation on a whole server restarts when it gets a connection. */

@@ -8,6 +8,7 @@ import dev.lockstep.page.Page;
 import dev.lockstep.page.Prose;
 import dev.lockstep.page.Section;
 import dev.lockstep.scenario.Comparison;
+import dev.lockstep.scenario.CrossedLimit;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.IneffectiveFaults;
 import dev.lockstep.scenario.IneffectiveFaults.Count;
@@ -71,6 +72,13 @@ public final class FaultNotes {
 
     /** Returns the notes for multiple runs. */
     public static List<String> of(IneffectiveFaults faults) {
+        Stream<String> limits = Stream.of(CrossedLimit.values())
+                .filter(limit -> faults.runsBeyond(limit) > 0)
+                .map(limit -> limit.note(" in " + ReportNumbers.counted(faults.runsBeyond(limit), "run")));
+        return Stream.concat(limits, ofFaults(faults).stream()).toList();
+    }
+
+    private static List<String> ofFaults(IneffectiveFaults faults) {
         record Cause(String fault, String reason) {}
         Map<Cause, List<Count>> byCause = new LinkedHashMap<>();
         List<Count> generated = new ArrayList<>();

@@ -6,6 +6,7 @@ import dev.lockstep.host.DropReason;
 import dev.lockstep.measure.LatencySummary;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
+import dev.lockstep.scenario.CrossedLimit;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.RunResult;
 import dev.lockstep.scenario.Violation;
@@ -189,6 +190,7 @@ final class RunSummary {
     /** Returns notes on the causes of an overload that utilization does not show. */
     static List<String> overloadNotes(RunResult result) {
         List<String> notes = new ArrayList<>();
+        CrossedLimit.in(result.measures()::get).forEach(limit -> notes.add(limit.note("")));
         Number factor = result.measures().get("retryAmplification");
         if (factor != null) {
             notes.add("note: retries sustain the overload: clients send "
@@ -250,6 +252,11 @@ final class RunSummary {
     private void addAdministration(RunResult result) {
         if (!result.administration().isEmpty()) {
             add(labelled("actions", RunReport.actionCounts(result.administration())));
+            result.administration().stream()
+                    .filter(action -> action.reason() != null)
+                    .findFirst()
+                    .ifPresent(action -> fit(labelled("rejected", String.valueOf(action.reason())), 1)
+                            .forEach(this::add));
         }
         if (!result.decisions().isEmpty()) {
             fit(labelled("controllers", new DecisionReport(result.decisions()).summary()), 2)

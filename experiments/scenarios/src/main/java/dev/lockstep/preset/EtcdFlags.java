@@ -4,18 +4,27 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The names of etcd's settings that have no effect in the model, by version. They distinguish a valid setting from a
+ * The names of etcd's settings by version. Those without effect in the model distinguish a valid setting from a
  * misspelling, and from a setting of another version.
  */
 final class EtcdFlags {
 
+    /** The settings that some version models. */
+    static final List<String> MODELED = List.of("""
+            heartbeat-interval election-timeout pre-vote snapshot-count snapshot-catchup-entries
+            experimental-snapshot-catchup-entries initial-cluster initial-cluster-state strict-reconfig-check max-learners
+            max-request-bytes quota-backend-bytes""".split("\\s+"));
+
+    /** The modeled flags that do not take the next argument as their value. */
+    static final List<String> BOOLEANS = List.of("pre-vote", "strict-reconfig-check");
+
     private static final String EVERY_VERSION = """
             name data-dir wal-dir config-file initial-election-tick-advance listen-peer-urls listen-client-urls
-            listen-client-http-urls max-snapshots max-wals quota-backend-bytes backend-batch-interval backend-batch-limit
-            max-txn-ops max-request-bytes max-concurrent-streams enable-grpc-gateway grpc-keepalive-min-time
+            listen-client-http-urls max-snapshots max-wals backend-batch-interval backend-batch-limit
+            max-txn-ops max-concurrent-streams enable-grpc-gateway grpc-keepalive-min-time
             grpc-keepalive-interval grpc-keepalive-timeout initial-advertise-peer-urls initial-cluster initial-cluster-state
             initial-cluster-token advertise-client-urls discovery discovery-fallback discovery-proxy discovery-srv
-            discovery-srv-name strict-reconfig-check auto-compaction-retention auto-compaction-mode client-transport-security
+            discovery-srv-name auto-compaction-retention auto-compaction-mode client-transport-security
             peer-transport-security cert-file key-file client-cert-auth client-crl-file client-cert-allowed-hostname
             trusted-ca-file auto-tls peer-cert-file peer-key-file peer-client-cert-auth peer-trusted-ca-file
             peer-cert-allowed-cn peer-cert-allowed-hostname peer-auto-tls peer-crl-file cipher-suites tls-min-version
@@ -27,7 +36,7 @@ final class EtcdFlags {
             """;
 
     private static final String UNTIL_3_4 = """
-            debug log-output log-package-levels experimental-backend-bbolt-freelist-type
+            next-cluster-version-compatible debug log-output log-package-levels experimental-backend-bbolt-freelist-type
             """;
 
     private static final String UNTIL_3_5 = """
@@ -43,7 +52,7 @@ final class EtcdFlags {
             experimental-distributed-tracing-instance-id experimental-distributed-tracing-sampling-rate
             experimental-compact-hash-check-enabled experimental-compact-hash-check-time experimental-compaction-sleep-interval
             experimental-downgrade-check-time experimental-memory-mlock experimental-txn-mode-write-with-shared-buffer
-            experimental-bootstrap-defrag-threshold-megabytes experimental-stop-grpc-service-on-defrag experimental-max-learners
+            experimental-bootstrap-defrag-threshold-megabytes experimental-stop-grpc-service-on-defrag
             """;
 
     private static final String SINCE_3_6 = """
@@ -52,7 +61,7 @@ final class EtcdFlags {
             discovery-cert discovery-key discovery-cacert discovery-user discovery-password bootstrap-defrag-threshold-megabytes
             compaction-batch-limit compact-hash-check-time compaction-sleep-interval corrupt-check-time
             enable-distributed-tracing distributed-tracing-address distributed-tracing-instance-id
-            distributed-tracing-sampling-rate distributed-tracing-service-name downgrade-check-time max-learners memory-mlock
+            distributed-tracing-sampling-rate distributed-tracing-service-name downgrade-check-time memory-mlock
             peer-skip-client-san-verification warning-apply-duration warning-unary-request-duration
             experimental-warning-unary-request-duration watch-progress-notify-interval
             """;

@@ -2,9 +2,11 @@ package dev.lockstep.preset;
 
 import static java.util.stream.Collectors.joining;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +17,12 @@ import java.util.function.Predicate;
  * in its source code.
  */
 final class EtcdPreset implements Preset {
+
+    private static final int MEMORY_SNAPSHOT_ENTRIES = 100;
+    private static final String RELEASE_DELAY_AFTER_SNAPSHOT = "30s";
+    private static final int MAX_REQUEST_BYTES = 1536 << 10;
+    private static final long QUOTA_BYTES = 2L << 30;
+    private static final int MAX_APPLY_BACKLOG = 5_000;
 
     private static final int MIN_ELECTION_TICKS = 5;
     private static final long MAX_ELECTION_MILLIS = 50_000;
@@ -61,17 +69,26 @@ final class EtcdPreset implements Preset {
     }
 
     @Override
-    public List<String> notes() {
-        return name.equals(version.presetName())
-                ? List.of()
-                : List.of("preset etcd models etcd 3.4, where pre-vote is off by default; to name your version, use"
-                        + " etcd-3.4, etcd-3.5 or etcd-3.6");
+    public List<String> notes(Settings settings) {
+        List<String> notes = new ArrayList<>();
+        if (!name.equals(version.presetName())) {
+            notes.add("preset etcd models etcd 3.4, where pre-vote is off by default; to name your version, use"
+                    + " etcd-3.4, etcd-3.5 or etcd-3.6");
+        }
+        notes.addAll(EtcdNotes.of(settings, version));
+        return notes;
+    }
+
+    @Override
+    public ObjectNode flatten(JsonNode written) {
+        return EtcdForms.flatten(written);
     }
 
     @Override
     public Optional<String> otherVersions(Predicate<String> isSetting) {
         List<EtcdVersion> versions = Arrays.stream(EtcdVersion.values())
                 .filter(other -> other.catchUpSettings().stream().anyMatch(isSetting)
+                        || (other == EtcdVersion.V3_6 && isSetting.test("max-learners"))
                         || EtcdFlags.unmodeled(other).stream().anyMatch(isSetting))
                 .toList();
         if (versions.isEmpty() || versions.contains(version)) {
@@ -85,7 +102,8 @@ final class EtcdPreset implements Preset {
 
     @Override
     public Optional<Members> members(Settings settings) {
-        return settings.text("initial-cluster").map(InitialCluster::members);
+        String state = settings.text("initial-cluster-state").orElse("");
+        return settings.text("initial-cluster").map(text -> InitialCluster.members(text, state));
     }
 
     @Override
@@ -112,6 +130,7 @@ final class EtcdPreset implements Preset {
                 .put("atMostOnce", true)
                 .put("deduplicateAcrossTerms", true)
                 .put("timeout", (REQUEST_ALLOWANCE_MILLIS + 2 * wholeTicksMillis) + "ms");
+        putGuards(settings, options.putObject("guards"));
         putReplication(options.putObject("replication"));
         options.putObject("snapshots")
                 .put("everyEntries", snapshotCount(settings))
@@ -135,6 +154,20 @@ final class EtcdPreset implements Preset {
                 .put("pipelineEntries", MAX_INFLIGHT_MESSAGES * MAX_MESSAGE_BYTES)
                 .put("silentHeartbeats", 0)
                 .put("exitOnLostLog", true);
+    }
+
+    /** Follows etcd 3.4.45, 3.5.33 and 3.6.14. A quota of zero selects the default, and a negative one disables it. */
+    private void putGuards(Settings settings, ObjectNode guards) {
+        boolean isSince36 = version.compareTo(EtcdVersion.V3_6) >= 0;
+        String check = version == EtcdVersion.V3_4 ? "ALL_VOTERS" : "QUORUM";
+        long quota = settings.bytes("quota-backend-bytes", QUOTA_BYTES);
+        guards.put("reconfiguration", settings.flag("strict-reconfig-check", true) ? check : "NONE")
+                .put("maxLearners", isSince36 ? settings.integer("max-learners", 1, 1) : 1)
+                .put("compactEveryEntries", isSince36 ? MEMORY_SNAPSHOT_ENTRIES : 0)
+                .put("compactionPause", RELEASE_DELAY_AFTER_SNAPSHOT)
+                .put("maxRequestBytes", settings.bytes("max-request-bytes", MAX_REQUEST_BYTES))
+                .put("quotaBytes", quota == 0 ? QUOTA_BYTES : Math.max(0, quota))
+                .put("maxApplyBacklog", MAX_APPLY_BACKLOG);
     }
 
     /** Returns the snapshot count. As in etcd, zero selects the default. */

@@ -1,6 +1,9 @@
 package dev.lockstep.preset;
 
 import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The minor versions of etcd, with the defaults and the names of settings in which they differ. */
 @SuppressWarnings("ImmutableEnumChecker") // the lists are unmodifiable
@@ -19,6 +22,26 @@ enum EtcdVersion {
         this.preVote = preVote;
         this.snapshotCount = snapshotCount;
         this.catchUpSettings = catchUpSettings;
+    }
+
+    /** Returns advice for a name such as {@code etcd-3.7} or {@code etcd-v3.5.21}, which is not that of a preset. */
+    static Optional<String> adviceFor(String name) {
+        Matcher given = Pattern.compile("(?i)etcd[-_ :]?v?(\\d{1,4})(?:\\.(\\d{1,4}))?.*")
+                .matcher(name);
+        if (!given.matches()) {
+            return Optional.empty();
+        }
+        int major = Integer.parseInt(given.group(1));
+        int minor = given.group(2) == null ? Integer.MAX_VALUE : Integer.parseInt(given.group(2));
+        for (EtcdVersion version : values()) {
+            if (version.number.equals(major + "." + minor)) {
+                return Optional.of("did you mean " + version.presetName() + "?");
+            }
+        }
+        return Optional.of(
+                major < 3 || (major == 3 && minor < 4)
+                        ? "did you mean " + V3_4.presetName() + "? It is the oldest"
+                        : "did you mean " + values()[values().length - 1].presetName() + "? It is the newest");
     }
 
     String number() {

@@ -9,7 +9,12 @@ final class InitialCluster {
 
     private InitialCluster() {}
 
-    static Preset.Members members(String text) {
+    /**
+     * Counts the members. One that joined lists only those that existed then, and kubeadm's first member lists only itself.
+     *
+     * @param state the value of {@code initial-cluster-state}, or the empty string
+     */
+    static Preset.Members members(String text, String state) {
         Set<String> names = new TreeSet<>();
         for (String pair : Splitter.on(',').trimResults().omitEmptyStrings().split(text)) {
             int equals = pair.indexOf('=');
@@ -21,7 +26,8 @@ final class InitialCluster {
         if (names.isEmpty()) {
             throw invalid(text);
         }
-        return new Preset.Members("initial-cluster", names.size());
+        boolean mayBePartial = state.strip().equalsIgnoreCase("existing") || (state.isEmpty() && names.size() == 1);
+        return new Preset.Members("initial-cluster", names.size(), mayBePartial);
     }
 
     private static IllegalArgumentException invalid(String text) {

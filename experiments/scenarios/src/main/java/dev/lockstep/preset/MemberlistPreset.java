@@ -1,5 +1,6 @@
 package dev.lockstep.preset;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.DurationText;
@@ -18,6 +19,12 @@ final class MemberlistPreset implements Preset {
     static final MemberlistPreset LAN = new MemberlistPreset(false);
     static final MemberlistPreset WAN = new MemberlistPreset(true);
 
+    /** A member with a 15-character name and no tags in MessagePack: 77 bytes of memberlist's state and 17 of Serf's. */
+    private static final int MEMBER_BYTES = 94;
+
+    /** The same after LZW compression, in a list of thousands. */
+    private static final int COMPRESSED_MEMBER_BYTES = 17;
+
     private final boolean isWan;
 
     private MemberlistPreset(boolean isWan) {
@@ -30,7 +37,11 @@ final class MemberlistPreset implements Preset {
     }
 
     @Override
-    public ObjectNode inlineBlocks(ObjectNode settings) {
+    public ObjectNode flatten(JsonNode written) {
+        JsonNode parsed = written.isTextual() ? SettingsFiles.parse(written.asText()) : written;
+        if (!(parsed instanceof ObjectNode settings)) {
+            throw new IllegalArgumentException("settings=" + written + " must be an object of names and values");
+        }
         return ConsulAgent.withBlockInlined(settings, block());
     }
 
@@ -65,7 +76,6 @@ final class MemberlistPreset implements Preset {
                 "ProtocolVersion",
                 "GossipVerifyIncoming",
                 "GossipVerifyOutgoing",
-                "EnableCompression",
                 "SecretKey",
                 "Keyring",
                 "DNSConfigPath",
@@ -153,6 +163,7 @@ final class MemberlistPreset implements Preset {
                 .put("toTheDead", text(settings, "GossipToTheDeadTime", Duration.ofSeconds(isWan ? 60 : 30)));
         Duration tcpTimeout = positive(settings, "TCPTimeout", Duration.ofSeconds(isWan ? 30 : 10));
         extensions
+                .put("memberBytes", settings.flag("EnableCompression", true) ? COMPRESSED_MEMBER_BYTES : MEMBER_BYTES)
                 .put("retransmitMultiplier", settings.integer("RetransmitMult", 4, 1))
                 .put("pushPullInterval", text(settings, "PushPullInterval", Duration.ofSeconds(isWan ? 60 : 30)))
                 .put("pushPullTimeout", DurationText.format(tcpTimeout));

@@ -1,5 +1,6 @@
 package dev.lockstep.preset;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Optional;
@@ -21,14 +22,12 @@ interface Preset {
     List<String> unmodeledSettings();
 
     /** Returns what the preset assumes although the user did not state it, one line each. */
-    default List<String> notes() {
+    default List<String> notes(Settings settings) {
         return List.of();
     }
 
-    /** Returns the settings with the contents of each block that applies to this preset moved to the top level. */
-    default ObjectNode inlineBlocks(ObjectNode settings) {
-        return settings;
-    }
+    /** Returns the settings as one object of names and values, from any form that this preset accepts. */
+    ObjectNode flatten(JsonNode written);
 
     /** If a setting belongs only to other presets of the same system, such as other versions, says so. */
     default Optional<String> otherVersions(Predicate<String> isSetting) {
@@ -40,8 +39,8 @@ interface Preset {
         return Optional.empty();
     }
 
-    /** The number of members that a setting lists. */
-    record Members(String setting, int count) {}
+    /** The number of members that a setting lists, and whether others may have joined since. */
+    record Members(String setting, int count, boolean mayBePartial) {}
 
     /**
      * Returns the scenario fields, including {@code protocol}. Fields that the user sets explicitly override them. The

@@ -6,11 +6,13 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.DurationText;
+import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.Suggestions;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.Topology;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
@@ -65,7 +67,8 @@ public final class Presets {
         }
         Preset preset = named(scenario.path(PRESET));
         Settings settings = settingsOf(scenario.path(SETTINGS), preset);
-        Optional<Integer> listed = preset.members(settings).map(members -> listedNodes(scenario, members));
+        List<String> notes = new ArrayList<>(preset.notes(settings));
+        Optional<Integer> listed = preset.members(settings).map(members -> listedNodes(scenario, members, notes));
         int nodes = listed.orElse(nodesOf(scenario, defaultNodes));
         ObjectNode fields = preset.fields(settings, nodes);
         requireProtocol(preset, fields.path(PROTOCOL).asText(), scenario.path(PROTOCOL));
@@ -82,7 +85,7 @@ public final class Presets {
         for (String name : ignored) {
             fields.withArrayProperty("ignoredSettings").add(name + IgnoredSettings.hint(name, preset, settings));
         }
-        Stream.concat(preset.notes().stream(), overrides.notes().stream())
+        Stream.concat(notes.stream(), overrides.notes().stream())
                 .forEach(note -> fields.withArrayProperty("presetNotes").add(note));
         merge(fields, own);
         return fields;
@@ -124,10 +127,17 @@ public final class Presets {
     /** Returns the name that a path below {@code settings} has once the blocks of the preset are inlined. */
     private static String nameAt(List<String> path, Preset preset) {
         ObjectNode probe = JsonNodeFactory.instance.objectNode();
-        if (path.size() > 1) {
-            probe.putObject(path.get(0)).putNull(path.get(1));
+        ObjectNode block = probe;
+        for (String name : path.subList(0, path.size() - 1)) {
+            block = block.putObject(name);
         }
-        return path.size() > 1 && !preset.inlineBlocks(probe).has(path.get(0)) ? path.get(1) : path.get(0);
+        String last = path.get(path.size() - 1);
+        block.putNull(last);
+        try {
+            return !last.matches("\\d+") && preset.flatten(probe).has(last) ? last : path.get(0);
+        } catch (IllegalArgumentException reportedByExpansion) {
+            return path.get(0);
+        }
     }
 
     /**
@@ -139,15 +149,19 @@ public final class Presets {
         if (path.size() < depth + 2
                 || !path.get(depth).equals(SETTINGS)
                 || !(scenario.at(depth == 0 ? "" : "/overrides/" + path.get(1)) instanceof ObjectNode owner)
-                || !(owner.get(SETTINGS) instanceof ObjectNode settings)) {
+                || !owner.hasNonNull(SETTINGS)) {
             return;
         }
+        JsonNode settings = owner.path(SETTINGS);
         List<String> below = path.subList(depth + 1, path.size());
         for (Preset preset : ALL) {
             String name = nameAt(below, preset);
             if (Suggestions.isSameName(preset.name(), scenario.path(PRESET).asText())
-                    && name.equals(below.get(below.size() - 1))) {
-                remove(settings, name, preset);
+                    && name.equals(below.get(below.size() - 1))
+                    && !name.matches("\\d+")) {
+                if (settings instanceof ObjectNode object) {
+                    remove(object, name, preset);
+                }
                 owner.set(SETTINGS, without(settings, name, preset));
             }
         }
@@ -171,13 +185,16 @@ public final class Presets {
         return after;
     }
 
-    private static ObjectNode without(ObjectNode settings, String name, Preset preset) {
+    private static JsonNode without(JsonNode settings, String name, Preset preset) {
         try {
             ObjectNode rest = inlined(settings, preset);
             remove(rest, name, preset);
             return rest;
-        } catch (IllegalArgumentException reportedByExpansion) {
-            return settings;
+        } catch (IllegalArgumentException e) {
+            if (settings.isObject()) {
+                return settings; // the assignment may correct it; otherwise the expansion reports it
+            }
+            throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         }
     }
 
@@ -188,13 +205,17 @@ public final class Presets {
     }
 
     /** Returns the number of replicas of a scenario whose settings list the members. */
-    private static int listedNodes(JsonNode scenario, Preset.Members members) {
+    private static int listedNodes(JsonNode scenario, Preset.Members members, List<String> notes) {
         int groups = Math.max(1, scenario.path("groups").asInt(1));
         int listed = members.count() * groups;
         int nodes = scenario.path(NODES).asInt(listed);
         int initial = scenario.at("/options/membership/initialServers").asInt(0);
+        if (members.mayBePartial() && !scenario.hasNonNull(NODES)) {
+            notes.add("nodes=" + nodes + " is taken from " + members.setting()
+                    + ", which omits members that joined later; set nodes if there are more");
+        }
         // replicas beyond the initial configuration may join later
-        if (nodes != listed && !(nodes > listed && initial == members.count())) {
+        if (nodes != listed && !(nodes > listed && (members.mayBePartial() || initial == members.count()))) {
             throw new IllegalArgumentException("nodes=" + nodes + " must be " + listed
                     + " or omitted, because settings."
                     + members.setting() + " lists " + members.count() + (members.count() == 1 ? " member" : " members")
@@ -215,8 +236,13 @@ public final class Presets {
         return ALL.stream()
                 .filter(preset -> Suggestions.isSameName(preset.name(), name.asText()))
                 .findFirst()
-                .orElseThrow(
-                        () -> new IllegalArgumentException("preset=" + Suggestions.unknown(name.asText(), names())));
+                .orElseThrow(() -> new IllegalArgumentException("preset=" + unknown(name.asText())));
+    }
+
+    private static String unknown(String name) {
+        return EtcdVersion.adviceFor(name)
+                .map(advice -> name + " is not a preset; " + advice)
+                .orElseGet(() -> Suggestions.unknown(name, names()));
     }
 
     static Settings settingsOf(JsonNode settings, Preset preset) {
@@ -224,12 +250,10 @@ public final class Presets {
     }
 
     /** Returns a copy of the settings without blocks. */
-    private static ObjectNode inlined(JsonNode settings, Preset preset) {
-        if (!settings.isObject() && !settings.isMissingNode() && !settings.isNull()) {
-            throw new IllegalArgumentException("settings=" + settings + " must be an object of names and values");
-        }
-        return preset.inlineBlocks(
-                settings instanceof ObjectNode object ? object.deepCopy() : JsonNodeFactory.instance.objectNode());
+    static ObjectNode inlined(JsonNode settings, Preset preset) {
+        return settings.isMissingNode() || settings.isNull()
+                ? JsonNodeFactory.instance.objectNode()
+                : preset.flatten(settings.deepCopy());
     }
 
     private static void requireProtocol(Preset preset, String expected, JsonNode given) {

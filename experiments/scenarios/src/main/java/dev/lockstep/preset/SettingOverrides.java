@@ -31,7 +31,7 @@ final class SettingOverrides {
 
     SettingOverrides(Preset preset, JsonNode settings, int nodes) {
         this.preset = preset;
-        this.common = settings instanceof ObjectNode object ? object : JsonNodeFactory.instance.objectNode();
+        this.common = Presets.inlined(settings, preset);
         this.nodes = nodes;
     }
 
@@ -50,7 +50,7 @@ final class SettingOverrides {
         return ignored;
     }
 
-    /** Returns a line for each expanded entry whose settings change nothing. */
+    /** Returns a line for each expanded entry whose settings have no effect. */
     List<String> notes() {
         return notes;
     }
@@ -76,6 +76,11 @@ final class SettingOverrides {
         if (ignored.size() == ignoredBefore && nodesByOptions.keySet().stream().allMatch(ObjectNode::isEmpty)) {
             notes.add(OVERRIDES + "[" + index + "].settings change nothing: these nodes already have those values");
         }
+        if (nodesByOptions.keySet().stream()
+                .map(options -> options.path("guards"))
+                .anyMatch(guards -> guards.has("quotaBytes") || guards.has("maxRequestBytes"))) {
+            notes.add(OVERRIDES + "[" + index + "].settings: writes are compared only with the cluster's size limits");
+        }
         List<JsonNode> parts = new ArrayList<>();
         nodesByOptions.forEach((options, ids) -> {
             ObjectNode part = fields.objectNode().set(OPTIONS, options.deepCopy());
@@ -97,7 +102,9 @@ final class SettingOverrides {
     private JsonNode optionsOf(ObjectNode given, Settings changed) {
         Settings settings = Presets.settingsOf(given, preset);
         JsonNode options = preset.fields(settings, nodes).path(OPTIONS);
-        settings.unread().stream().filter(changed::has).forEach(ignored::add);
+        settings.unread().stream()
+                .filter(name -> changed.has(name) && !name.equals(EtcdForms.LAUNCHER))
+                .forEach(ignored::add);
         return options;
     }
 

@@ -3,6 +3,7 @@ package dev.lockstep.preset;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import com.google.common.primitives.Ints;
+import com.google.common.primitives.Longs;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.Suggestions;
 import java.time.Duration;
@@ -78,16 +79,31 @@ final class Settings {
         return result;
     }
 
+    /** Reads a number of bytes, which may be negative. */
+    long bytes(String name, long defaultValue) {
+        JsonNode value = read(name);
+        long result = defaultValue;
+        if (value != null) {
+            Long number = Longs.tryParse(value.asText().strip());
+            if (number == null) {
+                throw invalid(name, value, "an integer number of bytes");
+            }
+            result = number;
+        }
+        effective.put(name, List.of(Long.toString(result)));
+        return result;
+    }
+
     boolean flag(String name, boolean defaultValue) {
         JsonNode value = read(name);
-        if (value != null && !value.asText().matches("(?i)true|false")) {
+        if (value != null && !value.asText().matches("(?i)true|false|[tf10]")) {
             throw invalid(name, value, "true or false");
         }
         // as on a command line, --flag without a value means true
         String spelling = spellingOf(name);
         boolean result = value == null
                 ? defaultValue || (spelling != null && spelling.startsWith("-"))
-                : Boolean.parseBoolean(value.asText());
+                : value.asText().matches("(?i)true|t|1");
         effective.put(name, List.of(Boolean.toString(result)));
         return result;
     }

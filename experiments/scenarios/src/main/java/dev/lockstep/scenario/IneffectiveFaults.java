@@ -3,6 +3,7 @@ package dev.lockstep.scenario;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.TreeMultiset;
 import dev.lockstep.data.NameOrder;
+import dev.lockstep.node.Internal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -34,6 +35,7 @@ public final class IneffectiveFaults {
             .thenComparing(Key::reason, NAMES)
             .thenComparing(Key::cell, NAMES);
 
+    private final Multiset<CrossedLimit> crossedLimits = TreeMultiset.create();
     private final Multiset<String> runsByCell = TreeMultiset.create();
     private final Multiset<Key> runs = TreeMultiset.create(ORDER);
     private final Multiset<Key> occurrences = TreeMultiset.create(ORDER);
@@ -48,6 +50,7 @@ public final class IneffectiveFaults {
      */
     public void add(String cell, RunResult result) {
         if (result.held()) {
+            addCrossed(CrossedLimit.in(result.measures()::get));
             add(cell, result.faults());
         }
     }
@@ -64,6 +67,18 @@ public final class IneffectiveFaults {
         runsByCell.add(cell);
         occurrences.addAll(keys);
         keys.stream().distinct().forEach(runs::add);
+    }
+
+    /** Adds the limits that one run exceeded. */
+    @Internal
+    public void addCrossed(List<CrossedLimit> limits) {
+        crossedLimits.addAll(limits);
+    }
+
+    /** Returns the number of runs that exceeded a limit without its effect. */
+    @Internal
+    public int runsBeyond(CrossedLimit limit) {
+        return crossedLimits.count(limit);
     }
 
     /** Returns the counts, sorted by fault, reason and cell; empty if every fault had an effect. */

@@ -38,7 +38,8 @@ final class PresetSource {
     static ObjectNode assigned(ObjectNode source, ObjectNode expanded) {
         ObjectNode changed = source.deepCopy();
         PRESET_FIELDS.stream().filter(expanded::has).forEach(field -> changed.set(field, expanded.get(field)));
-        if (source.get(Presets.SETTINGS) instanceof ObjectNode before && expanded.has(Presets.SETTINGS)) {
+        if (source.hasNonNull(Presets.SETTINGS) && expanded.has(Presets.SETTINGS)) {
+            JsonNode before = source.path(Presets.SETTINGS);
             changed.set(Presets.SETTINGS, Presets.changedSettings(changed, before, expanded.get(Presets.SETTINGS)));
         }
         return changed;

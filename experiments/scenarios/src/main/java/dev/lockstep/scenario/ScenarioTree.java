@@ -11,6 +11,7 @@ import dev.lockstep.data.Suggestions;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
 import dev.lockstep.preset.Presets;
+import dev.lockstep.preset.SettingsFiles;
 import dev.lockstep.protocol.Protocol;
 import dev.lockstep.scenario.syntax.AdministrationParser;
 import dev.lockstep.scenario.syntax.FaultExpansion;
@@ -150,6 +151,9 @@ public final class ScenarioTree {
             if (field.path().equals(List.of(SEED))) {
                 throw new InvalidInputException(assignment + " must not be set as a field; use --seed or --seeds");
             }
+            if (field.path().subList(0, field.path().size() - 1).contains(Presets.SETTINGS)) {
+                changed.setAll(SettingsFiles.embed(changed, file));
+            }
             Presets.unset(changed, field.path());
             field.applyTo(changed);
             stillUnset =
@@ -213,9 +217,10 @@ public final class ScenarioTree {
     @Internal
     public ScenarioTree expanded() {
         ObjectNode source = loadedSource();
+        ObjectNode written = SettingsFiles.embed(root, file);
         ObjectNode fields = source != null && PresetSource.isAssigned(root)
-                ? PresetSource.expandAgain(source, root)
-                : Presets.expand(root, ScenarioBuilder.DEFAULT_NODES);
+                ? PresetSource.expandAgain(source, written)
+                : Presets.expand(written, ScenarioBuilder.DEFAULT_NODES);
         return new ScenarioTree(fields, file, unset);
     }
 
@@ -227,10 +232,11 @@ public final class ScenarioTree {
     /** Returns the preset with its current settings, or null if there is none. */
     private @Nullable ObjectNode presetSource() {
         ObjectNode source = loadedSource();
+        ObjectNode written = SettingsFiles.embed(root, file);
         if (source != null) {
-            return PresetSource.assigned(source, root);
+            return PresetSource.assigned(source, written);
         }
-        return root.hasNonNull(Presets.PRESET) ? PresetSource.of(root) : null;
+        return root.hasNonNull(Presets.PRESET) ? PresetSource.of(written) : null;
     }
 
     /**
@@ -333,7 +339,7 @@ public final class ScenarioTree {
     @Internal
     public JsonNode toSelfContainedJson() {
         try {
-            ObjectNode fields = withLocatedClasses();
+            ObjectNode fields = SettingsFiles.embed(withLocatedClasses(), file);
             MeasuredParts.FIELDS.forEach(field -> MeasuredParts.resolve(fields, field, file));
             RelativeFiles.embed(fields, Objects.requireNonNullElse(file, Path.of("")));
             return fields;

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
+import dev.lockstep.scenario.CrossedLimit;
 import dev.lockstep.scenario.FaultWindow;
 import dev.lockstep.scenario.IneffectiveFaults;
 import java.io.BufferedReader;
@@ -58,6 +59,8 @@ public final class StoredFaults {
 
     private static void add(JsonNode result, String cell, IneffectiveFaults faults) {
         if (result.path("violations").isEmpty()) {
+            faults.addCrossed(
+                    CrossedLimit.in(name -> result.path("measures").path(name).numberValue()));
             List<FaultWindow> windows = new ArrayList<>();
             result.path("faults")
                     .forEach(fault -> windows.add(LockstepMapper.json().bind(fault, FaultWindow.class)));

@@ -7,6 +7,7 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Resolves the CSV files that a document refers to, first in the working directory and then next to the document. This
@@ -41,6 +42,11 @@ public final class RelativeFiles {
     /** Like {@link #resolve(JsonNode, Path)}, but replaces the name of each file with its contents. */
     public static void embed(JsonNode tree, Path document) {
         new RelativeFiles(document, true).resolve("", "", tree);
+    }
+
+    /** Reads the file that any field names, from the working directory or next to the document, if there is one. */
+    public static String read(String field, String name, @Nullable Path document) {
+        return TextFiles.read(field, document == null ? name : new RelativeFiles(document, true).find(field, name));
     }
 
     private void resolve(String path, String name, JsonNode tree) {

@@ -1,6 +1,5 @@
 package dev.lockstep.gossip.swim;
 
-import dev.lockstep.gossip.swim.SwimMessage.Sync;
 import dev.lockstep.node.NodeContext;
 
 /**
@@ -38,7 +37,7 @@ final class PushPull {
             if (peer != context.id() && member.view().status(peer) == Status.ALIVE) {
                 long deadlineNanos =
                         context.monotonicNanos() + options.pushPullTimeout().toNanos();
-                exchange.open(context, peer, new Sync(true, member.state()), deadlineNanos);
+                exchange.open(context, peer, member.sync(context, true), deadlineNanos);
                 break;
             }
         }

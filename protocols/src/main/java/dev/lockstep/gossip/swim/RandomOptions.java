@@ -67,7 +67,8 @@ final class RandomOptions {
                 pushPull ? period.multipliedBy(draw.oneOf("exchange", List.of(1, 10))) : base.pushPullTimeout(),
                 base.tcpFallback() || draw.rarely("tcp"),
                 base.memberlistAwareness() || draw.rarely("awareness"),
-                draw.rarely("user events") ? userEvents(draw) : base.userEvents());
+                draw.rarely("user events") ? userEvents(draw) : base.userEvents(),
+                base.memberBytes());
     }
 
     private static SwimExtensions.UserEvents userEvents(KeyedDraw draw) {

@@ -4,6 +4,7 @@ import static dev.lockstep.protocol.OptionChecks.requireAtLeast;
 import static dev.lockstep.protocol.OptionChecks.requireNotNegative;
 import static dev.lockstep.protocol.OptionChecks.requirePositive;
 
+import dev.lockstep.node.Internal;
 import java.time.Duration;
 
 /**
@@ -19,6 +20,8 @@ import java.time.Duration;
  *     only the deadline of an unacknowledged probe, and a failed probe raises the score only by the number of missing
  *     nacks
  * @param userEvents options for broadcasting client writes
+ * @param memberBytes the size of each known member in a state sync; zero counts only the changes to the initial
+ *     membership
  */
 public record SwimExtensions(
         int retransmitMultiplier,
@@ -26,7 +29,8 @@ public record SwimExtensions(
         Duration pushPullTimeout,
         boolean tcpFallback,
         boolean memberlistAwareness,
-        UserEvents userEvents) {
+        UserEvents userEvents,
+        int memberBytes) {
 
     /** All extensions disabled. The limits are the LAN defaults of memberlist and Serf. */
     public static final SwimExtensions NONE = new SwimExtensions(
@@ -40,6 +44,7 @@ public record SwimExtensions(
      *
      * @throws IllegalArgumentException if a value is out of range
      */
+    @Internal
     public SwimExtensions {
         if (retransmitMultiplier < 0 || retransmitMultiplier > MAX_RETRANSMIT_MULTIPLIER) {
             throw new IllegalArgumentException("retransmitMultiplier=" + retransmitMultiplier
@@ -47,6 +52,18 @@ public record SwimExtensions(
         }
         requireNotNegative("pushPullInterval", pushPullInterval);
         requirePositive("pushPullTimeout", pushPullTimeout);
+        requireAtLeast("memberBytes", memberBytes, 0);
+    }
+
+    /** Creates extensions under which a state sync has only the size of the changes to the initial membership. */
+    public SwimExtensions(
+            int retransmitMultiplier,
+            Duration pushPullInterval,
+            Duration pushPullTimeout,
+            boolean tcpFallback,
+            boolean memberlistAwareness,
+            UserEvents userEvents) {
+        this(retransmitMultiplier, pushPullInterval, pushPullTimeout, tcpFallback, memberlistAwareness, userEvents, 0);
     }
 
     /** Returns the retransmit limit in a group of this size. Applies only if the multiplier is positive. */

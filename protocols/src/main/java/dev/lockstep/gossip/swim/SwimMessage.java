@@ -94,17 +94,25 @@ sealed interface SwimMessage extends Message {
      * A state sync: the differences between the sender's view and the initial membership.
      *
      * @param asks whether the sender requests the receiver's state in return
+     * @param impliedBytes the size of the rest of the member list, which a real system sends too
      */
-    record Sync(boolean asks, News news) implements SwimMessage {
+    record Sync(boolean asks, News news, int impliedBytes) implements SwimMessage {
+
+        Sync(boolean asks, News news) {
+            this(asks, news, 0);
+        }
 
         @Override
         public int sizeBytes() {
-            return HEADER_BYTES + news.wireBytes();
+            return HEADER_BYTES + news.wireBytes() + impliedBytes;
         }
 
         @Override
         public long contentHash() {
             ContentHash hash = ContentHash.of("sync").add(asks);
+            if (impliedBytes > 0) {
+                hash.add(impliedBytes);
+            }
             news.addTo(hash);
             return hash.value();
         }

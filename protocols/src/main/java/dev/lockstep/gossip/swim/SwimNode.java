@@ -155,7 +155,7 @@ final class SwimNode implements Node {
             context.send(from, new Ack(ping.prober(), ping.probe(), member.piggybackFor(from)));
             if (!member.view().status(from).isPresent()) {
                 // the sender is alive: exchange state so that it can refute its death, or announce that it has joined
-                context.send(from, new Sync(true, member.state()));
+                context.send(from, member.sync(context, true));
             }
         } else if (message instanceof Ack ack) {
             member.apply(context, ack.news());
@@ -200,7 +200,7 @@ final class SwimNode implements Node {
                 member.merge(context, sync.news());
             }
             if (sync.asks()) {
-                context.send(from, new Sync(false, member.state()));
+                context.send(from, member.sync(context, false));
             } else {
                 pushPull.exchange().close(context, from);
             }
@@ -244,7 +244,7 @@ final class SwimNode implements Node {
     }
 
     private void sendJoinRequest(NodeContext context) {
-        context.send(contact, new Sync(true, member.state()));
+        context.send(contact, member.sync(context, true));
         context.setTimer(SwimTimer.RECONNECT, options.period());
     }
 
@@ -294,7 +294,7 @@ final class SwimNode implements Node {
                     whole + (Draws.happens(context.draw(SwimPurpose.RECONNECT), expectedAttempts - whole) ? 1 : 0);
             if (attempts > 0) {
                 for (int dead : view.sampleDead(context.draw(SwimPurpose.RECONNECT), attempts)) {
-                    context.send(dead, new Sync(true, member.state()));
+                    context.send(dead, member.sync(context, true));
                 }
             }
         }
@@ -314,7 +314,7 @@ final class SwimNode implements Node {
         if (initialGroupSize > 1) {
             awaitsInitialSync = true;
             int other = (int) Draws.below(context.draw(SwimPurpose.RECONNECT), initialGroupSize - 1L);
-            context.send(other >= self ? other + 1 : other, new Sync(true, member.state()));
+            context.send(other >= self ? other + 1 : other, member.sync(context, true));
         }
     }
 

@@ -85,6 +85,17 @@ class SwimExtensionsTest {
     }
 
     @Test
+    void aStateSyncCanHaveTheSizeOfAllMembers() {
+        SwimExtensions sized =
+                new SwimExtensions(4, Duration.ZERO, SERF.pushPullTimeout(), true, true, SERF.userEvents(), 17);
+        node = new SwimNode(OPTIONS.withExtensions(sized), new Cluster(2500, 1), SELF);
+        node.start(context);
+        node.receive(context, 1, new Sync(true, News.NONE));
+
+        assertThat(context.sentTo(1)).singleElement().matches(sync -> sync.sizeBytes() == 13 + 2500 * 17);
+    }
+
+    @Test
     void anEventOlderThanTheBufferIsDropped() {
         node.receive(context, 1, new Tidings(events(1, BUFFER)));
         node.receive(context, 1, new Tidings(events(2, 0)));

@@ -47,7 +47,9 @@ public final class SchemaGenerator {
                         .putObject(Presets.PRESET)
                         .put("type", "string")
                         .putArray("enum")::add);
-        properties.putObject(Presets.SETTINGS).put("type", "object");
+        ObjectNode settings = properties.putObject(Presets.SETTINGS);
+        ArrayNode forms = settings.putArray("anyOf");
+        List.of("object", "array", "string").forEach(type -> forms.addObject().put("type", type));
         properties.set(Presets.RTT, types.of(Duration.class));
         MeasuredParts.FIELDS.forEach(field -> properties.set(field, orName(properties.get(field))));
         ArrayNode choices = schema.putArray("allOf");
@@ -59,8 +61,7 @@ public final class SchemaGenerator {
         types.definitions()
                 .withObjectProperty(NodeOverride.class.getSimpleName())
                 .withObjectProperty("properties")
-                .putObject(Presets.SETTINGS)
-                .put("type", "object");
+                .set(Presets.SETTINGS, settings);
         schema.set("$defs", types.definitions());
         return schema;
     }

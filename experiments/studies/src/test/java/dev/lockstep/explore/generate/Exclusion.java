@@ -29,11 +29,13 @@ record Exclusion(List<String> protocols, List<String> items, String reason) {
             of(
                     RAFT,
                     "kept as the scenario sets them; explore a scenario with an etcd preset to cover them",
+                    "options.guards",
                     "options.persistence=SERIAL",
                     "options.elections.preferLongestConnected=true",
                     "options.replication.exitOnLostLog=true",
                     "options.replication.pipelineMessages",
                     "options.snapshots.incremental=true"),
+            of(List.of("swim"), "changes only the size of messages", "options.extensions.memberBytes"),
             of(PBFT, "every crash would count against f", "options.persistence=MEMORY"),
             of(PBFT, "one Byzantine replica could forge a result", "options.clients.replyQuorum=1"),
             of(EPIDEMICS, "requires a topology with regions", "options.peers.selection=SPATIAL"),

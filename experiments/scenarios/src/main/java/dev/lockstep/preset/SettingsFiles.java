@@ -1,0 +1,60 @@
+package dev.lockstep.preset;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.google.common.collect.Iterables;
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.data.LockstepMapper;
+import dev.lockstep.data.RelativeFiles;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the files that {@code settings} can name. */
+public final class SettingsFiles {
+
+    private SettingsFiles() {}
+
+    /**
+     * Returns the scenario with the contents of each file instead of its name, or the same object if it names none.
+     *
+     * @param document the scenario file, next to which files are also searched; may be null
+     */
+    public static ObjectNode embed(ObjectNode scenario, @Nullable Path document) {
+        if (!Iterables.any(owners(scenario), SettingsFiles::namesFile)) {
+            return scenario;
+        }
+        ObjectNode copy = scenario.deepCopy();
+        for (JsonNode owner : owners(copy)) {
+            if (namesFile(owner)) {
+                String text = RelativeFiles.read(
+                        Presets.SETTINGS, owner.path(Presets.SETTINGS).asText(), document);
+                ((ObjectNode) owner).put(Presets.SETTINGS, text + "\n");
+            }
+        }
+        return copy;
+    }
+
+    private static Iterable<JsonNode> owners(JsonNode scenario) {
+        return Iterables.concat(List.of(scenario), scenario.path("overrides"));
+    }
+
+    /** A file name is one line without an assignment or a flag. */
+    private static boolean namesFile(JsonNode owner) {
+        JsonNode settings = owner.path(Presets.SETTINGS);
+        return settings.isTextual() && !settings.asText().matches("(?s)|-.*|.*([=\\r\\n{]|: |\\s-+\\w).*");
+    }
+
+    /** Parses settings in YAML or JSON. */
+    static JsonNode parse(String text) {
+        try {
+            JsonNode tree = LockstepMapper.yaml().readTree(text);
+            if (tree.isContainerNode()) {
+                return tree;
+            }
+        } catch (InvalidInputException e) {
+            throw new InvalidInputException("settings must be valid YAML or JSON: " + e.getMessage(), e);
+        }
+        throw new InvalidInputException("settings must be an object of names and values, in YAML or JSON");
+    }
+}

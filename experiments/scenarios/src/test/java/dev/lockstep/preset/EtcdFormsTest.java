@@ -1,0 +1,143 @@
+package dev.lockstep.preset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import dev.lockstep.data.InvalidInputException;
+import dev.lockstep.scenario.Scenario;
+import dev.lockstep.scenario.ScenarioTree;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class EtcdFormsTest {
+
+    private static ScenarioTree tree(String settings) {
+        return ScenarioTree.parse("preset: etcd-3.4\nsettings: " + settings);
+    }
+
+    private static Record expected(int electionMillis) {
+        return tree("{pre-vote: true, election-timeout: " + electionMillis + "}")
+                .bind()
+                .options();
+    }
+
+    private static void assertRead(ScenarioTree tree) {
+        List<String> change = List.of("settings.election-timeout=3000");
+        Scenario scenario = tree.bind();
+
+        assertThat(scenario.options()).isEqualTo(expected(5000));
+        assertThat(List.of(tree, ScenarioTree.of(scenario)))
+                .extracting(source -> source.with(change).bind().options())
+                .containsOnly(expected(3000));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "[/usr/bin/etcd, --election-timeout=900, -pre-vote, --election-timeout, 5000]",
+                "etcd --name a \\ --election-timeout 5000 \\ --pre-vote=1",
+                "k3s server --etcd-arg pre-vote --etcd-arg=election-timeout=5000",
+                "{args: ['etcd --pre-vote --election-timeout=$(T)'], command: [sh, -c], env: [{name: T, value: 5000}]}",
+                "{token: x, etcd-arg: [election-timeout=5000, --pre-vote=true]}",
+                "{etcd: {local: {extraArgs: {election-timeout: '5000', pre-vote: 'true'}}}}",
+                "{extraArgs: [{name: election-timeout, value: '5000'}], pre-vote: true}",
+                "{services: {etcd1: {environment: {ETCD_PRE_VOTE: true}, command: etcd --election-timeout 5000}}}"
+            })
+    void pastedFormsEqualPlainSettings(String settings) {
+        assertRead(tree(settings));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"""
+        # the member's timers
+        #ETCD_HEARTBEAT_INTERVAL="7"
+        ETCD_SNAPSHOT_COUNT=
+        export ETCD_ELECTION_TIMEOUT="5000" # it's slow
+        ETCD_PRE_VOTE = 'true'
+        """, """
+        #!/bin/sh
+        OPTS="--pre-vote --name a"
+        exec etcd $OPTS \\
+          --election-timeout ${TIMEOUT:-5000} >log 2>&1
+        """, """
+        [Unit]
+        Description=the cluster's store
+        [Service]
+        Environment="ETCD_PRE_VOTE=true" "GOGC=50"
+        ExecStart=/usr/bin/etcd \\
+          --election-timeout=5000
+        """, """
+        apiVersion: v1
+        kind: Service
+        ---
+        apiVersion: v1
+        kind: Pod
+        metadata: {annotations: {previous: --election-timeout=900}}
+        spec:
+          containers:
+          - {name: backup, args: [--heartbeat-interval=7]}
+          - name: etcd
+            command: [etcd, --pre-vote]
+            args: [--election-timeout=5000]
+            livenessProbe: {exec: {command: [etcdctl, --command-timeout=1s]}}
+        """})
+    void filesAreReadAsSavedAndStoredWithTheScenario(String text, @TempDir Path directory) throws IOException {
+        Files.writeString(directory.resolve("member.conf"), "\uFEFF" + text.replace("\n", "\r\n"));
+        ScenarioTree tree = tree("member.conf").readFrom(directory.resolve("scenario.yaml"));
+
+        assertRead(tree);
+        assertThat(ScenarioTree.of(tree.toSelfContainedJson()).bind())
+                .isEqualTo(tree("|\n" + text.indent(2)).bind());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+        {tuning: [election-timeout=5000]} | settings.tuning contains election-timeout
+        [--pre-vote, false] | --pre-vote=false
+        etcd --election-timeout=$T | election-timeout="$T" must be
+        {env: [{name: ETCD_PRE_VOTE, valueFrom: {}}]} | valueFrom
+        {env: {ETCD_PRE_VOTE: true}, args: [--pre-vote]} | given twice
+        {etcd1: {args: [--pre-vote]}, etcd2: {args: [--pre-vote=false]}} | given twice
+        {containers: [{name: a}, {name: b}]} | one named etcd
+        ETCD_NAME="a | must close the quote
+        missing.env | settings=missing.env must be a readable file
+        """)
+    void whatCannotBeReadIsRejectedByName(String settings, String message) {
+        assertThatThrownBy(tree(settings)::bind)
+                .isInstanceOf(InvalidInputException.class)
+                .hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        {etcd-arg: [election-timeout=5000]} | k3s also sets heartbeat-interval=500, snapshot-count
+        [--config-file=etcd.yaml] | config-file were not read
+        {containers: [{image: 'registry.k8s.io/etcd:3.6.4-0'}]} | the image is etcd 3.6
+        [--initial-cluster=a=u] | nodes=1 is taken from initial-cluster
+        [--max-learners=2] | a setting of etcd 3.6
+        [--election-timout=2] | did you mean election-timeout?
+        """)
+    void settingsThatMayBeIncompleteAreNoted(String settings, String note) {
+        assertThat(tree(settings).with(List.of("settings.pre-vote=true")).bind().notes())
+                .anyMatch(line -> line.contains(note));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"--initial-cluster a=u,b=v --initial-cluster-state existing", "--initial-cluster a=u"})
+    void membersMayHaveJoinedAfterThoseListed(String settings) {
+        assertThat(tree(settings + "\nnodes: 3").bind().nodes()).isEqualTo(3);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.7, 3.6", "3.10, 3.6", "4, 3.6", "v3.5.21, 3.5", "3.3, 3.4"})
+    void anotherVersionSuggestsTheNearestPreset(String version, String nearest) {
+        assertThatThrownBy(() -> Scenario.fromYaml("preset: etcd-" + version))
+                .hasMessageContaining("did you mean etcd-" + nearest);
+    }
+}

@@ -1,0 +1,104 @@
+package dev.lockstep.preset;
+
+import static dev.lockstep.scenario.Verdicts.assertPassed;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.lockstep.scenario.CrossedLimit;
+import dev.lockstep.scenario.RunResult;
+import dev.lockstep.scenario.Runner;
+import dev.lockstep.scenario.Scenario;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class EtcdGuardsTest {
+
+    private static RunResult run(String version, String options, String... fields) {
+        String yaml = "preset: etcd-" + version + "\nclients: 1\noptions: {initialState: {term: 1, leader: 0}, "
+                + options + "}\n";
+        return Runner.run(Scenario.fromYaml(yaml + String.join("\n", fields)), 1);
+    }
+
+    private static String writes(int rate) {
+        return "workload: {openLoop: {rate: " + rate + ", operations: {readShare: 0}}}";
+    }
+
+    private static int count(RunResult result, String metric) {
+        return result.measures().get(metric).intValue();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        3.6 | 3 | at: 1s             | removeServer | 1 | ''                                       | 0
+        3.6 | 3 | at: 9500ms         | removeServer | 1 | ''                                       | 0
+        3.6 | 3 | at: 1s, lasts: 6s  | removeServer | 1 | ''                                       | 0
+        3.6 | 3 | at: 1s, lasts: 2s  | removeServer | 1 | ''                                       | 1
+        3.6 | 3 | at: 1s             | removeServer | 2 | ''                                       | 1
+        3.6 | 5 | at: 1s             | removeServer | 1 | ''                                       | 1
+        3.6 | 3 | at: 1s             | removeServer | 1 | settings: {strict-reconfig-check: false} | 1
+        3.6 | 3 | at: 1s             | removeServer | 1 | runtimeRevision: 4                       | 1
+        3.6 | 3 | at: 1s             | addLearner   | 5 | ''                                       | 0
+        3.5 | 5 | at: 1s             | addServer    | 5 | ''                                       | 1
+        3.4 | 5 | at: 1s             | addServer    | 5 | ''                                       | 0
+        """)
+    void aChangeNeedsEnoughConnectedVoters(
+            String version, int voters, String crash, String action, int server, String field, int proposed) {
+        RunResult result = run(
+                version,
+                "membership: {initialServers: " + voters + "}",
+                "nodes: 6\nduration: 12s",
+                writes(2),
+                field,
+                "faults: [{crash: {node: 2, " + crash + "}}]",
+                "administration: [{at: 10s, action: {" + action + ": {server: " + server + "}}}]");
+
+        assertThat(count(result, "membershipChanges") + count(result, "membershipChangesUnfinished"))
+                .isEqualTo(proposed);
+        assertThat(result.administration().toString().contains("strict-reconfig-check"))
+                .isEqualTo(proposed == 0);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"3.5, 1", "3.6, 2"})
+    void onlyEtcd36CanHaveASecondLearner(String version, int added) {
+        RunResult result = run(
+                version,
+                "membership: {initialServers: 3}",
+                "duration: 3s\nsettings: {max-learners: 2}",
+                writes(2),
+                "administration: [{at: 1s, action: {addLearner: {server: 3}}}, {at: 2s, action: {addLearner: {server: 4}}}]");
+
+        assertThat(count(result, "membershipChanges")).isEqualTo(added);
+    }
+
+    /** The log would move past the snapshot during its transfer if compaction did not pause. */
+    @ParameterizedTest
+    @CsvSource({"3.5, 0", "3.6, 1"})
+    void onlyEtcd36CompactsBeforeTheSnapshotCountAndOneSnapshotSuffices(String version, int installed) {
+        RunResult result = run(
+                version,
+                "",
+                "nodes: 3\nrtt: 80ms\nduration: 15s",
+                writes(100),
+                "preload: {size: 20MB, valueSize: 100kB}",
+                "settings: {experimental-snapshot-catchup-entries: 10}",
+                "faults: [{kill: {node: 2, at: 1s, lasts: 3s}}]");
+
+        assertPassed(result);
+        assertThat(count(result, "snapshotsInstalled")).isEqualTo(installed);
+        assertThat(CrossedLimit.in(result.measures()::get)).isEmpty();
+    }
+
+    @Test
+    void limitsThatAreNotEnforcedAreReported() {
+        RunResult result = run(
+                "3.5",
+                "guards: {maxApplyBacklog: 10}",
+                "nodes: 3\nduration: 5s",
+                writes(20),
+                "settings: {max-request-bytes: 10, quota-backend-bytes: 1000}",
+                "faults: [{kill: {node: 2, at: 1s, lasts: 2s}}]");
+
+        assertThat(CrossedLimit.in(result.measures()::get)).containsExactly(CrossedLimit.values());
+    }
+}

@@ -1,0 +1,69 @@
+package dev.lockstep.raft;
+
+import static dev.lockstep.protocol.OptionChecks.requireAtLeast;
+import static dev.lockstep.protocol.OptionChecks.requireNotNegative;
+
+import dev.lockstep.node.Internal;
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
+import java.time.Duration;
+
+/**
+ * The guards and limits that etcd adds to Raft. Zero disables each. The last three are not enforced: metrics count how
+ * often a run exceeds them.
+ *
+ * @param reconfiguration which voters must be connected for a membership change
+ * @param maxLearners the number of learners at which the leader rejects another one
+ * @param compactEveryEntries with incremental snapshots, the number of applied entries after which a server also
+ *     compacts its log, without an additional sync
+ * @param compactionPause how long after sending a snapshot a server does not compact its log, so that the receiver can
+ *     continue from the log
+ * @param maxRequestBytes the limit on the size of a write
+ * @param quotaBytes the limit on the total size of the preloaded values and all writes
+ * @param maxApplyBacklog the limit on the entries that are committed but not yet applied
+ */
+@Internal
+public record GuardOptions(
+        Check reconfiguration,
+        int maxLearners,
+        int compactEveryEntries,
+        Duration compactionPause,
+        long maxRequestBytes,
+        long quotaBytes,
+        int maxApplyBacklog) {
+
+    /** No guards and no limits. */
+    public static final GuardOptions NONE = new GuardOptions(Check.NONE, 0, 0, Duration.ZERO, 0, 0, 0);
+
+    /** Validates the options. */
+    public GuardOptions {
+        requireAtLeast("guards.maxLearners", maxLearners, 0);
+        requireAtLeast("guards.compactEveryEntries", compactEveryEntries, 0);
+        requireNotNegative("guards.compactionPause", compactionPause);
+        if (maxRequestBytes < 0 || quotaBytes < 0) {
+            throw new IllegalArgumentException("guards.maxRequestBytes=" + maxRequestBytes + " and guards.quotaBytes="
+                    + quotaBytes + " must not be negative");
+        }
+        requireAtLeast("guards.maxApplyBacklog", maxApplyBacklog, 0);
+    }
+
+    /** The variants of etcd's {@code strict-reconfig-check}. */
+    @Internal
+    public enum Check {
+        /** Any change may be proposed. */
+        NONE,
+        /** The connected voters must be a quorum after the change. A voter that is down can always be removed. */
+        QUORUM,
+        /** In addition, all voters must be connected to add a member. */
+        ALL_VOTERS
+    }
+
+    boolean hasLimits() {
+        return maxRequestBytes > 0 || quotaBytes > 0 || maxApplyBacklog > 0;
+    }
+
+    /** Returns the guards that apply in the runtime revision of a node. */
+    GuardOptions inEffect(NodeContext context) {
+        return RuntimeFeature.RAFT_GUARDS.isIn(context) ? this : NONE;
+    }
+}

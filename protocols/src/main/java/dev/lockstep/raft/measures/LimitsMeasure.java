@@ -1,0 +1,71 @@
+package dev.lockstep.raft.measures;
+
+import dev.lockstep.node.ProtocolEvent;
+import dev.lockstep.protocol.Cluster;
+import dev.lockstep.protocol.Measure;
+import dev.lockstep.raft.GuardOptions;
+import dev.lockstep.raft.RaftEvent;
+import dev.lockstep.statemachine.Command;
+import java.util.List;
+
+/** Counts how often a run exceeds the limits in {@link GuardOptions} that servers do not enforce. */
+public final class LimitsMeasure implements Measure {
+
+    private final GuardOptions limits;
+
+    /** The highest index that each server has applied. Replaying its own log after a restart is not a backlog. */
+    private final long[] reached;
+
+    private long countedIndex;
+    private long storedBytes;
+    private long oversized;
+    private long overQuota;
+    private long backlogs;
+
+    public LimitsMeasure(GuardOptions limits, Cluster cluster) {
+        this.limits = limits;
+        reached = new long[cluster.replicas()];
+        storedBytes = (long) cluster.initialRecords().count()
+                * cluster.initialRecords().valueBytes();
+    }
+
+    @Override
+    public List<Class<? extends ProtocolEvent>> interests() {
+        return List.of(
+                RaftEvent.EntriesApplied.class, RaftEvent.CommitAdvanced.class, RaftEvent.SnapshotInstalled.class);
+    }
+
+    @Override
+    public void observe(long timeNanos, int node, ProtocolEvent event) {
+        if (event instanceof RaftEvent.CommitAdvanced commit) {
+            backlogs += commit.commitIndex() - reached[node] > limits.maxApplyBacklog() ? 1 : 0;
+            reached[node] = Math.max(reached[node], commit.commitIndex());
+        } else if (event instanceof RaftEvent.EntriesApplied applied) {
+            count(applied);
+        } else if (event instanceof RaftEvent.SnapshotInstalled snapshot) {
+            reached[node] = snapshot.lastIndex();
+        }
+    }
+
+    private void count(RaftEvent.EntriesApplied applied) {
+        for (long index = Math.max(countedIndex + 1, applied.firstIndex());
+                index <= applied.appliedPosition();
+                index++) {
+            countedIndex = index;
+            if (applied.entries().get((int) (index - applied.firstIndex())).command() instanceof Command.Execute write
+                    && !write.operation().isReadOnly()) {
+                int bytes = write.operation().sizeBytes();
+                storedBytes += bytes;
+                oversized += bytes > limits.maxRequestBytes() ? 1 : 0;
+                overQuota += storedBytes > limits.quotaBytes() ? 1 : 0;
+            }
+        }
+    }
+
+    @Override
+    public void report(long endNanos, Report report) {
+        report.putIf(limits.maxRequestBytes() > 0, "oversizedWrites", oversized);
+        report.putIf(limits.quotaBytes() > 0, "writesOverQuota", overQuota);
+        report.putIf(limits.maxApplyBacklog() > 0, "applyBacklogs", backlogs);
+    }
+}
