@@ -41,6 +41,10 @@ public enum RuntimeFeature {
     SLOWDOWNS_END(5),
     /** Raft keeps several chunks of a snapshot in flight, and a partial snapshot survives a failed pre-vote. */
     STREAMED_SNAPSHOTS(5),
+    /** Raft's guards on membership changes and compaction apply, which the etcd presets enable. */
+    RAFT_GUARDS(5),
+    /** The size of SWIM's state sync can include every member, as in the memberlist presets. */
+    FULL_STATE_SYNC(5),
     /** A client of the protocol {@code queue} ignores duplicated responses. */
     QUEUE_DEDUPLICATION(5),
     /** The timeout of an operation on a whole server restarts when it gets a connection. */

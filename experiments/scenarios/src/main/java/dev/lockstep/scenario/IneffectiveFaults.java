@@ -35,6 +35,7 @@ public final class IneffectiveFaults {
             .thenComparing(Key::reason, NAMES)
             .thenComparing(Key::cell, NAMES);
 
+    private final Multiset<CrossedLimit> crossedLimits = TreeMultiset.create();
     private final Multiset<String> runsByCell = TreeMultiset.create();
     private final Multiset<Key> runs = TreeMultiset.create(ORDER);
     private final Multiset<Key> occurrences = TreeMultiset.create(ORDER);
@@ -52,6 +53,7 @@ public final class IneffectiveFaults {
      */
     public void add(String cell, RunResult result) {
         if (result.held()) {
+            addCrossed(CrossedLimit.in(result.measures()::get));
             add(cell, result.faults());
             Number excess = result.measures().get("tcpRateExcess");
             addTcpRateExcess(excess);
@@ -91,6 +93,18 @@ public final class IneffectiveFaults {
     @Internal
     public double tcpRateExcess() {
         return tcpRateExcess;
+    }
+
+    /** Adds the limits that one run exceeded. */
+    @Internal
+    public void addCrossed(List<CrossedLimit> limits) {
+        crossedLimits.addAll(limits);
+    }
+
+    /** Returns the number of runs that exceeded a limit without its effect. */
+    @Internal
+    public int runsBeyond(CrossedLimit limit) {
+        return crossedLimits.count(limit);
     }
 
     /** Returns the counts, sorted by fault, reason and cell; empty if every fault had an effect. */

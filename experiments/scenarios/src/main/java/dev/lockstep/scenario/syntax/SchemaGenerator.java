@@ -47,7 +47,9 @@ public final class SchemaGenerator {
                         .putObject(Presets.PRESET)
                         .put("type", "string")
                         .putArray("enum")::add);
-        properties.putObject(Presets.SETTINGS).put("type", "object");
+        ObjectNode settings = properties.putObject(Presets.SETTINGS);
+        ArrayNode forms = settings.putArray("anyOf");
+        List.of("object", "array", "string").forEach(type -> forms.addObject().put("type", type));
         properties.set(Presets.RTT, types.of(Duration.class));
         MeasuredParts.FIELDS.forEach(field -> properties.set(field, orName(properties.get(field))));
         ArrayNode choices = schema.putArray("allOf");
@@ -57,6 +59,10 @@ public final class SchemaGenerator {
         }
         FaultSchemas.widen(types);
         widenOverride(types.definitions().withObjectProperty(NodeOverride.class.getSimpleName()));
+        types.definitions()
+                .withObjectProperty(NodeOverride.class.getSimpleName())
+                .withObjectProperty("properties")
+                .set(Presets.SETTINGS, settings);
         schema.set("$defs", types.definitions());
         return schema;
     }
