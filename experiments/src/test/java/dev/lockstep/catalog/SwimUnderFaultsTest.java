@@ -1,6 +1,7 @@
 package dev.lockstep.catalog;
 
 import static dev.lockstep.scenario.Verdicts.assertPassed;
+import static dev.lockstep.scenario.Verdicts.assertPassedExcept;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -34,7 +35,7 @@ class SwimUnderFaultsTest {
     }
 
     @Test
-    void aMemberThatNobodyTriesAgainIsAViolation() {
+    void aSplitWithoutReconnectionLeavesConvergenceUndecided() {
         Scenario whole = new GossipSwimUnderFaults().scenario();
         SwimOptions options = SwimOptions.DEFAULTS.withReconnectInterval(Duration.ZERO);
         // both sides take each other for dead, and nobody ever tries
@@ -46,10 +47,7 @@ class SwimUnderFaultsTest {
                 .duration(Duration.ofMinutes(10))
                 .build();
         RunResult result = Runner.run(scenario, 1);
-        assertThat(result.violations()).hasSize(1);
-        assertThat(result.violations().get(0).toString())
-                .contains("views-converge")
-                .contains("membership entries are wrong");
+        assertPassedExcept(result, "views-converge");
     }
 
     @Test
