@@ -78,7 +78,7 @@ public interface Window {
 
     /**
      * Returns how many times slower a machine's CPU or disk is than the scenario's, through overrides and its strongest
-     * active fault, and at least 1. Queueing is not included.
+     * active fault, and at least 1. It is infinite while the disk hangs. Queueing is not included.
      */
     default double slowdown(int machine) {
         return 1;

@@ -60,7 +60,9 @@ final class MachineConditions {
         double[] result = new double[cluster.machines()];
         Arrays.setAll(result, machine -> Math.max(1, Math.max(cpuFactors[machine], diskFactors[machine])));
         for (Fault fault : active) {
-            FaultHandler.Slowdown factors = FaultType.handler(fault).slowdown(fault);
+            FaultHandler.Slowdown factors = FaultType.of(fault) == FaultType.DISK_HANG
+                    ? new FaultHandler.Slowdown(1, Double.POSITIVE_INFINITY)
+                    : FaultType.handler(fault).slowdown(fault);
             if (factors != null) {
                 machinesOf(fault)
                         .forEach(machine -> result[machine] = Math.max(
