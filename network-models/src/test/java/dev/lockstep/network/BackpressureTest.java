@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 
 final class BackpressureTest {
 
-    private static final long MILLI = 1_000_000;
+    private static final long ONE_MS_NANOS = 1_000_000;
 
     /** Each message takes 1 ms, and two fit into a queue. */
     private static final Bandwidth NIC = new Bandwidth(BitRate.parse("8Mbps"), new ByteSize(2_000), new ByteSize(40));
@@ -26,7 +26,7 @@ final class BackpressureTest {
         List<FakeTransmission> burst = send(0, 1, 50);
         drain();
         for (int i = 0; i < burst.size(); i++) {
-            assertThat(burst.get(i).arrival()).isEqualTo((i + 1) * MILLI);
+            assertThat(burst.get(i).arrival()).isEqualTo((i + 1) * ONE_MS_NANOS);
         }
     }
 
@@ -37,10 +37,10 @@ final class BackpressureTest {
         FakeTransmission sameSender = send(0, 3, 1).get(0);
         FakeTransmission sameReceiver = send(3, 1, 1).get(0);
         drain();
-        assertThat(one.arrival()).isBetween(95 * MILLI, 101 * MILLI);
-        assertThat(other.arrival()).isEqualTo(101 * MILLI);
-        assertThat(sameSender.arrival()).isLessThan(8 * MILLI);
-        assertThat(sameReceiver.arrival()).isLessThan(8 * MILLI);
+        assertThat(one.arrival()).isBetween(95 * ONE_MS_NANOS, 101 * ONE_MS_NANOS);
+        assertThat(other.arrival()).isEqualTo(101 * ONE_MS_NANOS);
+        assertThat(sameSender.arrival()).isLessThan(8 * ONE_MS_NANOS);
+        assertThat(sameReceiver.arrival()).isLessThan(8 * ONE_MS_NANOS);
     }
 
     @Test
@@ -51,14 +51,14 @@ final class BackpressureTest {
         drain();
         assertThat(before.subList(3, 50))
                 .allMatch(lost -> lost.isLost() && lost.arrivals().isEmpty());
-        assertThat(after).map(FakeTransmission::arrival).containsExactly(4 * MILLI, 5 * MILLI);
+        assertThat(after).map(FakeTransmission::arrival).containsExactly(4 * ONE_MS_NANOS, 5 * ONE_MS_NANOS);
     }
 
     @Test
     void streamsDoNotDisplaceDatagrams() {
         send(0, 1, 50);
-        assertThat(network.probes().send(0, 1, 0)).isBetween(3 * MILLI, 4 * MILLI);
-        assertThat(network.probes().send(2, 1, 0)).isBetween(3 * MILLI, 4 * MILLI);
+        assertThat(network.probes().send(0, 1, 0)).isBetween(3 * ONE_MS_NANOS, 4 * ONE_MS_NANOS);
+        assertThat(network.probes().send(2, 1, 0)).isBetween(3 * ONE_MS_NANOS, 4 * ONE_MS_NANOS);
     }
 
     private List<FakeTransmission> send(int from, int to, int count) {
@@ -70,6 +70,6 @@ final class BackpressureTest {
     }
 
     private void drain() {
-        time.passUntil(1_000 * MILLI);
+        time.passUntil(1_000 * ONE_MS_NANOS);
     }
 }

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.CsvFileSource;
 
 class CongestionControlTest {
 
-    private static final long MS = 1_000_000;
-    private static final long SECOND = 1_000 * MS;
+    private static final long ONE_MS_NANOS = 1_000_000;
+    private static final long SECOND = 1_000 * ONE_MS_NANOS;
     private static final NetworkConfig WAN =
             Networks.mesh(Duration.ofMillis(50)).withCongestionControl(CUBIC);
 
@@ -45,7 +45,7 @@ class CongestionControlTest {
         long delayMillis(long atNanos, int bytes) {
             FakeTransmission message = send(atNanos, bytes);
             time.pass();
-            return message.delay() / MS;
+            return message.delay() / ONE_MS_NANOS;
         }
 
         List<FakeTransmission> sendEvery(long gapNanos, int count, int bytes) {
@@ -66,7 +66,7 @@ class CongestionControlTest {
     void anIdleConnectionStartsSlowlyAgain() {
         Link link = new Link(WAN);
         link.send(0, 150 * PACKET_BYTES);
-        assertThat(link.delayMillis(450 * MS, 70 * PACKET_BYTES)).isEqualTo(50);
+        assertThat(link.delayMillis(450 * ONE_MS_NANOS, 70 * PACKET_BYTES)).isEqualTo(50);
         assertThat(link.delayMillis(10 * SECOND, 70 * PACKET_BYTES)).isEqualTo(250);
     }
 
@@ -84,7 +84,7 @@ class CongestionControlTest {
             Link link = new Link(config);
             Random random = new Random(1);
             List<FakeTransmission> sent = LongStream.range(0, 5_000)
-                    .mapToObj(i -> link.send(i * 20 * MS, random.nextInt(1 << random.nextInt(16))))
+                    .mapToObj(i -> link.send(i * 20 * ONE_MS_NANOS, random.nextInt(1 << random.nextInt(16))))
                     .toList();
             link.time.pass();
             assertThat(sent.stream()
@@ -101,11 +101,11 @@ class CongestionControlTest {
         Link link = new Link(WAN);
         FakeTransmission large = link.send(0, 1_000_000);
         link.network.disconnect(1);
-        assertThat(link.delayMillis(MS, 100)).isEqualTo(50);
+        assertThat(link.delayMillis(ONE_MS_NANOS, 100)).isEqualTo(50);
         assertThat(large.dropped()).isEqualTo(DropReason.RECEIVER_DOWN);
 
         Link dead = new Link(WAN.withLoss(1));
-        List<FakeTransmission> sent = dead.sendEvery(MS, 100, 1_000);
+        List<FakeTransmission> sent = dead.sendEvery(ONE_MS_NANOS, 100, 1_000);
         dead.time.pass();
         assertThat(sent).allMatch(FakeTransmission::isLost);
     }
@@ -113,9 +113,9 @@ class CongestionControlTest {
     @Test
     void onlyABacklogCountsAsLimitedByTheWindow() {
         Link link = new Link(WAN.withLoss(0.01));
-        link.sendEvery(100 * MS, 100, 100);
+        link.sendEvery(100 * ONE_MS_NANOS, 100, 100);
         assertThat(link.network.windowLimitedNanos(0)).isZero();
-        long nanos = link.delayMillis(10 * SECOND, 2_000_000) * MS;
+        long nanos = link.delayMillis(10 * SECOND, 2_000_000) * ONE_MS_NANOS;
         assertThat(link.network.windowLimitedNanos(0)).isBetween(nanos * 9 / 10, nanos);
     }
 
@@ -153,7 +153,7 @@ class CongestionControlTest {
         double cubicRatio = throughput(path.withCongestionControl(CUBIC)) / cubic;
         double renoRatio = throughput(path.withCongestionControl(RENO)) / reno;
         Link link = new Link(path.withCongestionControl(CUBIC));
-        List<FakeTransmission> sent = link.sendEvery(20 * MS, 51_000, 200);
+        List<FakeTransmission> sent = link.sendEvery(20 * ONE_MS_NANOS, 51_000, 200);
         link.time.pass();
         long[] delays = sent.stream()
                 .skip(1_000)
