@@ -119,6 +119,7 @@ final class SnapshotSender {
 
     /** Sends as many chunks as the window and the throttle allow. */
     private void sendChunks(NodeContext context, Leader leader, int follower, Transfer transfer) {
+        compaction.pause(context);
         long nowNanos = context.monotonicNanos();
         while (transfer.hasRoom(chunkBytes) && transfer.nextChunkNanos <= nowNanos) {
             leader.nextRound();
