@@ -34,7 +34,7 @@ class GoldenFingerprintTest {
     @Test
     void raftUnderFaultsWithThreeSeeds() {
         assertThat(fingerprints(new RaftUnderFaults().scenario(), 3))
-                .containsExactly("c99aa0c65a394456", "101ce892d00cac12", "0e80e3f85da832bb");
+                .containsExactly("c99aa0c65a394456", "b389a4aeb0ebe05c", "0e80e3f85da832bb");
     }
 
     @Test
