@@ -117,6 +117,48 @@ class NoFalseAlarmTest {
                 .doesNotContain("violation of");
     }
 
+    @Test
+    void transfersThatACongestionWindowDelaysBeyondTheTimeoutAreUndecided() throws IOException {
+        for (String rate : List.of("0.5", "4")) {
+            Subject server = serverBehindWindows(rate, "60kB");
+
+            Report report = Commands.run(server);
+
+            assertThat(report.failed()).as(report.text()).isFalse();
+            assertThat(report.text()).containsPattern("progress +undecided.*the congestion window of node");
+        }
+    }
+
+    @Test
+    void aCongestionWindowDoesNotExcuseASilentServer() throws IOException {
+        Subject small = serverBehindWindows("4", "2kB").with("options.properties.symptom=SILENT");
+        Subject large = serverBehindWindows("4", "60kB").with("options.properties.symptom=SILENT");
+
+        assertThat(Commands.run(small).text()).contains("violation of progress");
+        assertThat(Commands.run(large).text()).containsPattern("progress +(failed|undecided)");
+    }
+
+    @Test
+    void finalReadsAreUndecidedIfSlowStartOutlastsTheTimeout() throws IOException {
+        Subject server = serverBehindWindows("1", "60kB")
+                .with("network.loss=0", "network.topology.mesh.delay=300ms", "duration=10s");
+
+        assertThat(Commands.run(server).text())
+                .containsPattern("no final read, but the congestion window")
+                .doesNotContain("violation of");
+    }
+
+    private Subject serverBehindWindows(String rate, String valueSize) throws IOException {
+        return subject(EntryPoint.WHOLE_SERVER, "canary", Environment.WAN, 2)
+                .asWholeServer()
+                .with(
+                        "network={topology: {mesh: {delay: 200ms}}, loss: 0.03, congestionControl: CUBIC}",
+                        "workload={openLoop: {rate: %s, operations: {keys: {count: 2}, readShare: 0, valueSize: %s}}}"
+                                .formatted(rate, valueSize),
+                        "options.client.timeout=1500ms",
+                        "duration=100s");
+    }
+
     private static List<String> stores(EntryPoint entry, int turn) {
         if (entry == EntryPoint.CALIBRATE || entry == EntryPoint.GENERATED_SCENARIOS) {
             // the stages of the one end before an election, and the other names its protocol in an annotation

@@ -50,7 +50,7 @@ public final class ModeledNetwork implements Network {
     private final Supplier<Transport> transports;
     private final Transport datagrams;
     private final CongestionControl congestionControl;
-    private final WindowedStream.@Nullable Shared windows;
+    private final @Nullable WindowWaits windows;
     private final LossyLinkMeter lossyLinks;
 
     /** Whether the links themselves stand for TCP connections. */
@@ -113,10 +113,10 @@ public final class ModeledNetwork implements Network {
         this.datagrams = new DatagramTransport(pipeline);
         this.congestionControl = Objects.requireNonNullElse(config.congestionControl(), CongestionControl.NONE);
         this.isReliable = config.ordering() == LinkOrdering.IN_ORDER && timing.attempts() > 0;
-        WindowedStream.Shared shared = isReliable && congestionControl != CongestionControl.NONE
-                ? new WindowedStream.Shared(congestionControl, timing, bandwidth, cluster.size())
+        this.windows = congestionControl == CongestionControl.NONE ? null : new WindowWaits(cluster.size());
+        WindowedStream.Shared shared = isReliable && windows != null
+                ? new WindowedStream.Shared(congestionControl, timing, bandwidth, windows)
                 : null;
-        this.windows = shared;
         this.lossyLinks = new LossyLinkMeter(delays, config.burstLoss(), cluster.size());
         this.socketTransports =
                 () -> new InOrderTransport(pipeline, new RetransmissionTiming(delays, NO_RETRANSMISSION));
@@ -159,9 +159,10 @@ public final class ModeledNetwork implements Network {
         return congestionControl;
     }
 
-    /** Returns for how long a node's links have sent messages that waited over a round trip for the congestion window. */
-    long windowLimitedNanos(int node) {
-        return windows == null ? 0 : windows.limitedNanos[node];
+    /** Returns for how long congestion windows have delayed a node's sockets, or its links by over a round trip. */
+    @Internal
+    public long windowLimitedNanos(int node) {
+        return windows == null ? 0 : windows.totalNanos(node);
     }
 
     /** Returns the highest factor by which a lossy link has exceeded the rate of loss-based TCP, if any has. */
@@ -421,13 +422,23 @@ public final class ModeledNetwork implements Network {
                 transmission.drop(dropped);
             } else if (transmission.message() instanceof DatagramMessage) {
                 datagrams.carry(transmission, current);
+            } else if (sockets != null && transmission.message() instanceof SocketMessage segment) {
+                countWait(segment, transmission);
+                sockets.carry(transmission, current);
             } else if (sockets != null) {
-                (transmission.message() instanceof SocketMessage ? sockets : transport).carry(transmission, current);
+                transport.carry(transmission, current);
             } else {
                 transport.carry(transmission, current);
                 if (lossyLinks.counts(current) && (isReliable || transmission.message() instanceof SocketMessage)) {
                     lossyLinks.record(current);
                 }
+            }
+        }
+
+        private void countWait(SocketMessage segment, Transmission transmission) {
+            if (windows != null && segment.windowWaitNanos() > 0) {
+                long nowNanos = transmission.sentNanos();
+                windows.add(transmission.from(), nowNanos - segment.windowWaitNanos(), nowNanos);
             }
         }
 

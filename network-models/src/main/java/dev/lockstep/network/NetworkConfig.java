@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param jitter episodes of increased delay, or null for none
  * @param bandwidth the speed and send queue of each node's NIC, or null for unlimited
  * @param retransmission how in-order links recover from loss
- * @param congestionControl the congestion window of in-order links and simulated sockets, or null for none
+ * @param congestionControl the congestion window of in-order links and simulated sockets, or null for none. Under loss,
+ *     the p99 latency of small messages is up to half too low
  */
 public record NetworkConfig(
         Topology topology,

@@ -55,27 +55,9 @@ final class WindowedStream {
     private record Waiting(Postponed message, long readyNanos) {}
 
     /** What all streams of a network have in common. */
-    static final class Shared {
-        /** See {@link ModeledNetwork#windowLimitedNanos}. */
-        final long[] limitedNanos;
-
-        private final long[] limitedUntilNanos;
-        private final CongestionControl control;
-        private final RetransmissionTiming timing;
-        private final double nicNanosPerByte;
-
-        Shared(CongestionControl control, RetransmissionTiming timing, @Nullable Bandwidth nic, int nodes) {
-            this.control = control;
-            this.timing = timing;
-            this.nicNanosPerByte = nic == null ? 0 : 8e9 / nic.rate().bitsPerSecond();
-            this.limitedNanos = new long[nodes];
-            this.limitedUntilNanos = new long[nodes];
-        }
-
-        /** Counts a period once, however many streams of the node were limited in it. */
-        private void countLimited(int node, long fromNanos, long untilNanos) {
-            limitedNanos[node] += Math.max(0, untilNanos - Math.max(fromNanos, limitedUntilNanos[node]));
-            limitedUntilNanos[node] = untilNanos;
+    record Shared(CongestionControl control, RetransmissionTiming timing, double nicNanosPerByte, WindowWaits waits) {
+        Shared(CongestionControl control, RetransmissionTiming timing, @Nullable Bandwidth nic, WindowWaits waits) {
+            this(control, timing, nic == null ? 0 : 8e9 / nic.rate().bitsPerSecond(), waits);
         }
     }
 
@@ -136,7 +118,7 @@ final class WindowedStream {
             long readyNanos = nextReadyNanos();
             if (nowNanos - readyNanos > 2 * ackDelayNanos) {
                 // a longer gap is an outage of the link, not a limit of the window
-                shared.countLimited(from, Math.max(lastSentNanos, nowNanos - timeoutNanos), nowNanos);
+                shared.waits.add(from, Math.max(lastSentNanos, nowNanos - timeoutNanos), nowNanos);
             }
             long atNanos = Math.max(nowNanos, readyNanos);
             send(nextPacket(nowNanos, atNanos), atNanos);

@@ -5,4 +5,9 @@ package dev.lockstep.node;
 public interface SocketMessage extends Message {
     /** Returns the source port and the destination port, as in {@code 40312>2888}. */
     String ports();
+
+    /** Returns for how long the sender's congestion window has delayed data since the previous message of the connection. */
+    default long windowWaitNanos() {
+        return 0;
+    }
 }

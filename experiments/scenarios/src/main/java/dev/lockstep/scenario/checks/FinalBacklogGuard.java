@@ -5,6 +5,7 @@ import dev.lockstep.check.InvariantViolation;
 import dev.lockstep.check.Undecided;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.kernel.Simulation;
+import dev.lockstep.network.ModeledNetwork;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.ExternalSystem;
 import dev.lockstep.scenario.Scenario;
@@ -12,18 +13,24 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reports a server that is silent in the final phase as undecided if its group is still writing the backlog of the load. */
+/** Reports a server that is silent in the final phase as undecided if its group is still writing the backlog of the load,
+ * or waits for congestion windows. */
 final class FinalBacklogGuard extends InterceptingCheck {
 
     private final Scenario scenario;
+    private final ModeledNetwork network;
     private final Supplier<@Nullable Simulation> simulation;
 
     /** The disk time of each replica when the load ended. Empty before that, and on real processes. */
     private long[] diskNanos = {};
 
-    FinalBacklogGuard(Invariant check, Scenario scenario, Supplier<@Nullable Simulation> simulation) {
+    private long[] windowNanos = {};
+
+    FinalBacklogGuard(
+            Invariant check, Scenario scenario, ModeledNetwork network, Supplier<@Nullable Simulation> simulation) {
         super(check);
         this.scenario = scenario;
+        this.network = network;
         this.simulation = simulation;
     }
 
@@ -41,6 +48,9 @@ final class FinalBacklogGuard extends InterceptingCheck {
             diskNanos = IntStream.range(0, scenario.nodes())
                     .mapToLong(host::diskNanos)
                     .toArray();
+            windowNanos = IntStream.range(0, scenario.nodes())
+                    .mapToLong(network::windowLimitedNanos)
+                    .toArray();
         }
         super.observe(timeNanos, node, event);
     }
@@ -54,17 +64,21 @@ final class FinalBacklogGuard extends InterceptingCheck {
             long phaseNanos = nowNanos - scenario.duration().toNanos();
             int silent = violation.facts().nodes().get(0);
             for (int node = 0; node < diskNanos.length; node++) {
-                boolean wasBusy = host.diskNanos(node) - diskNanos[node] > phaseNanos / 2;
-                if (wasBusy && groups.groupOf(node) == groups.groupOf(silent)) {
-                    return new Undecided(
-                            name(),
-                            "server " + silent,
-                            0,
-                            "it served no final read, but the disk of server " + node
-                                    + " was still busy; increase options.finalReads");
+                String cause = backlogOf(host, node, phaseNanos);
+                if (cause != null && groups.groupOf(node) == groups.groupOf(silent)) {
+                    return new Undecided(name(), "server " + silent, 0, "it served no final read, but " + cause);
                 }
             }
         }
         throw violation;
+    }
+
+    private @Nullable String backlogOf(Simulation host, int node, long phaseNanos) {
+        if (host.diskNanos(node) - diskNanos[node] > phaseNanos / 2) {
+            return "the disk of server " + node + " was still busy; increase options.finalReads";
+        } else if (network.windowLimitedNanos(node) - windowNanos[node] > GuestLoad.WINDOW_LIMITED * phaseNanos) {
+            return "the congestion window of server " + node + " was delaying its data";
+        }
+        return null;
     }
 }

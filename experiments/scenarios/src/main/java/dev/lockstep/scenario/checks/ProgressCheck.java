@@ -70,7 +70,7 @@ final class ProgressCheck implements ProgressLimits {
     private final Invariant invariant;
     private @Nullable Simulation simulation;
     private boolean isStoppedEarly;
-    private final DiskUtilization disks = new DiskUtilization();
+    private final GuestLoad guestLoad = new GuestLoad();
 
     /** Known once the nodes have started. A simulation with guests runs on one thread. */
     private final Supplier<Boolean> hasGuests =
@@ -235,7 +235,7 @@ final class ProgressCheck implements ProgressLimits {
     @Override
     public void sampleLoad() {
         if (simulation != null && hasGuests.get()) {
-            disks.sample(simulation, scenario.nodes());
+            guestLoad.sample(simulation, run.network(), run.cluster());
         }
     }
 
@@ -283,7 +283,8 @@ final class ProgressCheck implements ProgressLimits {
         }
         String saturated = saturation(interval);
         if (saturated == null) {
-            saturated = disks.describe(interval, faulty);
+            saturated =
+                    guestLoad.describe(interval, faulty, timeouts.get().round.toNanos());
         }
         if (saturated != null) {
             return saturated;

@@ -276,7 +276,7 @@ public final class RunChecks {
         List<Invariant> invariants = settings.invariants() ? MixedOptionsInvariant.of(run.scenario()) : List.of();
         for (Invariant invariant : invariants) {
             if (!deployment.finalPhase().isZero() && invariant.name().equals(ExternalSystem.FINAL_READS)) {
-                add(new FinalBacklogGuard(invariant, run.scenario(), () -> simulation), obstacle);
+                add(new FinalBacklogGuard(invariant, run.scenario(), run.network(), () -> simulation), obstacle);
             } else {
                 addOfProtocol(invariant, obstacle);
             }

@@ -284,7 +284,7 @@ final class Connection extends Endpoint {
             duplicateAcks = 0;
             timer.acknowledged(out.acknowledged(), nowNanos);
             if (congestion != null) {
-                congestion.acknowledged(out.acknowledged() - before, nowNanos);
+                congestion.acknowledged(out.acknowledged() - before, nowNanos, timer.timeoutNanos());
             }
         } else if (!out.isInFlight()) {
             if (out.canSend()) {
@@ -362,6 +362,9 @@ final class Connection extends Endpoint {
         long highestBefore = out.highest();
         boolean isFresh = out.next() == highestBefore;
         sendData();
+        if (congestion != null) {
+            congestion.finishSending(nowNanos);
+        }
         boolean isHandshake = state != State.ESTABLISHED;
         if (isHandshake ? pending != null && timeouts == 0 : isFresh && out.highest() > highestBefore) {
             timer.measure(out.highest(), nowNanos);
@@ -416,7 +419,8 @@ final class Connection extends Endpoint {
     }
 
     private void send(Kind kind, long sequence, byte[] data) {
-        tcp.send(new Segment(kind, flow, sequence, in.received(), in.announce(), data));
+        long waitNanos = congestion == null ? 0 : congestion.takeWaitNanos();
+        tcp.send(new Segment(kind, flow, sequence, in.received(), in.announce(), data, waitNanos));
     }
 
     private void end(@Nullable String cause) {

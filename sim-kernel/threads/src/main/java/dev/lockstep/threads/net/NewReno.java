@@ -9,6 +9,8 @@ import dev.lockstep.node.CongestionWindow;
  * Each duplicate acknowledgement means that one packet has left the network.
  */
 final class NewReno {
+    private static final long NEVER = Long.MAX_VALUE;
+
     private final CongestionWindow window;
     private final Outbound out;
 
@@ -18,6 +20,10 @@ final class NewReno {
     /** The highest sequence number at the last reduction of the window. */
     private long recoveryPoint;
 
+    /** Since when data has waited for the window, not counting the time before the last acknowledgement. */
+    private long waitingSinceNanos = NEVER;
+
+    private long waitNanos;
     private long lastAckNanos;
     private boolean isTimedOut;
     private boolean isRepairDue;
@@ -42,7 +48,24 @@ final class NewReno {
         }
     }
 
-    void acknowledged(long bytes, long nowNanos) {
+    /** Notes whether the window has left data unsent. Data that the peer has no room for does not wait for the window. */
+    void finishSending(long nowNanos) {
+        waitingSinceNanos = out.canSend() ? Math.min(waitingSinceNanos, nowNanos) : NEVER;
+    }
+
+    /** Returns the time that data has waited for the window since the last call. */
+    long takeWaitNanos() {
+        long nanos = waitNanos;
+        waitNanos = 0;
+        return nanos;
+    }
+
+    void acknowledged(long bytes, long nowNanos, long timeoutNanos) {
+        if (waitingSinceNanos != NEVER) {
+            // a longer gap is an outage of the link or the peer, not a limit of the window
+            waitNanos += Math.min(nowNanos - waitingSinceNanos, timeoutNanos);
+            waitingSinceNanos = nowNanos;
+        }
         double packets = (double) bytes / PACKET_BYTES;
         boolean wasRecovering = out.acknowledged() - bytes < recoveryPoint;
         window.acknowledged(packets, wasRecovering, nowNanos);

@@ -20,6 +20,9 @@ public final class Segment implements SocketMessage {
 
     final byte[] data;
 
+    /** For the network's statistics; not on the wire. */
+    private final long windowWaitNanos;
+
     /** The role of a segment. A FIN can carry data; a probe requests an acknowledgement. */
     enum Kind {
         SYN("TcpSyn"),
@@ -49,18 +52,19 @@ public final class Segment implements SocketMessage {
         }
     }
 
-    Segment(Kind kind, Flow flow, long sequence, long acknowledged, long limit, byte[] data) {
+    Segment(Kind kind, Flow flow, long sequence, long acknowledged, long limit, byte[] data, long windowWaitNanos) {
         this.kind = kind;
         this.flow = flow;
         this.sequence = sequence;
         this.acknowledged = acknowledged;
         this.limit = limit;
         this.data = data;
+        this.windowWaitNanos = windowWaitNanos;
     }
 
     /** Returns the reply of a host that does not know this segment's connection. */
     Segment rejection() {
-        return new Segment(Kind.RESET, flow.reversed(flow.toId), acknowledged, 0, 0, NO_DATA);
+        return new Segment(Kind.RESET, flow.reversed(flow.toId), acknowledged, 0, 0, NO_DATA, 0);
     }
 
     /** Returns the sequence number after this segment. */
@@ -103,6 +107,11 @@ public final class Segment implements SocketMessage {
     @Override
     public String ports() {
         return flow.fromPort + ">" + flow.toPort;
+    }
+
+    @Override
+    public long windowWaitNanos() {
+        return windowWaitNanos;
     }
 
     @Override
