@@ -10,6 +10,7 @@ import dev.lockstep.network.LinkOrdering;
 import dev.lockstep.network.NetworkConfig;
 import dev.lockstep.network.Retransmission;
 import dev.lockstep.network.Topology;
+import dev.lockstep.node.CongestionControl;
 import dev.lockstep.protocol.KeyedDraw;
 import dev.lockstep.scenario.checks.Environment;
 import java.time.Duration;
@@ -57,8 +58,15 @@ final class NetworkGenerator {
         if (pins.has("network")) {
             return healthy(draw, scale);
         }
-        NetworkConfig network = any(draw, scale);
+        NetworkConfig network = withWindow(any(draw, scale), draw);
         return Environment.loss(network) > 0 && usesSockets.getAsBoolean() ? healthy(draw, scale) : network;
+    }
+
+    /** Gives some in-order links a congestion window. */
+    private static NetworkConfig withWindow(NetworkConfig network, KeyedDraw draw) {
+        return network.ordering() == LinkOrdering.IN_ORDER && draw.happens("congestion window", 0.3)
+                ? network.withCongestionControl(draw.oneOf("congestion control", List.of(CongestionControl.values())))
+                : network;
     }
 
     private static NetworkConfig any(KeyedDraw draw, TimeoutScale scale) {

@@ -94,10 +94,6 @@ record Exclusion(List<String> protocols, List<String> items, String reason) {
                     "network.retransmission.attempts"),
             of(
                     ANY,
-                    "only delays messages, as degrade faults do, and its backlog would leave liveness undecided",
-                    "network.congestionControl"),
-            of(
-                    ANY,
                     "only reshapes a distribution that is varied otherwise",
                     "network.bandwidth.header",
                     "network.burstLoss.lossInGood",

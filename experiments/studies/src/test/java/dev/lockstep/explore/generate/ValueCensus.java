@@ -53,6 +53,7 @@ final class ValueCensus {
         if (value == null) {
             required.add(path);
         } else if (type.isEnum()) {
+            seen.add(path);
             addOneOf(path, List.of(type.getEnumConstants()), value);
         } else if (value instanceof Boolean) {
             addOneOf(path, List.of(false, true), value);
