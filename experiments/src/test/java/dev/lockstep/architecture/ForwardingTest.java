@@ -95,7 +95,6 @@ class ForwardingTest {
                     "reads the simulation, whatever its delegate reads"),
             new Exemption("SteppedRun.Described.describe .*", "exists to replace the description"),
             new Exemption("WindowedStream.Packet\\..*", "has parts of several messages, and does not stand in for one"),
-            new Exemption("WindowedTransport.carry .*", "passes on packets instead of the message"),
             new Exemption("ModeledNetwork.congestionControl .*", "is the same for all lanes"),
             new Exemption("Contradiction.onStore .*", "alters messages only"),
             new Exemption("ObservedValuesModel.narrowedTo .*", "is already narrowed"),

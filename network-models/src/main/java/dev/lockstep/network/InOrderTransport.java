@@ -55,21 +55,31 @@ final class InOrderTransport implements Transport {
 
     @Override
     public void carry(Transmission transmission, Flight flight) {
-        lastArrival.expireBefore(transmission.sentNanos() - EXPIRY_NANOS);
-        pipeline.pass(flight);
-        if (flight.arrives()) {
-            long atNanos = lastArrival.advance(flight.from(), flight.to(), flight.arrivalNanos());
-            if (atNanos != PairTable.HELD) {
-                transmission.deliver(atNanos);
-                return;
-            }
+        long atNanos = pass(flight);
+        if (atNanos != PairTable.HELD) {
+            transmission.deliver(atNanos);
+            return;
         }
         Postponed message = timing.attempts() == 0 ? null : transmission.postpone();
         if (message == null) {
             transmission.drop(flight.lossReason());
         } else {
-            recoveryOf(flight.from(), flight.to()).add(message, flight);
+            recover(message, flight);
         }
+    }
+
+    /** Returns when a first transmission is delivered, or {@link PairTable#HELD} if it or an earlier message is lost. */
+    long pass(Flight flight) {
+        lastArrival.expireBefore(flight.submittedNanos() - EXPIRY_NANOS);
+        pipeline.pass(flight);
+        return flight.arrives()
+                ? lastArrival.advance(flight.from(), flight.to(), flight.arrivalNanos())
+                : PairTable.HELD;
+    }
+
+    /** Takes over a message that {@link #pass} has held. */
+    void recover(Postponed message, Flight passed) {
+        recoveryOf(passed.from(), passed.to()).add(message, passed);
     }
 
     @Override

@@ -11,7 +11,6 @@ import dev.lockstep.random.Mix;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +26,7 @@ final class WindowedStream {
     final int from;
     final int to;
 
-    private final Transport link;
+    private final InOrderTransport link;
     private final CongestionWindow window;
     private final Shared shared;
     private final long ackDelayNanos;
@@ -35,8 +34,8 @@ final class WindowedStream {
     private final Flight flight;
     private final Queue<Waiting> waiting = new ArrayDeque<>();
 
-    /** The packets that reach the receiver, and whose acknowledgement has not been applied yet. */
-    private final Queue<Packet> acks = new ArrayDeque<>();
+    /** The acknowledgements that have not been applied yet. */
+    private final Queue<Ack> acks = new ArrayDeque<>();
 
     /** The bytes of the first waiting message that have been sent. */
     private int offset;
@@ -52,7 +51,10 @@ final class WindowedStream {
     private long wakeNanos = NEVER;
     private boolean isClosed;
 
-    private record Waiting(Postponed message, long readyNanos) {}
+    /** A message, with the time at which it has passed the NIC and the delay that faults add to its type. */
+    private record Waiting(Postponed message, long readyNanos, long extraDelayNanos) {}
+
+    private record Ack(long packetNumber, long atNanos) {}
 
     /** What all streams of a network have in common. */
     record Shared(CongestionControl control, RetransmissionTiming timing, double nicNanosPerByte, WindowWaits waits) {
@@ -61,7 +63,7 @@ final class WindowedStream {
         }
     }
 
-    WindowedStream(Transport link, Shared shared, Transmission first) {
+    WindowedStream(InOrderTransport link, Shared shared, Transmission first) {
         this.from = first.from();
         this.to = first.to();
         this.link = link;
@@ -75,21 +77,22 @@ final class WindowedStream {
     /**
      * Sends or queues a message. Returns false if it has to wait, but its host cannot postpone it.
      *
-     * @param readyNanos when the message has passed the sender's NIC
+     * @param started the message after the sender's NIC and the filters
      */
-    boolean offer(Transmission message, long readyNanos) {
+    boolean offer(Transmission message, Flight started) {
         long nowNanos = message.sentNanos();
+        long readyNanos = started.sentNanos();
         applyAcks(nowNanos);
         if (waiting.isEmpty() && inFlight == 0) {
             window.resume(nowNanos - lastSentNanos, timeoutNanos);
         }
         if (waiting.isEmpty() && message.sizeBytes() <= PACKET_BYTES && maySend(readyNanos, nowNanos)) {
-            send(new Packet(message, 0, message.sizeBytes(), nowNanos, List.of(message)), readyNanos);
+            sendAlone(message, started);
             return true;
         }
         Postponed postponed = message.postpone();
         if (postponed != null) {
-            waiting.add(new Waiting(postponed, readyNanos));
+            waiting.add(new Waiting(postponed, readyNanos, started.arrivalNanos() - readyNanos));
             sendWaiting(nowNanos);
         }
         return postponed != null;
@@ -108,6 +111,26 @@ final class WindowedStream {
         return isClosed;
     }
 
+    /** Sends a message that is one whole packet. It needs a {@link Packet} only for loss recovery. */
+    private void sendAlone(Transmission message, Flight started) {
+        long nowNanos = message.sentNanos();
+        int sizeBytes = message.sizeBytes();
+        countSent(started.sentNanos());
+        long atNanos = link.pass(started);
+        if (atNanos != PairTable.HELD) {
+            acks.add(new Ack(sentPackets, atNanos + ackDelayNanos));
+            deliverInOrder(message, atNanos);
+            return;
+        }
+        Postponed held = message.postpone();
+        if (held == null) {
+            message.drop(started.lossReason());
+            close(started.lossReason());
+        } else {
+            link.recover(new Packet(held, 0, sizeBytes, nowNanos, List.of(held)), started);
+        }
+    }
+
     /** A short wait at the NIC needs no event. During a longer one, the window may change. */
     private boolean maySend(long readyNanos, long nowNanos) {
         return window.admits(inFlight) && readyNanos <= nowNanos + ackDelayNanos;
@@ -121,7 +144,7 @@ final class WindowedStream {
                 shared.waits.add(from, Math.max(lastSentNanos, nowNanos - timeoutNanos), nowNanos);
             }
             long atNanos = Math.max(nowNanos, readyNanos);
-            send(nextPacket(nowNanos, atNanos), atNanos);
+            sendNextPacket(nowNanos, atNanos);
         }
         scheduleWake();
     }
@@ -133,37 +156,48 @@ final class WindowedStream {
         return next.readyNanos - (long) (laterBytes * shared.nicNanosPerByte);
     }
 
-    private Packet nextPacket(long nowNanos, long atNanos) {
+    private void sendNextPacket(long nowNanos, long atNanos) {
         Postponed first = waiting.element().message;
         int firstOffset = offset;
         List<Transmission> completed = new ArrayList<>();
         int bytes = 0;
+        long extraDelayNanos = 0;
         while (bytes < PACKET_BYTES && !waiting.isEmpty() && nextReadyNanos() <= atNanos) {
             int remaining = waiting.element().message.sizeBytes() - offset;
             int taken = Math.min(remaining, PACKET_BYTES - bytes);
             bytes += taken;
             offset += taken;
             if (taken == remaining) {
+                extraDelayNanos = Math.max(extraDelayNanos, waiting.element().extraDelayNanos);
                 completed.add(waiting.remove().message);
                 offset = 0;
             }
         }
-        return new Packet(first, firstOffset, bytes, nowNanos, completed);
-    }
-
-    private void send(Packet packet, long atNanos) {
-        window.sent(++inFlight);
-        lastSentNanos = atNanos;
+        countSent(atNanos);
+        Packet packet = new Packet(first, firstOffset, bytes, nowNanos, completed);
         flight.begin(packet);
         flight.sendAt(atNanos);
+        flight.delay(extraDelayNanos);
         link.carry(packet, flight);
     }
 
+    private void countSent(long atNanos) {
+        sentPackets++;
+        window.sent(++inFlight);
+        lastSentNanos = atNanos;
+    }
+
+    private void deliverInOrder(Transmission message, long atNanos) {
+        // distinct times preserve the order if ties are shuffled
+        lastDeliveryNanos = Math.max(atNanos, lastDeliveryNanos + 1);
+        message.deliver(lastDeliveryNanos);
+    }
+
     private void applyAcks(long nowNanos) {
-        while (!acks.isEmpty() && acks.element().ackNanos <= nowNanos) {
-            Packet packet = acks.remove();
+        while (!acks.isEmpty() && acks.element().atNanos <= nowNanos) {
+            Ack ack = acks.remove();
             inFlight--;
-            window.acknowledged(1, packet.number <= recoveryPoint, packet.ackNanos);
+            window.acknowledged(1, ack.packetNumber <= recoveryPoint, ack.atNanos);
         }
     }
 
@@ -172,7 +206,7 @@ final class WindowedStream {
         if (!waiting.isEmpty() && window.admits(inFlight)) {
             wakeAt(nextReadyNanos());
         } else if (!acks.isEmpty()) {
-            wakeAt(acks.element().ackNanos);
+            wakeAt(acks.element().atNanos);
         }
     }
 
@@ -194,21 +228,20 @@ final class WindowedStream {
 
     /** Consecutive bytes of the stream, which the link treats as one message. */
     final class Packet implements Postponed {
-        private final long number = ++sentPackets;
+        private final long number = sentPackets;
         private final int firstOffset;
         private final int sizeBytes;
         private final long sentNanos;
 
         /** The message of the first byte, which keys the random numbers. */
-        private Transmission first;
+        private final Postponed first;
 
         /** The messages whose last byte is in this packet. */
-        private List<Transmission> completed;
+        private final List<Transmission> completed;
 
-        private long ackNanos = NEVER;
+        private boolean hasArrived;
 
-        private Packet(
-                Transmission first, int firstOffset, int sizeBytes, long sentNanos, List<Transmission> completed) {
+        private Packet(Postponed first, int firstOffset, int sizeBytes, long sentNanos, List<Transmission> completed) {
             this.first = first;
             this.firstOffset = firstOffset;
             this.sizeBytes = sizeBytes;
@@ -222,11 +255,11 @@ final class WindowedStream {
 
         /** Records that the packet reaches the receiver, which acknowledges it even if an earlier one is missing. */
         void arrives(long atNanos) {
-            if (ackNanos == NEVER) {
-                ackNanos = atNanos + ackDelayNanos;
-                acks.add(this);
+            if (!hasArrived) {
+                hasArrived = true;
+                acks.add(new Ack(number, atNanos + ackDelayNanos));
                 if (acks.size() == 1) {
-                    wakeAt(ackNanos);
+                    wakeAt(atNanos + ackDelayNanos);
                 }
             }
         }
@@ -274,9 +307,7 @@ final class WindowedStream {
         public void deliver(long atNanos) {
             arrives(atNanos);
             for (int i = 0; i < completed.size(); i++) {
-                // distinct times preserve the order if ties are shuffled
-                lastDeliveryNanos = Math.max(atNanos, lastDeliveryNanos + 1);
-                completed.get(i).deliver(lastDeliveryNanos);
+                deliverInOrder(completed.get(i), atNanos);
             }
         }
 
@@ -293,21 +324,13 @@ final class WindowedStream {
         }
 
         @Override
-        public @Nullable Postponed postpone() {
-            if (!(first instanceof Postponed)) {
-                Postponed message = first.postpone();
-                if (message == null) {
-                    return null;
-                }
-                first = message;
-                completed = List.of(message);
-            }
+        public Postponed postpone() {
             return this;
         }
 
         @Override
         public void act(long atNanos, Runnable action) {
-            Objects.requireNonNull(first.postpone()).act(atNanos, action);
+            first.act(atNanos, action);
         }
     }
 }

@@ -9,11 +9,11 @@ import java.util.Map;
 /** Adds congestion control to an {@link InOrderTransport}, with a {@link WindowedStream} for each directed pair of nodes. */
 final class WindowedTransport implements Transport {
 
-    private final Transport packets;
+    private final InOrderTransport packets;
     private final WindowedStream.Shared shared;
     private final Map<Long, WindowedStream> streams = new LinkedHashMap<>();
 
-    WindowedTransport(Transport packets, WindowedStream.Shared shared) {
+    WindowedTransport(InOrderTransport packets, WindowedStream.Shared shared) {
         this.packets = packets;
         this.shared = shared;
     }
@@ -27,7 +27,7 @@ final class WindowedTransport implements Transport {
             stream = new WindowedStream(packets, shared, transmission);
             streams.put(key, stream);
         }
-        if (!stream.offer(transmission, flight.sentNanos())) {
+        if (!stream.offer(transmission, flight)) {
             packets.carry(transmission, flight);
         }
     }

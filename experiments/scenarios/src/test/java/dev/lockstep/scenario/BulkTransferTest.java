@@ -3,6 +3,7 @@ package dev.lockstep.scenario;
 import static dev.lockstep.scenario.Verdicts.assertPassedExcept;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -92,6 +93,24 @@ class BulkTransferTest {
 
         assertPassedExcept(result, "progress");
         assertThat(result.undecided().toString()).contains("a throttle was delaying");
+    }
+
+    @Test
+    void aFaultDelaysSmallAndLargeMessagesOfATypeBehindACongestionWindow() {
+        for (String size : List.of("10B", "20kB")) {
+            RunResult result = run("""
+                    protocol: raft
+                    nodes: 3
+                    clients: 1
+                    network: {congestionControl: CUBIC}
+                    options: {initialState: {term: 1, leader: 0}}
+                    workload: {openLoop: {rate: 2, operations: {readShare: 0, valueSize: %s}}}
+                    faults: [{delayMessages: {type: AppendEntries, at: 0s, lasts: 9s, delay: 30ms}}]
+                    duration: 5s
+                    """.formatted(size));
+
+            assertThat(result.latency().p50Millis()).as(size).isBetween(30.0, 100.0);
+        }
     }
 
     private static double catchUpSeconds(String yaml) {
