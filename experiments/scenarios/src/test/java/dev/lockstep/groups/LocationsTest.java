@@ -113,6 +113,7 @@ class LocationsTest {
                 "options.witnesses=[eu-west-1];machines.placement={0: [0]} | eu-west-1 cannot be met: machines.placement",
                 "options={witnesses: [eu-west-1], leaderPriorities: {eu-west-1: 1}} | a witness never leads",
                 "nodes=12;options.leaderPriorities={machine 0: 1, machine 1: 2, machine 2: 3} | needs 3 replicas",
+                "options.leaderPriorities={machine 3: 2, us-east-1: 1} | machine 3 cannot be met: later entries",
                 "overrides=[{region: mars, disk: {fsync: 1ms}}] | overrides[0].region=mars",
                 "overrides=[{machine: 1, nodes: [0], disk: {fsync: 1ms}}] | must be the only one",
                 "machines.placement={0: [9]} | machines.placement.0=[9]",

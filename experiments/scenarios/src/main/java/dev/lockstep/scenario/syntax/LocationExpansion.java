@@ -158,6 +158,11 @@ public final class LocationExpansion {
         if (hasLocations(root, PRIORITIES) && acceptsLocations(options, PRIORITIES)) {
             root.path(OPTIONS).path(PRIORITIES).properties().forEach(this::readPriority);
         }
+        for (Location location : priorities) {
+            if (location.machines.stream().noneMatch(machine -> priorityOf(machine) == location.priority)) {
+                throw unmet(List.of(location), "later entries give all its machines another priority; list it last");
+            }
+        }
     }
 
     private void readPriority(Map.Entry<String, JsonNode> entry) {
