@@ -128,6 +128,7 @@ final class Forwarding {
             open.close(idOf(write));
         } else if (open.open(context, idOf(write))) {
             queued.add(new Queued(write, context.monotonicNanos()));
+            QueueLimits.onWriteOpened(context, server, open.writes());
         }
     }
 

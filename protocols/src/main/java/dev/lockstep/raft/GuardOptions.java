@@ -9,11 +9,13 @@ import dev.lockstep.node.RuntimeFeature;
 import java.time.Duration;
 
 /**
- * The guards and limits that etcd adds to Raft. Zero disables each. The last three are not enforced: metrics count how
+ * The guards and limits that etcd adds to Raft. Zero disables each. The last five are not enforced: metrics count how
  * often a run exceeds them.
  *
  * @param reconfiguration which voters must be connected for a membership change
  * @param maxLearners the number of learners at which the leader rejects another one
+ * @param minLearnerShare the share of the leader's log that a learner needs to be promoted. If set, a metric also counts
+ *     the catch-ups that delay a change, because etcd has none
  * @param compactEveryEntries with incremental snapshots, the number of applied entries after which a server also
  *     compacts its log, without an additional sync
  * @param compactionPause how long after sending a snapshot a server does not compact its log, so that the receiver can
@@ -21,23 +23,31 @@ import java.time.Duration;
  * @param maxRequestBytes the limit on the size of a write
  * @param quotaBytes the limit on the total size of the preloaded values and all writes
  * @param maxApplyBacklog the limit on the entries that are committed but not yet applied
+ * @param maxQueuedMessages the limit on the writes that a follower holds for the leader, or has forwarded without an answer
+ * @param maxQueuedSnapshots the limit on the followers to which a leader sends a snapshot at the same time
  */
 @Internal
 public record GuardOptions(
         Check reconfiguration,
         int maxLearners,
+        double minLearnerShare,
         int compactEveryEntries,
         Duration compactionPause,
         long maxRequestBytes,
         long quotaBytes,
-        int maxApplyBacklog) {
+        int maxApplyBacklog,
+        int maxQueuedMessages,
+        int maxQueuedSnapshots) {
 
     /** No guards and no limits. */
-    public static final GuardOptions NONE = new GuardOptions(Check.NONE, 0, 0, Duration.ZERO, 0, 0, 0);
+    public static final GuardOptions NONE = new GuardOptions(Check.NONE, 0, 0, 0, Duration.ZERO, 0, 0, 0, 0, 0);
 
     /** Validates the options. */
     public GuardOptions {
         requireAtLeast("guards.maxLearners", maxLearners, 0);
+        if (!(minLearnerShare >= 0 && minLearnerShare <= 1)) {
+            throw new IllegalArgumentException("guards.minLearnerShare=" + minLearnerShare + " must be from 0 to 1");
+        }
         requireAtLeast("guards.compactEveryEntries", compactEveryEntries, 0);
         requireNotNegative("guards.compactionPause", compactionPause);
         if (maxRequestBytes < 0 || quotaBytes < 0) {
@@ -45,6 +55,8 @@ public record GuardOptions(
                     + quotaBytes + " must not be negative");
         }
         requireAtLeast("guards.maxApplyBacklog", maxApplyBacklog, 0);
+        requireAtLeast("guards.maxQueuedMessages", maxQueuedMessages, 0);
+        requireAtLeast("guards.maxQueuedSnapshots", maxQueuedSnapshots, 0);
     }
 
     /** The variants of etcd's {@code strict-reconfig-check}. */
@@ -59,7 +71,12 @@ public record GuardOptions(
     }
 
     boolean hasLimits() {
-        return maxRequestBytes > 0 || quotaBytes > 0 || maxApplyBacklog > 0;
+        return maxRequestBytes > 0
+                || quotaBytes > 0
+                || maxApplyBacklog > 0
+                || maxQueuedMessages > 0
+                || maxQueuedSnapshots > 0
+                || minLearnerShare > 0;
     }
 
     /** Returns the guards that apply in the runtime revision of a node. */

@@ -107,7 +107,9 @@ final class Membership {
     }
 
     private void resetGuard(NodeContext context) {
-        if (guards.reconfiguration() != GuardOptions.Check.NONE || guards.maxLearners() > 0) {
+        if (guards.reconfiguration() != GuardOptions.Check.NONE
+                || guards.maxLearners() > 0
+                || guards.minLearnerShare() > 0) {
             guard = new MembershipGuard(server, guards, context.monotonicNanos());
         }
     }
@@ -138,6 +140,7 @@ final class Membership {
 
     private void proceed(NodeContext context, Leader leader, Change current) {
         if (current.catchUp != null) {
+            reportIfSlow(context, current);
             String failure = current.catchUp.failure(context);
             if (failure != null) {
                 reject(context, leader, current, failure);
@@ -146,6 +149,13 @@ final class Membership {
             }
         } else if (!current.isProposed && mayBegin(leader)) {
             evaluate(context, leader, current);
+        }
+    }
+
+    private void reportIfSlow(NodeContext context, Change current) {
+        if (guards.minLearnerShare() > 0 && context.monotonicNanos() >= current.slowFromNanos) {
+            current.slowFromNanos = Long.MAX_VALUE;
+            context.emit(new LimitExceeded(LimitExceeded.Limit.CATCH_UP));
         }
     }
 
@@ -171,7 +181,7 @@ final class Membership {
             transitionError = Witnesses.votersError(server.options, to.voters());
         }
         if (transitionError == null && guard != null) {
-            transitionError = guard.error(from, to, context.monotonicNanos());
+            transitionError = guard.error(leader, from, to, context.monotonicNanos());
         }
         if (to.equals(from)) {
             if (isSettled) {
@@ -200,6 +210,8 @@ final class Membership {
         leader.sendTo(server.configuration());
         newVoters.stream().forEach(newcomer -> replication.sendTo(context, leader, newcomer));
         current.catchUp = new CatchUp(context, server, leader, newVoters);
+        current.slowFromNanos =
+                context.monotonicNanos() + server.options.electionTimeoutMin().toNanos();
         proceed(context, leader, current);
     }
 
@@ -250,6 +262,9 @@ final class Membership {
 
         /** The catch-up of the new voters, while it is in progress. */
         private @Nullable CatchUp catchUp;
+
+        /** When the catch-up is to be reported as slow. */
+        private long slowFromNanos = Long.MAX_VALUE;
 
         /** Whether the log has an entry for this change that is not yet known to be committed. */
         private boolean isProposed;

@@ -1,13 +1,15 @@
 package dev.lockstep.raft;
 
 import dev.lockstep.raft.GuardOptions.Check;
+import dev.lockstep.raft.Role.Leader;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects the membership changes that etcd rejects: too many learners, and changes that would leave no connected quorum.
+ * Rejects the membership changes that etcd rejects: too many learners, the promotion of one that lags, and changes
+ * that would leave no connected quorum.
  *
  * <p>A node cannot see its connections, so a leader infers them from responses. A voter is down after an election
  * timeout of silence, and healthy again {@link #HEALTH_NANOS} after its return.
@@ -18,6 +20,7 @@ final class MembershipGuard {
     private static final long HEALTH_NANOS = Duration.ofSeconds(5).toNanos();
 
     private final int self;
+    private final RaftLog log;
     private final GuardOptions options;
     private final long overdueNanos;
     private final long downNanos;
@@ -27,6 +30,7 @@ final class MembershipGuard {
 
     MembershipGuard(Server server, GuardOptions options, long nowNanos) {
         this.self = server.id;
+        this.log = server.log;
         this.options = options;
         overdueNanos = 2 * server.options.heartbeatInterval().toNanos();
         downNanos = server.options.electionTimeoutMin().toNanos();
@@ -54,10 +58,17 @@ final class MembershipGuard {
 
     /** Returns why a change is rejected, or null if it is allowed. */
     @Nullable
-    String error(Configuration from, Configuration to, long nowNanos) {
+    String error(Leader leader, Configuration from, Configuration to, long nowNanos) {
         int allowedLearners = Math.max(options.maxLearners(), from.learners().cardinality());
         if (options.maxLearners() > 0 && to.learners().cardinality() > allowedLearners) {
             return "too many learners: the limit is " + options.maxLearners();
+        }
+        for (int learner : from.learners().stream().filter(to::isVoter).toArray()) {
+            long matchIndex = leader.matchIndexes.of(learner);
+            if (matchIndex < options.minLearnerShare() * log.durableIndex()) {
+                return "learner " + learner + " is not ready: it has " + matchIndex + " of " + log.durableIndex()
+                        + " entries, but needs " + Math.round(100 * options.minLearnerShare()) + " %";
+            }
         }
         long healthy = from.voters().stream()
                 .filter(voter -> !isDown(voter, nowNanos) && nowNanos >= healthyFromNanos[voter])

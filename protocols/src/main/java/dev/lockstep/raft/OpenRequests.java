@@ -23,6 +23,8 @@ final class OpenRequests {
     /** In arrival order, which is also deadline order. */
     private final Map<Id, Long> deadlinesNanos = new LinkedHashMap<>();
 
+    private int writes;
+
     OpenRequests(Duration timeout) {
         timeoutNanos = timeout.toNanos();
     }
@@ -33,7 +35,13 @@ final class OpenRequests {
         if (deadlinesNanos.isEmpty()) {
             context.setTimer(RaftTimer.REQUEST, timeoutNanos);
         }
-        return deadlinesNanos.putIfAbsent(id, context.monotonicNanos() + timeoutNanos) == null;
+        boolean isNew = deadlinesNanos.putIfAbsent(id, context.monotonicNanos() + timeoutNanos) == null;
+        writes += isNew && !id.read() ? 1 : 0;
+        return isNew;
+    }
+
+    int writes() {
+        return writes;
     }
 
     boolean isOpen(Id id) {
@@ -42,7 +50,9 @@ final class OpenRequests {
 
     /** Removes a request. Returns whether it was open, in which case the caller must respond to it. */
     boolean close(Id id) {
-        return deadlinesNanos.remove(id) != null;
+        boolean wasOpen = deadlinesNanos.remove(id) != null;
+        writes -= wasOpen && !id.read() ? 1 : 0;
+        return wasOpen;
     }
 
     void onTimeout(NodeContext context) {
@@ -57,6 +67,7 @@ final class OpenRequests {
             Id id = request.getKey();
             context.send(id.client(), new RequestTimedOut(id.read(), id.scope(), id.number()));
             oldestFirst.remove();
+            writes -= id.read() ? 0 : 1;
         }
     }
 }

@@ -154,6 +154,17 @@ final class RaftMetrics {
             Metric.count("applyBacklogs", "Times that a server had more than guards.maxApplyBacklog entries to apply.")
                     .lowerIsBetter()
                     .absentWhen("that limit is not set"),
+            Metric.count(
+                            "messageBacklogs",
+                            "Times that a follower had more than guards.maxQueuedMessages unanswered writes.")
+                    .lowerIsBetter()
+                    .absentWhen("that limit is not set"),
+            Metric.count("snapshotBacklogs", "Snapshot transfers that exceeded guards.maxQueuedSnapshots at a time.")
+                    .lowerIsBetter()
+                    .absentWhen("that limit is not set"),
+            Metric.count("slowCatchUps", "Changes that waited an election timeout or longer for a new voter.")
+                    .lowerIsBetter()
+                    .absentWhen("guards.minLearnerShare is not set"),
             Metric.fraction("quiescentShare", "Fraction of the run for which the average server was quiescent.")
                     .neutral()
                     .absentWhen("quiescence is disabled"),

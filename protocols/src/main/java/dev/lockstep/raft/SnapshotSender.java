@@ -114,6 +114,7 @@ final class SnapshotSender {
         checkAtMost(server.log.baseIndex(), snapshot.lastIndex(), "the log continues after the snapshot that is sent");
         checkAtMost(snapshot.lastIndex(), server.commitIndex, "a snapshot that is sent is committed");
         progress.becomeSnapshot(transfer);
+        QueueLimits.onSnapshotBegun(context, server);
         return transfer;
     }
 

@@ -37,8 +37,7 @@ final class ConsulAgent {
             // converters from HCL to JSON wrap each block in a list
             for (JsonNode part : value.isArray() ? value : List.of(value)) {
                 if (!part.isObject() && !part.isNull()) {
-                    throw new IllegalArgumentException(
-                            "settings." + block + "=" + value + " must be an object of names and values");
+                    throw new IllegalArgumentException("settings." + block + " must be an object of names and values");
                 }
                 part.properties().forEach(inner -> put(inlined, inner.getKey(), inner.getValue()));
             }

@@ -26,17 +26,27 @@ final class EtcdForms {
     static final String IMAGE = "image";
 
     /** The entries of the result that refer to further settings. */
-    static final List<String> REFERENCES = List.of("config-file", "EnvironmentFile", "envFrom", "env_file");
+    static final List<String> REFERENCES = List.of(
+            "config-file",
+            "EnvironmentFile",
+            "envFrom",
+            "env_file",
+            "extraEnvVarsCM",
+            "extraEnvVarsSecret",
+            "existingConfigmap");
 
     // Keys are compared in their normalized form.
     private static final String ENVIRONMENT = "env|environment|extraenv(s|vars)?";
     private static final String COMMAND = "entrypoint|command|args";
     private static final String ARGUMENTS = "etcdargs?|(etcd)?extra(args|flags)|flags";
     private static final String WRAPPERS =
-            "spec|template|items|data|services|cluster|local|kubeadmconfigspec|clusterconfiguration|etcd.*";
+            "spec|template|items|data|services|cluster|local|kubeadmconfigspec|(cluster)?configuration|etcd.*";
 
+    private static final String VARIABLE = "[A-Z0-9_]+";
+    private static final String SHELL_OPTIONS = "-[ceilouvx]*c[ceilouvx]*";
     private static final String DASHES = "[-\u2013\u2014]+";
-    private static final Pattern YAML = Pattern.compile("\\s*(---|\\{|- |\\[(?![A-Z])|\"?[\\w.-]+\"?:(\\s|$))");
+    private static final Pattern YAML =
+            Pattern.compile("\\s*(---|\\{|- |\\[(?![A-Z]|\\w+]\\s+\\S)|\"?[\\w.-]+\"?:(\\s|$))");
 
     private final ObjectNode flat = JsonNodeFactory.instance.objectNode();
     private final Map<String, String> variables = new LinkedHashMap<>();
@@ -56,7 +66,20 @@ final class EtcdForms {
             throw new IllegalArgumentException("settings must be an object of names and values, or etcd's arguments,"
                     + " environment or manifest, but no setting was found");
         }
+        forms.requirePrefixes(written.toString());
         return forms.flat;
+    }
+
+    /** Rejects a variable that is named like a setting, but that neither etcd nor the text reads. */
+    private void requirePrefixes(String text) {
+        for (String name : variables.keySet()) {
+            if (name.matches("(?!ETCD_)" + VARIABLE)
+                    && isModeled(name)
+                    && !Pattern.compile("\\$[({]?" + name + "\\b").matcher(text).find()) {
+                throw new IllegalArgumentException(
+                        "settings." + name + " must be ETCD_" + name + ", because etcd reads no other variable");
+            }
+        }
     }
 
     /** Reads any form. In a manifest, unknown keys belong to another program, and are dropped instead of reported. */
@@ -108,7 +131,9 @@ final class EtcdForms {
             flat.put(LAUNCHER, "kubeadm");
         }
         object.forEachEntry((name, value) -> {
-            if (!normalized(name).matches(ENVIRONMENT + "|" + COMMAND + "|metadata|status|initcontainers")) {
+            boolean isComposeAnchor = name.startsWith("x-") && object.has("services");
+            if (!isComposeAnchor
+                    && !normalized(name).matches(ENVIRONMENT + "|" + COMMAND + "|metadata|status|initcontainers")) {
                 readField(name, value, isManifest || (object.has(IMAGE) && !command.isEmpty()));
             }
         });
@@ -116,8 +141,16 @@ final class EtcdForms {
 
     private void readField(String name, JsonNode value, boolean isManifest) {
         String key = normalized(name);
-        if (isModeled(name) || REFERENCES.contains(name) || (name.equals(IMAGE) && value.isTextual())) {
+        if (isModeled(name) || name.equals("replicas") || (name.equals(IMAGE) && value.isTextual())) {
             put(name, value);
+        } else if (REFERENCES.contains(name)) {
+            put(name, value.isTextual() && value.asText().isEmpty() ? flat.nullNode() : value);
+        } else if (name.equals(IMAGE) && value.isObject()) {
+            flat.put(
+                    IMAGE,
+                    value.path("repository").asText() + ":" + value.path("tag").asText());
+        } else if (value.path(IMAGE).asText().matches("(.*/)?etcd(:.*)?")) {
+            read(value, isManifest);
         } else if (key.matches(ARGUMENTS)) {
             if (key.equals("etcdarg")) {
                 flat.put(LAUNCHER, "k3s");
@@ -152,7 +185,8 @@ final class EtcdForms {
 
     private void readEnvironment(JsonNode environment) {
         ObjectNode found = flat.objectNode();
-        environment.forEachEntry((name, value) -> assign(name, value.asText(""), found));
+        environment.forEachEntry(
+                (name, value) -> assign(name, value.asText(isModeled(name) ? "<from the shell>" : ""), found));
         found.forEachEntry(this::put);
         if (!environment.isObject()) {
             read(environment, false);
@@ -179,24 +213,32 @@ final class EtcdForms {
     /** Reads flags and assignments, and skips other words, such as the program. As in etcd, the last value wins. */
     private void readWords(List<String> words, ObjectNode found) {
         Deque<String> rest = new ArrayDeque<>(words);
+        String previous = "";
         while (!rest.isEmpty()) {
             String word = rest.remove().replaceFirst("^--env(=|$)", "");
             String bare = word.replaceFirst("^" + DASHES, "");
             int equals = bare.indexOf('=');
-            if (isScript(word)) {
+            if (isScript(word, previous)) {
                 readScript(word.replace('\r', ' '));
             } else if (equals > 0) {
                 assign(bare.substring(0, equals), bare.substring(equals + 1), found);
-            } else if (bare.matches("[a-z].{3,}") && (!bare.equals(word) || isModeled(bare))) {
+            } else if (bare.matches("[a-z].{3,}")
+                    && !word.matches(SHELL_OPTIONS)
+                    && (!bare.equals(word) || isModeled(bare))) {
                 assign(bare, valueAfter(bare, rest), found);
             } else if (!variables.containsKey(word) && !word.startsWith("$")) {
+                requireValue(word);
                 requireNoSetting(word, word);
             }
+            previous = word;
         }
     }
 
     /** Returns whether a word consists of several, like the argument of {@code sh -c}. */
-    private static boolean isScript(String word) {
+    private static boolean isScript(String word, String previous) {
+        if (word.matches("(?s)" + VARIABLE + "=.*")) {
+            return previous.matches(SHELL_OPTIONS) && word.matches("(?s).*\\s.*");
+        }
         return word.matches("(?s)[^=]*\\s.*|.*\n.*|[^=]*=(?!-).*\\s--.*");
     }
 
@@ -219,16 +261,26 @@ final class EtcdForms {
         if (name.equals("etcd-arg")) {
             flat.put(LAUNCHER, "k3s");
             readWords(List.of(literal), found);
-        } else if (literal.strip().startsWith("--") && !isModeled(name)) {
+        } else if (!isModeled(name) && hasFlags(literal)) {
             ShellText.statements(literal).forEach(words -> readWords(words, found));
         } else if (name.startsWith("ETCD_") && value.isEmpty()) {
             found.remove(name);
-        } else if (name.startsWith("ETCD_") || !name.matches("[A-Z0-9_]+")) {
+        } else {
             if (!isModeled(name)) {
-                requireNoSetting(name, value);
+                requireNoSetting(name, name + " " + value.replaceAll("\\$[({]?\\w+", ""));
             }
-            found.put(name, value);
+            if (name.startsWith("ETCD_") || (name.matches("[\\w.+-]+") && !name.matches(VARIABLE))) {
+                found.put(name, value);
+            }
         }
+    }
+
+    /** Returns whether a value consists of arguments. Any other value is not split, because it may be a secret. */
+    private static boolean hasFlags(String value) {
+        return value.matches("(?s)\\s*--[a-z].*")
+                || Splitter.onPattern("[\\s=]")
+                        .splitToStream(value)
+                        .anyMatch(word -> word.startsWith("-") && isModeled(word));
     }
 
     private void put(String name, JsonNode value) {
@@ -236,6 +288,13 @@ final class EtcdForms {
         if (before != null && isModeled(name) && !before.asText().equals(value.asText())) {
             throw new IllegalArgumentException(
                     "settings." + name + " must not be given twice, as " + before + " and " + value);
+        }
+    }
+
+    /** Compose takes the value of a variable that has none from the shell. */
+    private static void requireValue(String word) {
+        if (isModeled(word)) {
+            throw new IllegalArgumentException("settings." + word + " must have a value, as in " + word + "=VALUE");
         }
     }
 
@@ -255,7 +314,7 @@ final class EtcdForms {
                 .toList();
     }
 
-    private static boolean isModeled(String name) {
+    static boolean isModeled(String name) {
         String key = normalized(name).replaceFirst("^etcd", "");
         return EtcdFlags.MODELED.stream()
                 .anyMatch(setting -> setting.replace("-", "").equals(key));

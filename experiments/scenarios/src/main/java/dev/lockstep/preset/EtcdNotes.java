@@ -2,7 +2,7 @@ package dev.lockstep.preset;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Finds the signs that the real cluster runs with other settings than the given ones. */
@@ -19,10 +19,11 @@ final class EtcdNotes {
                 notes.add("the settings in " + reference + " were not read: give its contents as settings");
             }
         }
-        Matcher image = IMAGE_VERSION.matcher(settings.text(EtcdForms.IMAGE).orElse(""));
-        if (image.find() && !image.group(1).equals(version.number())) {
-            notes.add("the image is etcd " + image.group(1) + ", but the preset models " + version.number());
-        }
+        settings.text(EtcdForms.IMAGE)
+                .flatMap(EtcdNotes::imageVersion)
+                .filter(number -> !number.equals(version.number()))
+                .ifPresent(number ->
+                        notes.add("the image is etcd " + number + ", but the preset models " + version.number()));
         String launcher = settings.text(EtcdForms.LAUNCHER).orElse("");
         List<String> missing = defaultsOf(launcher).stream()
                 .filter(setting -> !settings.has(setting.substring(0, setting.indexOf('='))))
@@ -32,6 +33,11 @@ final class EtcdNotes {
                     + "; this run uses etcd's defaults unless you add that");
         }
         return notes;
+    }
+
+    /** Returns the minor version in the name of an image, such as {@code 3.5}. */
+    static Optional<String> imageVersion(String image) {
+        return IMAGE_VERSION.matcher(image).results().findFirst().map(match -> match.group(1));
     }
 
     private static List<String> defaultsOf(String launcher) {

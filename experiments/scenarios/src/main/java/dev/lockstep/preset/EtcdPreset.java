@@ -23,6 +23,9 @@ final class EtcdPreset implements Preset {
     private static final int MAX_REQUEST_BYTES = 1536 << 10;
     private static final long QUOTA_BYTES = 2L << 30;
     private static final int MAX_APPLY_BACKLOG = 5_000;
+    private static final double MIN_LEARNER_SHARE = 0.9;
+    private static final int MAX_QUEUED_MESSAGES = 4_096;
+    private static final int MAX_QUEUED_SNAPSHOTS = 16;
 
     private static final int MIN_ELECTION_TICKS = 5;
     private static final long MAX_ELECTION_MILLIS = 50_000;
@@ -82,6 +85,16 @@ final class EtcdPreset implements Preset {
     @Override
     public ObjectNode flatten(JsonNode written) {
         return EtcdForms.flatten(written);
+    }
+
+    @Override
+    public ObjectNode redacted(JsonNode written) {
+        ObjectNode flat = flatten(written);
+        ObjectNode kept =
+                IgnoredSettings.redacted(flat, name -> EtcdForms.isModeled(name) || name.equals(EtcdForms.LAUNCHER));
+        EtcdNotes.imageVersion(flat.path(EtcdForms.IMAGE).asText())
+                .ifPresent(number -> kept.put(EtcdForms.IMAGE, "etcd:" + number));
+        return kept;
     }
 
     @Override
@@ -164,11 +177,14 @@ final class EtcdPreset implements Preset {
         long quota = settings.bytes("quota-backend-bytes", QUOTA_BYTES);
         guards.put("reconfiguration", settings.flag("strict-reconfig-check", true) ? check : "NONE")
                 .put("maxLearners", isSince36 ? settings.integer("max-learners", 1, 1) : 1)
+                .put("minLearnerShare", MIN_LEARNER_SHARE)
                 .put("compactEveryEntries", isSince36 ? MEMORY_SNAPSHOT_ENTRIES : 0)
                 .put("compactionPause", RELEASE_DELAY_AFTER_SNAPSHOT)
                 .put("maxRequestBytes", settings.bytes("max-request-bytes", MAX_REQUEST_BYTES))
                 .put("quotaBytes", quota == 0 ? QUOTA_BYTES : Math.max(0, quota))
-                .put("maxApplyBacklog", MAX_APPLY_BACKLOG);
+                .put("maxApplyBacklog", MAX_APPLY_BACKLOG)
+                .put("maxQueuedMessages", MAX_QUEUED_MESSAGES)
+                .put("maxQueuedSnapshots", MAX_QUEUED_SNAPSHOTS);
     }
 
     /** Returns the snapshot count. As in etcd, zero selects the default. */

@@ -1,14 +1,26 @@
 package dev.lockstep.preset;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import dev.lockstep.data.Suggestions;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Explains why a preset ignores a setting. */
+/** Explains why a preset ignores a setting, and keeps its value out of stored files. */
 final class IgnoredSettings {
 
+    private static final String REDACTED = "(not stored)";
+
     private IgnoredSettings() {}
+
+    /** Returns a copy with a placeholder for each value that is not needed. */
+    static ObjectNode redacted(ObjectNode settings, Predicate<String> isNeeded) {
+        ObjectNode copy = settings.objectNode();
+        settings.forEachEntry((name, value) ->
+                copy.set(name, isNeeded.test(name) || value.isNull() ? value : copy.textNode(REDACTED)));
+        return copy;
+    }
 
     /**
      * Returns the preset that has the setting, or the name that was probably meant, in parentheses after a space. Returns

@@ -38,11 +38,35 @@ final class MemberlistPreset implements Preset {
 
     @Override
     public ObjectNode flatten(JsonNode written) {
+        return ConsulAgent.withBlockInlined(parsed(written), block());
+    }
+
+    /** Retains the blocks of both pools, because a sweep can vary the preset. */
+    @Override
+    public ObjectNode redacted(JsonNode written) {
+        Settings defaults = new Settings(JsonNodeFactory.instance.objectNode(), environmentPrefix());
+        fields(defaults, 1);
+        Predicate<String> isModeled =
+                name -> defaults.known().stream().anyMatch(known -> defaults.isSameName(known, name));
+        ObjectNode settings = parsed(written);
+        ObjectNode kept = IgnoredSettings.redacted(settings, isModeled);
+        settings.forEachEntry((name, value) -> {
+            if (value.isContainerNode()
+                    && (defaults.isSameName(name, LAN.block()) || defaults.isSameName(name, WAN.block()))) {
+                ObjectNode block = kept.objectNode();
+                (value.isArray() ? value : List.of(value)).forEach(part -> part.forEachEntry(block::set));
+                kept.set(name, IgnoredSettings.redacted(block, isModeled));
+            }
+        });
+        return kept;
+    }
+
+    private static ObjectNode parsed(JsonNode written) {
         JsonNode parsed = written.isTextual() ? SettingsFiles.parse(written.asText()) : written;
         if (!(parsed instanceof ObjectNode settings)) {
-            throw new IllegalArgumentException("settings=" + written + " must be an object of names and values");
+            throw new IllegalArgumentException("settings must be an object of names and values");
         }
-        return ConsulAgent.withBlockInlined(settings, block());
+        return settings;
     }
 
     private String block() {

@@ -29,6 +29,14 @@ interface Preset {
     /** Returns the settings as one object of names and values, from any form that this preset accepts. */
     ObjectNode flatten(JsonNode written);
 
+    /**
+     * Returns equivalent settings in which only those that some preset of this system models have a value. Others may be
+     * secrets.
+     *
+     * @throws IllegalArgumentException if the settings cannot be read
+     */
+    ObjectNode redacted(JsonNode written);
+
     /** If a setting belongs only to other presets of the same system, such as other versions, says so. */
     default Optional<String> otherVersions(Predicate<String> isSetting) {
         return Optional.empty();

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.node.TextNode;
 import dev.lockstep.data.DurationDistribution;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.data.InvalidInputException;
@@ -122,6 +123,33 @@ public final class Presets {
             }
         }
         return settings.valueOf(name);
+    }
+
+    /**
+     * Returns a copy of an unexpanded scenario that can be stored: it has the names of ignored settings, but not their
+     * values, which may be secrets.
+     *
+     * @param presetName the preset that reads the settings, which a sweep may set instead of the scenario
+     */
+    public static JsonNode redacted(JsonNode scenario, String presetName) {
+        JsonNode copy = scenario.deepCopy();
+        for (JsonNode owner : SettingsFiles.owners(copy)) {
+            if (owner instanceof ObjectNode fields && owner.hasNonNull(SETTINGS) && !SettingsFiles.namesFile(owner)) {
+                fields.set(SETTINGS, redactedSettings(owner.path(SETTINGS), presetName));
+            }
+        }
+        return copy;
+    }
+
+    private static JsonNode redactedSettings(JsonNode settings, String presetName) {
+        try {
+            return named(TextNode.valueOf(presetName)).redacted(settings);
+        } catch (IllegalArgumentException e) {
+            // The base of a sweep may have invalid settings that every cell replaces or corrects.
+            return settings instanceof ObjectNode object
+                    ? IgnoredSettings.redacted(object, EtcdForms::isModeled)
+                    : JsonNodeFactory.instance.objectNode();
+        }
     }
 
     /** Returns the name that a path below {@code settings} has once the blocks of the preset are inlined. */

@@ -35,17 +35,18 @@ public final class SettingsFiles {
         return copy;
     }
 
-    private static Iterable<JsonNode> owners(JsonNode scenario) {
+    static Iterable<JsonNode> owners(JsonNode scenario) {
         return Iterables.concat(List.of(scenario), scenario.path("overrides"));
     }
 
     /** A file name is one line without an assignment or a flag. */
-    private static boolean namesFile(JsonNode owner) {
+    static boolean namesFile(JsonNode owner) {
         JsonNode settings = owner.path(Presets.SETTINGS);
         return settings.isTextual() && !settings.asText().matches("(?s)|-.*|.*([=\\r\\n{]|: |\\s-+\\w).*");
     }
 
     /** Parses settings in YAML or JSON. */
+    @SuppressWarnings("UnusedException") // its message may contain a secret
     static JsonNode parse(String text) {
         try {
             JsonNode tree = LockstepMapper.yaml().readTree(text);
@@ -53,7 +54,10 @@ public final class SettingsFiles {
                 return tree;
             }
         } catch (InvalidInputException e) {
-            throw new InvalidInputException("settings must be valid YAML or JSON: " + e.getMessage(), e);
+            // these reasons repeat a value, which may be a secret
+            String reason = String.valueOf(e.getMessage())
+                    .replaceFirst("(?s)(alias \\*|the tag |Unrecognized token ).*", "the value must be in quotes");
+            throw new InvalidInputException("settings must be valid YAML or JSON: " + reason);
         }
         throw new InvalidInputException("settings must be an object of names and values, in YAML or JSON");
     }

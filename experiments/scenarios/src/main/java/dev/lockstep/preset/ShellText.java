@@ -17,6 +17,8 @@ final class ShellText {
     /** Matches {@code $X}, {@code $(X)}, and the form in braces, which may have a default. */
     private static final Pattern VARIABLE = Pattern.compile("\\$(?:(\\w+)|\\((\\w+)\\)|\\{(\\w+)(?::?-([^}]*))?})");
 
+    private static final Pattern UNQUOTED = Pattern.compile("(?m)^ETCD_\\w+=[^\\s'\"]\\S*(?<!;)$");
+
     private ShellText() {}
 
     /** Returns the words of each statement, without quotes and comments. Lines must end in a line feed only. */
@@ -28,14 +30,30 @@ final class ShellText {
                 .replaceAll("\\h\\\\\\h", " ")
                 .replaceAll("(?m)^(\\h*(?:export\\h+)?[\\w-]+)\\h+=\\h*", "$1=")
                 .replaceAll("(?m)^(\\h*\\w+=)\\h+(?=[^#\\s]+\\h*(#.*)?$)", "$1");
-        return split((UNIT.matcher(joined).find() ? commandsOfUnit(joined) : joined) + "\n");
+        String commands = UNIT.matcher(joined).find() ? commandsOfUnit(joined) : joined;
+        return split(withLiteralValues(commands.replaceAll("(?<!\\S)\\w+=\\(\\s*(-[^()]*)\\)", "$1")) + "\n");
     }
 
-    /** Returns the environment of a unit, followed by its command. */
+    /** Escapes the punctuation in an environment file's unquoted values, such as passwords. */
+    private static String withLiteralValues(String text) {
+        return UNQUOTED.matcher(text)
+                .replaceAll(line -> Matcher.quoteReplacement(line.group().replaceAll("[;&'\"]", "\\\\$0")));
+    }
+
+    /** Returns the environment of a unit, followed by its command. An empty directive discards the earlier ones. */
     private static String commandsOfUnit(String unit) {
+        Matcher stray = Pattern.compile("(?m)^\\h*(--[a-z-]+)").matcher(unit);
+        if (stray.find()) {
+            throw new IllegalArgumentException(
+                    "settings must have a backslash at the end of the line before " + stray.group(1));
+        }
         return linesOf(unit, "(?=EnvironmentFile=|ETCD_)")
-                + linesOf(unit, "Environment=")
-                + linesOf(unit, "ExecStart=-?");
+                + linesOf(afterReset(unit, "Environment"), "Environment=")
+                + linesOf(afterReset(unit, "ExecStart"), "ExecStart=-?");
+    }
+
+    private static String afterReset(String unit, String directive) {
+        return unit.replaceFirst("(?ms)\\A.*^\\h*" + directive + "=\\h*$", "");
     }
 
     private static String linesOf(String unit, String prefix) {
@@ -53,6 +71,10 @@ final class ShellText {
         int at = 0;
         while (at < text.length()) {
             char c = text.charAt(at++);
+            if (text.startsWith("&&", at - 1)) {
+                c = ';';
+                at++;
+            }
             if (c == '"' || c == '\'') {
                 at = appendQuoted(text, at, c, word);
             } else if (c == '\\') {
@@ -75,7 +97,8 @@ final class ShellText {
 
     /** Returns the position after the closing quote. */
     private static int appendQuoted(String text, int from, char quote, StringBuilder word) {
-        String before = word.toString();
+        // the value may be a secret
+        String name = word.substring(0, word.indexOf("=") + 1);
         int at = from;
         while (at < text.length() - 1) {
             char c = text.charAt(at++);
@@ -84,7 +107,7 @@ final class ShellText {
             }
             word.append(c == '\\' && quote == '"' ? text.charAt(at++) : c);
         }
-        throw new IllegalArgumentException("settings must close the quote in " + before + quote + "...");
+        throw new IllegalArgumentException("settings must close the quote in " + name + quote + "...");
     }
 
     /** Replaces the references to variables that have a value or a default. */

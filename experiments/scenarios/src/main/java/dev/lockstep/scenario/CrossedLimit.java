@@ -17,7 +17,19 @@ public enum CrossedLimit {
     APPLY_BACKLOG(
             "applyBacklogs",
             "a member exceeded the limit on entries that are committed but not applied",
-            "etcd rejects its clients' writes meanwhile (too many requests)");
+            "etcd rejects its clients' writes meanwhile (too many requests)"),
+    MESSAGE_QUEUE(
+            "messageBacklogs",
+            "a follower had more unanswered writes than its queue to the leader holds",
+            "etcd drops those that do not fit"),
+    SNAPSHOT_QUEUE(
+            "snapshotBacklogs",
+            "more followers needed a snapshot at once than the leader's queue holds",
+            "etcd drops those that do not fit"),
+    CATCH_UP(
+            "slowCatchUps",
+            "a membership change waited for a new voter to catch up",
+            "etcd counts that voter at once, which can cost it the quorum");
 
     private final String metric;
     private final String cause;

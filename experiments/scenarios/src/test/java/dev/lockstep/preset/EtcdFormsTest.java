@@ -44,6 +44,10 @@ class EtcdFormsTest {
                 "etcd --name a \\ --election-timeout 5000 \\ --pre-vote=1",
                 "k3s server --etcd-arg pre-vote --etcd-arg=election-timeout=5000",
                 "{args: ['etcd --pre-vote --election-timeout=$(T)'], command: [sh, -c], env: [{name: T, value: 5000}]}",
+                "{command: [bash, -euxc, 'A=1 ETCD_ELECTION_TIMEOUT=5000 ETCD_PRE_VOTE=true etcd']}",
+                "{command: [sh, -c, 'export ETCD_ELECTION_TIMEOUT=5000&&etcd --pre-vote']}",
+                "{image: {repository: bitnami/etcd, tag: 3.4.1}, configuration: \"pre-vote: true\\n\", extraEnvVars: [{name: ETCD_ELECTION_TIMEOUT, value: 5000}]}",
+                "{x-e: &e {ETCD_PRE_VOTE: 1}, services: {kv: {image: 'etcd:3.4', environment: *e, command: [--election-timeout=5000]}}}",
                 "{token: x, etcd-arg: [election-timeout=5000, --pre-vote=true]}",
                 "{etcd: {local: {extraArgs: {election-timeout: '5000', pre-vote: 'true'}}}}",
                 "{extraArgs: [{name: election-timeout, value: '5000'}], pre-vote: true}",
@@ -60,6 +64,23 @@ class EtcdFormsTest {
         ETCD_SNAPSHOT_COUNT=
         export ETCD_ELECTION_TIMEOUT="5000" # it's slow
         ETCD_PRE_VOTE = 'true'
+        """, """
+        [member]
+        ETCD_ROOT_PASSWORD=a'b;c
+        ETCD_ELECTION_TIMEOUT=5000
+        ETCD_PRE_VOTE=true
+        """, """
+        FLAGS=(--pre-vote --election-timeout=5000)
+        exec etcd "${FLAGS[@]}"
+        """, """
+        [Service]
+        Environment=ETCD_SNAPSHOT_COUNT=7
+        ExecStart=/usr/bin/etcd --heartbeat-interval=7
+        # the drop-in
+        [Service]
+        Environment=
+        ExecStart=
+        ExecStart=/usr/bin/etcd --pre-vote --election-timeout=5000
         """, """
         #!/bin/sh
         OPTS="--pre-vote --name a"
@@ -92,7 +113,8 @@ class EtcdFormsTest {
         ScenarioTree tree = tree("member.conf").readFrom(directory.resolve("scenario.yaml"));
 
         assertRead(tree);
-        assertThat(ScenarioTree.of(tree.toSelfContainedJson()).bind())
+        assertThat(ScenarioTree.of(Presets.redacted(tree.toSelfContainedJson(), "etcd-3.4"))
+                        .bind())
                 .isEqualTo(tree("|\n" + text.indent(2)).bind());
     }
 
@@ -105,6 +127,10 @@ class EtcdFormsTest {
         {env: {ETCD_PRE_VOTE: true}, args: [--pre-vote]} | given twice
         {etcd1: {args: [--pre-vote]}, etcd2: {args: [--pre-vote=false]}} | given twice
         {containers: [{name: a}, {name: b}]} | one named etcd
+        {environment: {ETCD_PRE_VOTE: null}} | from the shell
+        {environment: [ETCD_PRE_VOTE]} | must have a value
+        {environment: [ELECTION_TIMEOUT=5000, ETCD_NAME=a]} | must be ETCD_ELECTION_TIMEOUT
+        "[Service]\\nExecStart=etcd\\n --pre-vote" | backslash at the end of the line before --pre-vote
         ETCD_NAME="a | must close the quote
         missing.env | settings=missing.env must be a readable file
         """)
@@ -120,12 +146,40 @@ class EtcdFormsTest {
         [--config-file=etcd.yaml] | config-file were not read
         {containers: [{image: 'registry.k8s.io/etcd:3.6.4-0'}]} | the image is etcd 3.6
         [--initial-cluster=a=u] | nodes=1 is taken from initial-cluster
+        {image: {repository: bitnami/etcd, tag: 3.6.1}} | the image is etcd 3.6
+        {extraEnvVarsCM: tuning} | extraEnvVarsCM were not read
         [--max-learners=2] | a setting of etcd 3.6
         [--election-timout=2] | did you mean election-timeout?
         """)
     void settingsThatMayBeIncompleteAreNoted(String settings, String note) {
         assertThat(tree(settings).with(List.of("settings.pre-vote=true")).bind().notes())
                 .anyMatch(line -> line.contains(note));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ETCD_ROOT_PASSWORD=a;hunter2=b",
+                "ETCD_ROOT_PASSWORD='a --hunter2'",
+                "etcd --discovery-password hunter2 -uroot:hunter2",
+                "{env: [{name: KEY, value: \"-----BEGIN KEY-----\\nhunter2==\\n\"}]}",
+                "{image: 'hunter2/etcd:3.4.1', auth: {rootPassword: hunter2}}"
+            })
+    void ignoredValuesAreNeitherStoredNorNoted(String settings) {
+        ScenarioTree tree = tree(settings);
+
+        assertThat(Presets.redacted(tree.toJson(), "etcd-3.4") + " "
+                        + ScenarioTree.of(tree.bind()).toJson())
+                .doesNotContain("hunter2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"etcd --password=hunter2'", "password: *hunter2", "password: !hunter2 a", "{\"a\": hunter2]"})
+    void errorsDoNotRepeatIgnoredValues(String text) {
+        assertThatThrownBy(tree("|\n  " + text)::bind)
+                .isInstanceOf(InvalidInputException.class)
+                .hasMessageNotContaining("hunter2");
     }
 
     @ParameterizedTest

@@ -99,6 +99,53 @@ class EtcdGuardsTest {
                 "settings: {max-request-bytes: 10, quota-backend-bytes: 1000}",
                 "faults: [{kill: {node: 2, at: 1s, lasts: 2s}}]");
 
-        assertThat(CrossedLimit.in(result.measures()::get)).containsExactly(CrossedLimit.values());
+        assertThat(CrossedLimit.in(result.measures()::get))
+                .containsExactly(CrossedLimit.REQUEST_SIZE, CrossedLimit.QUOTA, CrossedLimit.APPLY_BACKLOG);
+    }
+
+    /** The learner stops after about 20 or 80 of the leader's 84 entries. */
+    @ParameterizedTest
+    @CsvSource({"6s, 2, false, 0", "1s, 1, true, 0", "4s, 1, false, 1"})
+    void aLearnerThatLagsIsNotPromotedAndAWaitIsReported(String crash, int changes, boolean isRejected, int waits) {
+        RunResult result = run(
+                "3.5",
+                "membership: {initialServers: 3}",
+                "nodes: 4\nduration: 7s",
+                writes(20),
+                "faults: [{crash: {node: 3, at: " + crash + "}}]",
+                "administration: [{at: 200ms, action: {addLearner: {server: 3}}}, {at: 4200ms, action: {addServer: {server: 3}}}]");
+
+        assertThat(count(result, "membershipChanges")).isEqualTo(changes);
+        assertThat(result.administration().toString().contains("learner 3 is not ready"))
+                .isEqualTo(isRejected);
+        assertThat(count(result, "slowCatchUps")).isEqualTo(waits);
+    }
+
+    /** Each follower's client writes about 20 times in the second for which the leader is paused. */
+    @ParameterizedTest
+    @CsvSource({"8, true", "60, false"})
+    void writesThatWaitForTheLeaderCanExceedItsQueue(int limit, boolean isCrossed) {
+        String yaml = "preset: etcd-3.5\nnodes: 3\nclients: 3\nduration: 6s\n" + writes(60)
+                + "\noptions: {initialState: {term: 1, leader: 0}, guards: {maxQueuedMessages: " + limit + "}}"
+                + "\nfaults: [{pause: {node: 0, at: 4s, lasts: 900ms}}]";
+        RunResult result = Runner.run(Scenario.fromYaml(yaml), 1);
+
+        assertThat(CrossedLimit.in(result.measures()::get).contains(CrossedLimit.MESSAGE_QUEUE))
+                .isEqualTo(isCrossed);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, true", "2, false"})
+    void twoLaggingFollowersNeedTwoPlacesInTheSnapshotQueue(int limit, boolean isCrossed) {
+        RunResult result = run(
+                "3.5",
+                "guards: {maxQueuedSnapshots: " + limit + "}",
+                "nodes: 5\nrtt: 200ms\nduration: 6s\npreload: {size: 5MB, valueSize: 100kB}",
+                writes(20),
+                "settings: {snapshot-count: 10, experimental-snapshot-catchup-entries: 1}",
+                "faults: [{kill: {node: 3, at: 1s, lasts: 2s}}, {kill: {node: 4, at: 1s, lasts: 2s}}]");
+
+        assertThat(CrossedLimit.in(result.measures()::get).contains(CrossedLimit.SNAPSHOT_QUEUE))
+                .isEqualTo(isCrossed);
     }
 }

@@ -6,6 +6,7 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.data.UnsetFields;
 import dev.lockstep.node.Internal;
+import dev.lockstep.preset.Presets;
 import dev.lockstep.scenario.Catalog;
 import dev.lockstep.scenario.DefaultWorkload;
 import dev.lockstep.scenario.Scenario;
@@ -92,7 +93,17 @@ public record StoredSweep(
 
     /** Returns the description of a plan, marked as incomplete. */
     static StoredSweep of(SweepPlan plan) {
-        return of(plan, plan.base().toSelfContainedJson());
+        JsonNode base = plan.base().toSelfContainedJson();
+        return of(plan, Presets.redacted(base, presetName(base, plan.axes())));
+    }
+
+    /** Returns the preset of some cell, or the empty string. */
+    private static String presetName(JsonNode base, List<Axis> axes) {
+        return axes.stream()
+                .filter(axis -> axis.path().equals(Presets.PRESET))
+                .flatMap(axis -> axis.values().stream())
+                .findFirst()
+                .orElse(base.path(Presets.PRESET).asText());
     }
 
     /** Returns the description that earlier releases stored, which names the files that the scenario includes. */
@@ -164,8 +175,9 @@ public record StoredSweep(
             fields.remove("classes");
         }
         fields.put("the workload", adaptsWorkload() ? UnsetFields.AUTO : "fixed");
-        return fields.set(
-                "scenario", ScenarioIdentity.of(fields.path("scenario"), lockstepVersion, other.lockstepVersion));
+        // earlier releases stored the values of ignored settings
+        JsonNode base = Presets.redacted(fields.path("scenario"), presetName(scenario, axes));
+        return fields.set("scenario", ScenarioIdentity.of(base, lockstepVersion, other.lockstepVersion));
     }
 
     @Internal

@@ -4,9 +4,13 @@ import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Measure;
 import dev.lockstep.raft.GuardOptions;
+import dev.lockstep.raft.LimitExceeded;
+import dev.lockstep.raft.LimitExceeded.Limit;
 import dev.lockstep.raft.RaftEvent;
 import dev.lockstep.statemachine.Command;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 
 /** Counts how often a run exceeds the limits in {@link GuardOptions} that servers do not enforce. */
 public final class LimitsMeasure implements Measure {
@@ -15,6 +19,8 @@ public final class LimitsMeasure implements Measure {
 
     /** The highest index that each server has applied. Replaying its own log after a restart is not a backlog. */
     private final long[] reached;
+
+    private final Map<Limit, Long> exceeded = new EnumMap<>(Limit.class);
 
     private long countedIndex;
     private long storedBytes;
@@ -32,7 +38,10 @@ public final class LimitsMeasure implements Measure {
     @Override
     public List<Class<? extends ProtocolEvent>> interests() {
         return List.of(
-                RaftEvent.EntriesApplied.class, RaftEvent.CommitAdvanced.class, RaftEvent.SnapshotInstalled.class);
+                RaftEvent.EntriesApplied.class,
+                RaftEvent.CommitAdvanced.class,
+                RaftEvent.SnapshotInstalled.class,
+                LimitExceeded.class);
     }
 
     @Override
@@ -44,6 +53,8 @@ public final class LimitsMeasure implements Measure {
             count(applied);
         } else if (event instanceof RaftEvent.SnapshotInstalled snapshot) {
             reached[node] = snapshot.lastIndex();
+        } else if (event instanceof LimitExceeded excess) {
+            exceeded.merge(excess.limit(), 1L, Long::sum);
         }
     }
 
@@ -67,5 +78,9 @@ public final class LimitsMeasure implements Measure {
         report.putIf(limits.maxRequestBytes() > 0, "oversizedWrites", oversized);
         report.putIf(limits.quotaBytes() > 0, "writesOverQuota", overQuota);
         report.putIf(limits.maxApplyBacklog() > 0, "applyBacklogs", backlogs);
+        report.putIf(limits.maxQueuedMessages() > 0, "messageBacklogs", exceeded.getOrDefault(Limit.MESSAGE_QUEUE, 0L));
+        report.putIf(
+                limits.maxQueuedSnapshots() > 0, "snapshotBacklogs", exceeded.getOrDefault(Limit.SNAPSHOT_QUEUE, 0L));
+        report.putIf(limits.minLearnerShare() > 0, "slowCatchUps", exceeded.getOrDefault(Limit.CATCH_UP, 0L));
     }
 }

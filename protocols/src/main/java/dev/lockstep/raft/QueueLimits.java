@@ -1,0 +1,38 @@
+package dev.lockstep.raft;
+
+import dev.lockstep.node.NodeContext;
+import dev.lockstep.raft.LimitExceeded.Limit;
+import dev.lockstep.raft.Role.Leader;
+import java.util.Arrays;
+
+/**
+ * Reports when etcd's queues could overflow. Both counts are upper bounds, because they include what is in transit.
+ *
+ * <p>Only forwarded writes can fill the queue to a peer: the in-flight window bounds appends and their responses, and a
+ * member has one ReadIndex request at a time.
+ */
+final class QueueLimits {
+
+    private QueueLimits() {}
+
+    static void onWriteOpened(NodeContext context, Server server, int openWrites) {
+        if (openWrites - 1 == server.options.guards().maxQueuedMessages()
+                && server.options.guards().inEffect(context).maxQueuedMessages() > 0
+                && !(server.role() instanceof Leader)) {
+            context.emit(new LimitExceeded(Limit.MESSAGE_QUEUE));
+        }
+    }
+
+    static void onSnapshotBegun(NodeContext context, Server server) {
+        int limit = server.options.guards().inEffect(context).maxQueuedSnapshots();
+        if (limit > 0 && server.role() instanceof Leader leader && transfers(leader) > limit) {
+            context.emit(new LimitExceeded(Limit.SNAPSHOT_QUEUE));
+        }
+    }
+
+    private static long transfers(Leader leader) {
+        return Arrays.stream(leader.receivers)
+                .filter(follower -> leader.progress[follower].transfer() != null)
+                .count();
+    }
+}
