@@ -37,7 +37,8 @@ final class ConsulAgent {
             // converters from HCL to JSON wrap each block in a list
             for (JsonNode part : value.isArray() ? value : List.of(value)) {
                 if (!part.isObject() && !part.isNull()) {
-                    throw new IllegalArgumentException("settings." + block + " must be an object of names and values");
+                    throw new IllegalArgumentException(
+                            "settings." + block + "=" + part + " must be an object of names and values");
                 }
                 part.properties().forEach(inner -> put(inlined, inner.getKey(), inner.getValue()));
             }
