@@ -38,7 +38,7 @@ final class ConsulAgent {
             for (JsonNode part : value.isArray() ? value : List.of(value)) {
                 if (!part.isObject() && !part.isNull()) {
                     throw new IllegalArgumentException(
-                            "settings." + block + "=" + value + " must be an object of names and values");
+                            "settings." + block + "=" + part + " must be an object of names and values");
                 }
                 part.properties().forEach(inner -> put(inlined, inner.getKey(), inner.getValue()));
             }
