@@ -87,6 +87,11 @@ final class DiskHandlers {
         }
 
         @Override
+        void expect(NodeFault.DiskHang fault, FaultInjector injector) {
+            candidates(fault.node(), injector.cluster()).forEach(injector.host()::expectDiskHang);
+        }
+
+        @Override
         Injection inject(NodeFault.DiskHang fault, ActiveFault window, FaultInjector injector) {
             return injector.nodes().hangDisk(fault.node().id());
         }
@@ -124,11 +129,7 @@ final class DiskHandlers {
                 throw new IllegalArgumentException("fault=" + fault.text() + " must not need a backup from before now, "
                         + DurationText.formatNanos(host.nowNanos()));
             }
-            int[] nodes = MachineTargets.isUnresolved(fault.node())
-                    ? IntStream.range(0, injector.cluster().replicas()).toArray()
-                    : MachineTargets.nodes(fault.node(), injector.cluster())
-                            .mapToInt(NodeTarget::id)
-                            .toArray();
+            int[] nodes = candidates(fault.node(), injector.cluster()).toArray();
             host.schedule(fault.backupTime().toNanos(), at -> {
                 Map<Integer, SyncedData.Backup> byNode = new TreeMap<>();
                 for (int node : nodes) {
@@ -241,6 +242,13 @@ final class DiskHandlers {
             int shown = 8;
             return cells.size() > shown ? cells.subList(0, shown) + " and more" : cells.toString();
         }
+    }
+
+    /** Returns the nodes of a target, or all replicas if it depends on a role. */
+    private static IntStream candidates(NodeTarget target, Cluster cluster) {
+        return MachineTargets.isUnresolved(target)
+                ? IntStream.range(0, cluster.replicas())
+                : MachineTargets.nodes(target, cluster).mapToInt(NodeTarget::id);
     }
 
     /** Kills the node if it is up, modifies its disk, and reports any data loss. */

@@ -30,6 +30,9 @@ public abstract class FaultHandler<F extends Fault> {
         return faultClass;
     }
 
+    /** Readies the host for a fault that the plan contains, even if only a trigger would inject it. */
+    void expect(F fault, FaultInjector injector) {}
+
     /** Schedules any work that must precede the fault at {@code index} in the plan. */
     void prepare(F fault, int index, FaultInjector injector) {}
 

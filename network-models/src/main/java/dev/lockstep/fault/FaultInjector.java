@@ -147,6 +147,7 @@ public final class FaultInjector {
         interceptors.onReadyToExit(
                 node -> host.schedule(host.nowNanos(), at -> injector.nodeEffects.exitIfStopping(node)));
         interceptors.onExit((node, reason) -> host.schedule(host.nowNanos(), at -> injector.exit(node, reason)));
+        injector.expect(plan);
         for (Fault fault : plan.faults()) {
             int index = injector.enter(fault, fault, null);
             host.schedule(fault.at().toNanos(), at -> injector.begin(index));
@@ -164,8 +165,13 @@ public final class FaultInjector {
     public HostAction add(Fault fault) {
         FaultPlan.of(fault).validate(cluster, roles.names(), behaviours);
         FaultPlan.of(fault).requireGroups(GroupedRoles.groups(roles));
+        expect(FaultPlan.of(fault));
         int index = enter(fault, fault, null);
         return at -> begin(index);
+    }
+
+    private void expect(FaultPlan plan) {
+        plan.flattened().forEach(fault -> FaultType.handler(fault).expect(fault, this));
     }
 
     /** Returns all faults by index, including those injected by triggers, resolved as in {@link #resolvedPlan}. */

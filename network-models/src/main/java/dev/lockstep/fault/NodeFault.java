@@ -388,7 +388,7 @@ public sealed interface NodeFault extends Fault
     }
 
     /**
-     * Hangs a node's disk: the syncs that start during the fault neither fail nor complete until it ends. The node keeps
+     * Hangs a node's disk: its syncs, including those in progress, neither fail nor complete until it ends. The node keeps
      * running unless it waits for one.
      *
      * @param node the affected node

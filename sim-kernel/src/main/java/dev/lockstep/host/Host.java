@@ -144,8 +144,13 @@ public interface Host {
     /** Scales a node's disk latency from now on. A factor above 1 is slower. A lower factor also applies to slowed syncs in progress. */
     void setDiskFactor(int node, double factor);
 
+    /** Announces that a node's disk may hang. A host tracks syncs in progress only then, because that takes time. */
+    @Internal
+    default void expectDiskHang(int node) {}
+
     /**
-     * Sets whether a node's disk hangs. The syncs that the node starts meanwhile wait until the hang ends.
+     * Sets whether a node's disk hangs. The syncs that the node starts meanwhile wait until the hang ends, as do those
+     * in progress that it started after {@link #expectDiskHang}.
      *
      * @throws UnsupportedOperationException unless this host is a simulation
      */
@@ -154,7 +159,7 @@ public interface Host {
         throw new UnsupportedOperationException("only a simulated disk can hang");
     }
 
-    /** Returns the number of syncs that a node has started while its disk hung. */
+    /** Returns the number of syncs of a node that a hang has held. */
     @Internal
     default long hungSyncs(int node) {
         return 0;

@@ -310,6 +310,13 @@ final class Partition implements EventLoop, Host {
     }
 
     @Override
+    public void expectDiskHang(int node) {
+        slowdownsEnd = true;
+        callback.storageOf(node).expectHang();
+        faultsChanged(node);
+    }
+
+    @Override
     public void setDiskHung(int node, boolean isHung) {
         // no stored run of an earlier revision has a hang
         slowdownsEnd = true;

@@ -417,6 +417,12 @@ public final class Simulation implements Host, AutoCloseable {
 
     @Internal
     @Override
+    public void expectDiskHang(int node) {
+        enterOutsideCallback(node).expectDiskHang(node);
+    }
+
+    @Internal
+    @Override
     public void setDiskHung(int node, boolean isHung) {
         enterOutsideCallback(node).setDiskHung(node, isHung);
     }

@@ -187,13 +187,19 @@ public final class SimulatedStorage implements Storage {
         queue.setDiskFactor(factor);
     }
 
-    /** Sets whether new syncs hang. Takes effect with {@link #faultsChanged}. */
+    /** Lets a later hang hold the syncs that start from now on. Takes effect with {@link #faultsChanged}. */
+    @Internal
+    public void expectHang() {
+        queue.expectHang();
+    }
+
+    /** Sets whether syncs hang. Takes effect with {@link #faultsChanged}. */
     @Internal
     public void setHung(boolean isHung) {
         queue.setHung(isHung);
     }
 
-    /** Returns the number of syncs that were started while the disk hung. */
+    /** Returns the number of syncs that a hang has held. */
     @Internal
     public long hungSyncs() {
         return queue.hungSyncs();
@@ -202,7 +208,7 @@ public final class SimulatedStorage implements Storage {
     /**
      * Applies a changed factor or hang to the syncs in progress, and reports them to {@link StorageHost#syncsMoved}.
      *
-     * @return whether a fault still delays the node, so that its syncs may move again
+     * @return whether the node's syncs may move again
      */
     @Internal
     public boolean faultsChanged(long nowNanos, double cpuFactor) {

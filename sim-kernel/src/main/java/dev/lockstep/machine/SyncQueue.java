@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Computes when the syncs of one node complete, on its own disk or a shared one. Syncs complete in order. Those that
- * are requested under a fault are recorded, so that they can be moved forward when it ends.
+ * are requested under a fault are recorded, so that they can be moved forward when it ends. If the disk may hang, all
+ * are recorded, so that the hang can hold those in progress.
  */
 final class SyncQueue {
 
@@ -18,7 +19,7 @@ final class SyncQueue {
     /** Receives a function from old to new completion times. */
     private final Consumer<LongUnaryOperator> onMove;
 
-    /** The recorded syncs, oldest first. Null while there is no fault. */
+    /** The recorded syncs, oldest first. Null while none can move. */
     private @Nullable ArrayDeque<Sync> delayed;
 
     /** When the syncs complete that precede the recorded ones. */
@@ -27,6 +28,7 @@ final class SyncQueue {
     private double diskFactor = 1;
     private double cpuFactor = 1;
     private boolean isHung;
+    private boolean mayHang;
     private long hungSyncs;
     private long busyUntilNanos;
     private long busyNanos;
@@ -91,6 +93,10 @@ final class SyncQueue {
         diskFactor = factor;
     }
 
+    void expectHang() {
+        mayHang = true;
+    }
+
     void setHung(boolean hangs) {
         isHung = hangs;
     }
@@ -115,7 +121,6 @@ final class SyncQueue {
         sync.requestNanos = requestNanos;
         sync.doneNanos = submitUnlessHung(sync, nowNanos);
         delayed.add(sync);
-        hungSyncs += isHung ? 1 : 0;
         return sync.doneNanos;
     }
 
@@ -130,8 +135,18 @@ final class SyncQueue {
             sync.requestNanos = Math.max(nowNanos, sync.requestNanos);
             return submit(nowNanos, sync.requestNanos, sync.fsyncNanos, sync.writeNanos, sync.blocks, sync);
         }
+        return hold(sync, nowNanos);
+    }
+
+    /** Suspends a sync until the hang ends. A shared disk still performs one that it has accepted, but does not confirm it. */
+    private long hold(Sync sync, long nowNanos) {
+        hungSyncs += sync.doneNanos < SimulatedStorage.HUNG_NANOS ? 1 : 0;
         // the times are distinct, because they identify the syncs when these move
         busyUntilNanos = Math.max(SimulatedStorage.HUNG_NANOS, Math.max(sync.requestNanos, busyUntilNanos)) + 1;
+        if (sync.ownWork != null) {
+            long savedNanos = sync.ownWork.reschedule(nowNanos, busyUntilNanos, diskFactor);
+            refund(shared == null ? savedNanos : 0);
+        }
         return busyUntilNanos;
     }
 
@@ -200,7 +215,7 @@ final class SyncQueue {
             shared.reschedule(nowNanos);
         }
         reschedule(nowNanos);
-        if (!isHung && diskFactor <= 1 && cpuFactor <= 1) {
+        if (!mayHang && !isHung && diskFactor <= 1 && cpuFactor <= 1) {
             delayed = null;
         } else if (delayed == null) {
             delayed = new ArrayDeque<>();
@@ -229,7 +244,7 @@ final class SyncQueue {
             sync.cpuFactor = Math.min(sync.cpuFactor, cpuFactor);
             long oldNanos = sync.doneNanos;
             boolean isSubmitted = sync.ownWork != null || sync.sharedWork != null;
-            long newNanos = isSubmitted ? move(sync, nowNanos) : submitUnlessHung(sync, nowNanos);
+            long newNanos = isSubmitted && !isHung ? move(sync, nowNanos) : submitUnlessHung(sync, nowNanos);
             // syncs that were to complete together still do
             sync.doneNanos = moved.computeIfAbsent(oldNanos, first -> newNanos);
             if (sync.blocks) {
@@ -250,7 +265,12 @@ final class SyncQueue {
         if (shared != null && sync.sharedWork != null) {
             long latencyNanos = SlowedWork.shorten(sync.sharedNanos, sync.sharedFactor, shared.factor());
             doneNanos = Math.max(doneNanos, Math.max(sync.sharedWork.endNanos(), sync.requestNanos + latencyNanos));
-            sharedLatencyNanos -= Math.max(0, sync.doneNanos - doneNanos);
+            if (sync.doneNanos < SimulatedStorage.HUNG_NANOS) {
+                sharedLatencyNanos -= Math.max(0, sync.doneNanos - doneNanos);
+            } else {
+                // the syncs that a hang releases together must keep their order
+                doneNanos++;
+            }
             blockedUntilNanos = sync.blocks ? sync.sharedWork.endNanos() : blockedUntilNanos;
         }
         busyUntilNanos = Math.min(sync.doneNanos, doneNanos);

@@ -16,6 +16,8 @@ import dev.lockstep.random.Distribution;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
 import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
@@ -96,13 +98,23 @@ class SlowedWorkTest {
         simulation.input(0, new Job(List.of(), 0));
         simulation.run();
 
+        assertTimes(
+                worker,
+                steps,
+                start -> endOfWork(start, cpuEnd),
+                start -> endOfWork(Math.max(start, hangs ? diskEnd : 0), diskEnd));
+    }
+
+    /** The functions give the end of one step from its start. */
+    private static void assertTimes(
+            Worker worker, List<Step> steps, LongUnaryOperator compute, LongUnaryOperator sync) {
         long cpu = 0;
-        long disk = hangs ? diskEnd : 0;
+        long disk = 0;
         List<Long> due = new ArrayList<>(List.of(0L));
         for (Step step : steps) {
-            disk = step == Step.COMPUTE ? disk : endOfWork(Math.max(cpu, disk), diskEnd);
+            disk = step == Step.COMPUTE ? disk : sync.applyAsLong(Math.max(cpu, disk));
             switch (step) {
-                case COMPUTE -> cpu = endOfWork(cpu, cpuEnd);
+                case COMPUTE -> cpu = compute.applyAsLong(cpu);
                 case FORCE -> cpu = disk;
                 case SYNC -> due.add(disk);
             }
@@ -111,6 +123,55 @@ class SlowedWorkTest {
         for (int i = 0; i < due.size(); i++) {
             assertThat(worker.times.get(i + 1)).isCloseTo(Math.max(cpu, due.get(i)), within(20L));
         }
+    }
+
+    @Property
+    void aHangHoldsTheSyncsInProgress(
+            @ForAll @Size(max = 8) List<Step> steps,
+            @ForAll @IntRange(min = 1, max = 80_000) int hangStart,
+            @ForAll @IntRange(min = 1, max = 100_000) int hangNanos) {
+        Worker worker = new Worker();
+        Simulation simulation = Simulation.builder().build();
+        simulation.addNode(context -> worker, CostModel.FREE, DISK);
+        simulation.expectDiskHang(0);
+        simulation.runUntil(0);
+        simulation.schedule(hangStart, host -> host.setDiskHung(0, true));
+        simulation.schedule(hangStart + hangNanos, host -> host.setDiskHung(0, false));
+        simulation.input(0, new Job(steps, 0));
+        simulation.input(0, new Job(List.of(), 0));
+        simulation.run();
+
+        assertTimes(worker, steps, start -> start + WORK_NANOS, start -> {
+            boolean isHeld = start + WORK_NANOS > hangStart && start < hangStart + hangNanos;
+            return isHeld ? Math.min(start, hangStart) + hangNanos + WORK_NANOS : start + WORK_NANOS;
+        });
+    }
+
+    @Property
+    void aSyncThatAHangHoldsIsNeitherConfirmedNorDurable(
+            @ForAll boolean isShared, @ForAll boolean blocks, @ForAll boolean crashes) {
+        Worker worker = new Worker();
+        Simulation simulation = Simulation.builder().build();
+        if (isShared) {
+            simulation.hooks().shareMachines(new Placement(1, 1, 1, 1), 1);
+        }
+        simulation.addNode(context -> worker, CostModel.FREE, DISK);
+        simulation.expectDiskHang(0);
+        simulation.runUntil(0);
+        simulation.input(0, new Job(List.of(blocks ? Step.FORCE : Step.SYNC, Step.SYNC), 0));
+        simulation.runUntil(WORK_NANOS / 2);
+        simulation.setDiskHung(0, true);
+        simulation.runUntil(100 * WORK_NANOS);
+
+        assertThat(worker.durable).isZero();
+        assertThat(simulation.hungSyncs(0)).isEqualTo(2);
+        if (crashes) {
+            simulation.crash(0, DiskFate.LOSE_UNSYNCED);
+        }
+        simulation.setDiskHung(0, false);
+        simulation.runUntil(102 * WORK_NANOS);
+        assertThat(worker.durable).isEqualTo(crashes ? 0 : 2);
+        assertThat(simulation.hooks().storage(0).endPosition()).isEqualTo(crashes ? 0 : 2);
     }
 
     private static long endOfWork(long startNanos, long faultEndNanos) {
@@ -128,6 +189,7 @@ class SlowedWorkTest {
             simulation.hooks().shareMachines(new Placement(1, 3, 1, 1), 2);
         }
         workers.forEach(worker -> simulation.addNode(context -> worker, CostModel.FREE, DISK));
+        IntStream.range(0, random.nextInt(4)).forEach(simulation::expectDiskHang);
         for (int i = 0; i < actions; i++) {
             simulation.runUntil(simulation.nowNanos() + random.nextInt(3) * (long) WORK_NANOS);
             act(simulation, random.nextInt(3), random);
