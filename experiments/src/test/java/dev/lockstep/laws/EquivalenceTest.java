@@ -126,6 +126,20 @@ class EquivalenceTest {
         }
     }
 
+    @Test
+    void idleTimeAfterARestartIsNotLeaderless() {
+        for (String protocol : List.of("raft", "pbft")) {
+            Scenario soon = LawScenarios.yaml(
+                    "protocol: " + protocol,
+                    "nodes: 4, clients: 2, duration: 40s",
+                    "workload: {openLoop: {rate: 5, start: 5s}}",
+                    "faults: [crash: {node: leader, at: 2s, restartAfter: 1s}]");
+            Scenario late = with(soon, "workload.openLoop.start=35s");
+
+            compare(protocol, 1, late, soon, metric -> metric.name().endsWith("eaderlessSeconds"), 0, 0);
+        }
+    }
+
     private static Scenario incidents(String protocol, String first, String second, int healthySeconds) {
         String options = switch (protocol) {
             case "raft" -> "snapshots: {everyEntries: 40, trailingEntries: 20, timesLastSnapshot: 0}";

@@ -7,6 +7,9 @@ import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.pbft.PbftEvent;
 import dev.lockstep.pbft.Quorums;
+import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.KeyValueOperation;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -14,6 +17,10 @@ import org.junit.jupiter.api.Test;
 class DowntimeMeasureTest {
 
     private static final long SECOND = 1_000_000_000L;
+
+    private static final int CLIENT = 4;
+    private static final ClientEvent INVOKED = new ClientEvent.Invoked(1, new KeyValueOperation.Get("k"));
+    private static final NodeLifecycle CRASHED = new NodeLifecycle.Crashed(DiskFate.LOSE_UNSYNCED);
 
     private final DowntimeMeasure measure = new DowntimeMeasure(Quorums.of(4));
 
@@ -53,10 +60,34 @@ class DowntimeMeasureTest {
 
     @Test
     void thePrimaryMayComeBack() {
+        at(1, CLIENT, INVOKED);
         at(2, 0, new NodeLifecycle.Crashed(DiskFate.LOSE_UNSYNCED));
         at(4, 0, new NodeLifecycle.Started(true));
         at(5, 0, committed(0, 1));
         assertThat(report(20)).containsEntry("leaderlessSeconds", 3.0);
+    }
+
+    @Test
+    void idleTimeAfterThePrimaryAndAQuorumHaveReturnedDoesNotCount() {
+        at(2, 0, CRASHED);
+        at(2, 1, CRASHED);
+        at(2, 2, CRASHED);
+        at(3, 0, new NodeLifecycle.Started(true));
+        at(4, 1, new NodeLifecycle.Started(true));
+        at(15, CLIENT, INVOKED);
+        at(16, 0, committed(0, 1));
+        assertThat(report(20)).containsEntry("leaderlessSeconds", 2.0);
+    }
+
+    @Test
+    void idleTimeInANewViewDoesNotCount() {
+        at(1, CLIENT, INVOKED);
+        at(2, 0, CRASHED);
+        at(5, 1, new PbftEvent.ViewEntered(1, 0, List.of()));
+        at(6, CLIENT, new ClientEvent.Abandoned(1, "timeout"));
+        at(6, CLIENT, INVOKED);
+        at(7, CLIENT, CRASHED);
+        assertThat(report(20)).containsEntry("leaderlessSeconds", 5.0);
     }
 
     @Test
