@@ -11,11 +11,12 @@ import dev.lockstep.page.Section;
 import dev.lockstep.scenario.Comparison;
 import dev.lockstep.scenario.CrossedLimit;
 import dev.lockstep.scenario.FaultWindow;
-import dev.lockstep.scenario.IneffectiveFaults;
 import dev.lockstep.scenario.IneffectiveFaults.Count;
+import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.results.NodeExits;
 import dev.lockstep.scenario.results.UnappliedOverrides;
 import java.util.ArrayList;
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,18 +73,26 @@ public final class FaultNotes {
     }
 
     /** Returns the notes for multiple runs. */
-    public static List<String> of(IneffectiveFaults faults) {
-        Stream<String> limits = Stream.of(CrossedLimit.values())
-                .filter(limit -> faults.runsBeyond(limit) > 0)
-                .map(limit -> limit.note(" in " + ReportNumbers.counted(faults.runsBeyond(limit), "run")));
-        return Stream.concat(limits, ofFaults(faults).stream()).toList();
+    public static List<String> of(NoteCounts noteCounts) {
+        List<String> notes = new ArrayList<>();
+        for (CrossedLimit limit : CrossedLimit.values()) {
+            if (noteCounts.runsBeyond(limit) > 0) {
+                notes.add(limit.note(" in " + ReportNumbers.counted(noteCounts.runsBeyond(limit), "run")));
+            }
+        }
+        notes.addAll(ofFaults(noteCounts.ineffectiveFaults()));
+        DoubleSummaryStatistics excess = noteCounts.tcpRateExcess();
+        if (excess.getCount() > 0) {
+            notes.add(aboveTcpRate(excess.getMax(), " in " + ReportNumbers.counted(excess.getCount(), "run")));
+        }
+        return notes;
     }
 
-    private static List<String> ofFaults(IneffectiveFaults faults) {
+    private static List<String> ofFaults(List<Count> counts) {
         record Cause(String fault, String reason) {}
         Map<Cause, List<Count>> byCause = new LinkedHashMap<>();
         List<Count> generated = new ArrayList<>();
-        for (Count count : faults.counts()) {
+        for (Count count : counts) {
             if (count.fault() == null || count.reason() == null) {
                 generated.add(count);
             } else {
@@ -94,15 +103,10 @@ public final class FaultNotes {
         List<String> listed = new ArrayList<>();
         byCause.forEach((cause, cells) ->
                 listed.add(position(cause.fault(), listed), note(cause.fault(), inRuns(cells), cause.reason())));
-        List<String> notes = lines(
+        return lines(
                 listed,
                 generated.stream().mapToLong(Count::occurrences).sum(),
                 ", in " + ReportNumbers.counted(runs(generated), "run"));
-        if (faults.runsAboveTcpRate() > 0) {
-            notes.add(aboveTcpRate(
-                    faults.tcpRateExcess(), " in " + ReportNumbers.counted(faults.runsAboveTcpRate(), "run")));
-        }
-        return notes;
     }
 
     /** Returns the note on loss that slowed a link less than it would slow TCP. */
@@ -113,17 +117,17 @@ public final class FaultNotes {
     }
 
     /** Returns the page with the notes appended to its first section. */
-    public static Page on(Page page, IneffectiveFaults faults) {
+    public static Page on(Page page, NoteCounts noteCounts) {
         List<Section> sections = new ArrayList<>(page.sections());
         List<Block> blocks = new ArrayList<>(sections.get(0).blocks());
-        of(faults).forEach(note -> blocks.add(new Prose(note)));
+        of(noteCounts).forEach(note -> blocks.add(new Prose(note)));
         sections.set(0, new Section(sections.get(0).heading(), blocks));
         return new Page(page.title(), page.subtitle(), sections);
     }
 
     /** Returns a JSON report with the counts added, if there are any and the report is an object. */
-    public static Object inJson(Object report, IneffectiveFaults faults) {
-        List<Count> counts = faults.counts();
+    public static Object inJson(Object report, NoteCounts noteCounts) {
+        List<Count> counts = noteCounts.ineffectiveFaults();
         if (!counts.isEmpty() && LockstepMapper.json().toTree(report) instanceof ObjectNode object) {
             return object.set(JSON_FIELD, LockstepMapper.json().toTree(counts));
         }

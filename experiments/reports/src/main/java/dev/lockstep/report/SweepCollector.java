@@ -2,7 +2,7 @@ package dev.lockstep.report;
 
 import dev.lockstep.node.Internal;
 import dev.lockstep.page.Page;
-import dev.lockstep.scenario.IneffectiveFaults;
+import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.SweepPlan;
 import dev.lockstep.sweep.SweepResult;
@@ -23,7 +23,7 @@ public final class SweepCollector {
     private final SweepPlan plan;
     private final SweepOutput output;
     private final Path capsules;
-    private final IneffectiveFaults ineffectiveFaults = new IneffectiveFaults();
+    private final NoteCounts noteCounts = new NoteCounts();
     private @Nullable Path firstCapsule;
 
     /**
@@ -39,7 +39,7 @@ public final class SweepCollector {
     /** Adds a run; runs arrive in grid order. */
     public void completed(SweepRun run) {
         output.completed(run);
-        ineffectiveFaults.add(plan.axes().isEmpty() ? "" : run.cell().text(), run.result());
+        noteCounts.add(plan.axes().isEmpty() ? "" : run.cell().text(), run.result());
         Capsule capsule = run.capsule();
         if (capsule != null) {
             Path file = capsule.write(capsules, "cell-" + run.cell().index());
@@ -56,18 +56,18 @@ public final class SweepCollector {
 
     /** Prints the result. */
     public void print(PrintStream out, SweepResult result, double wallSeconds) {
-        FaultNotes.of(ineffectiveFaults).forEach(out::println);
+        FaultNotes.of(noteCounts).forEach(out::println);
         output.print(out, result, wallSeconds);
     }
 
     /** Returns the result as a JSON-serializable value. */
     public Object toJson(SweepResult result, double wallSeconds) {
-        return FaultNotes.inJson(output.toJson(result, wallSeconds), ineffectiveFaults);
+        return FaultNotes.inJson(output.toJson(result, wallSeconds), noteCounts);
     }
 
     /** Returns the result as a page; {@code command} reproduces it. */
     public Page page(SweepResult result, Thresholds thresholds, double wallSeconds, String command) {
         Page page = output.page(result, thresholds, wallSeconds, command);
-        return SweepLines.withChecks(FaultNotes.on(page, ineffectiveFaults), result);
+        return SweepLines.withChecks(FaultNotes.on(page, noteCounts), result);
     }
 }

@@ -5,6 +5,7 @@ import dev.lockstep.page.Page;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.IneffectiveFaults;
+import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.results.CheckText;
 import dev.lockstep.sweep.SweepRun;
 import dev.lockstep.sweep.SweepSink;
@@ -29,7 +30,7 @@ public final class UndecidedRuns implements SweepSink {
 
     private final SweepSink next;
     private final List<UndecidedRun> first = new ArrayList<>();
-    private final IneffectiveFaults ineffectiveFaults = new IneffectiveFaults();
+    private final NoteCounts noteCounts = new NoteCounts();
     private CheckSummary checks = CheckSummary.EMPTY;
 
     /** Creates a sink that also forwards each run to {@code next}. */
@@ -45,7 +46,7 @@ public final class UndecidedRuns implements SweepSink {
     @Override
     public synchronized void completed(SweepRun run) {
         next.completed(run);
-        ineffectiveFaults.add("", run.result());
+        noteCounts.add("", run.result());
         checks = checks.plus(run.result().checks());
         if (run.result().held() && !run.result().isDecided()) {
 
@@ -60,7 +61,7 @@ public final class UndecidedRuns implements SweepSink {
 
     /** Prints the outcome of each check, the undecided runs, and the verdict unless a check failed. */
     public void print(PrintStream out) {
-        FaultNotes.of(ineffectiveFaults).forEach(out::println);
+        FaultNotes.of(noteCounts).forEach(out::println);
         CheckText.lines(checks).forEach(out::println);
         lines().forEach(out::println);
         if (checks.status() != CheckStatus.FAILED) {
@@ -71,7 +72,7 @@ public final class UndecidedRuns implements SweepSink {
     /** Adds the fields {@code checks}, {@code undecided} and {@code undecidedRuns}, in the same format as a sweep. */
     public void putInto(Map<String, ? super Object> json) {
         SweepLines.putChecks(json, checks, first);
-        List<IneffectiveFaults.Count> counts = ineffectiveFaults.counts();
+        List<IneffectiveFaults.Count> counts = noteCounts.ineffectiveFaults();
         if (!counts.isEmpty()) {
             json.put(FaultNotes.JSON_FIELD, counts);
         }
@@ -79,7 +80,7 @@ public final class UndecidedRuns implements SweepSink {
 
     /** Returns the page with the table of checks and the undecided runs added. */
     public Page on(Page page) {
-        return SweepLines.withChecks(FaultNotes.on(page, ineffectiveFaults), checks, lines());
+        return SweepLines.withChecks(FaultNotes.on(page, noteCounts), checks, lines());
     }
 
     private List<String> lines() {

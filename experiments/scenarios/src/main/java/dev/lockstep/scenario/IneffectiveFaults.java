@@ -3,7 +3,6 @@ package dev.lockstep.scenario;
 import com.google.common.collect.Multiset;
 import com.google.common.collect.TreeMultiset;
 import dev.lockstep.data.NameOrder;
-import dev.lockstep.node.Internal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -35,13 +34,9 @@ public final class IneffectiveFaults {
             .thenComparing(Key::reason, NAMES)
             .thenComparing(Key::cell, NAMES);
 
-    private final Multiset<CrossedLimit> crossedLimits = TreeMultiset.create();
     private final Multiset<String> runsByCell = TreeMultiset.create();
     private final Multiset<Key> runs = TreeMultiset.create(ORDER);
     private final Multiset<Key> occurrences = TreeMultiset.create(ORDER);
-
-    private double tcpRateExcess;
-    private long runsAboveTcpRate;
 
     /** Creates an empty counter. */
     public IneffectiveFaults() {}
@@ -53,10 +48,7 @@ public final class IneffectiveFaults {
      */
     public void add(String cell, RunResult result) {
         if (result.held()) {
-            addCrossed(CrossedLimit.in(result.measures()::get));
             add(cell, result.faults());
-            Number excess = result.measures().get("tcpRateExcess");
-            addTcpRateExcess(excess);
         }
     }
 
@@ -72,39 +64,6 @@ public final class IneffectiveFaults {
         runsByCell.add(cell);
         occurrences.addAll(keys);
         keys.stream().distinct().forEach(runs::add);
-    }
-
-    /** Adds a run's metric {@code tcpRateExcess}, or nothing if it is null. */
-    @Internal
-    public void addTcpRateExcess(@Nullable Number excess) {
-        if (excess != null) {
-            tcpRateExcess = Math.max(tcpRateExcess, excess.doubleValue());
-            runsAboveTcpRate++;
-        }
-    }
-
-    /** Returns the number of runs in which loss had too little effect: those with the metric {@code tcpRateExcess}. */
-    @Internal
-    public long runsAboveTcpRate() {
-        return runsAboveTcpRate;
-    }
-
-    /** Returns the highest value of that metric. */
-    @Internal
-    public double tcpRateExcess() {
-        return tcpRateExcess;
-    }
-
-    /** Adds the limits that one run exceeded. */
-    @Internal
-    public void addCrossed(List<CrossedLimit> limits) {
-        crossedLimits.addAll(limits);
-    }
-
-    /** Returns the number of runs that exceeded a limit without its effect. */
-    @Internal
-    public int runsBeyond(CrossedLimit limit) {
-        return crossedLimits.count(limit);
     }
 
     /** Returns the counts, sorted by fault, reason and cell; empty if every fault had an effect. */

@@ -19,7 +19,7 @@ import dev.lockstep.report.TrialsReport;
 import dev.lockstep.scenario.CheckStatus;
 import dev.lockstep.scenario.CheckSummary;
 import dev.lockstep.scenario.ExperimentSession;
-import dev.lockstep.scenario.IneffectiveFaults;
+import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.Run;
 import dev.lockstep.scenario.RunResult;
@@ -70,7 +70,7 @@ final class TerminalSession implements ExperimentSession {
     private final Thresholds thresholds;
     private final AlertLines alerts;
     private final OutputCapture capture;
-    private final IneffectiveFaults ineffectiveFaults = new IneffectiveFaults();
+    private final NoteCounts noteCounts = new NoteCounts();
     private CheckSummary checks = CheckSummary.EMPTY;
     private @Nullable RunResult shown;
     private @Nullable TrialsReport shownTrials;
@@ -279,7 +279,7 @@ final class TerminalSession implements ExperimentSession {
         }
         artifacts.saveMain(run, result);
         checks = checks.plus(result.checks());
-        ineffectiveFaults.add("", result);
+        noteCounts.add("", result);
         thresholds.add(result, windows, "with seed " + seed);
         return result;
     }
@@ -324,7 +324,7 @@ final class TerminalSession implements ExperimentSession {
                     FinishedTrial ended = pool.take();
                     session.requireNotAbandoned();
                     results.add(ended.result());
-                    ineffectiveFaults.add("", ended.result());
+                    noteCounts.add("", ended.result());
                     checks = checks.plus(ended.result().checks());
                     artifacts.saveTrial(ended.run(), ended.result());
                     thresholds.add(
@@ -394,18 +394,18 @@ final class TerminalSession implements ExperimentSession {
         if (json) {
             printJson(report);
         } else if (isSummary) {
-            printNotes(FaultNotes.of(ineffectiveFaults));
+            printNotes(FaultNotes.of(noteCounts));
             printThresholdVerdict();
             report.printSummary(session.out(), availableLines());
         } else {
-            FaultNotes.of(ineffectiveFaults).forEach(session.out()::println);
+            FaultNotes.of(noteCounts).forEach(session.out()::println);
             report.print(session.out());
         }
     }
 
     @Override
     public void printJson(Object value) {
-        session.printJson(thresholds.inJson(FaultNotes.inJson(value, ineffectiveFaults)));
+        session.printJson(thresholds.inJson(FaultNotes.inJson(value, noteCounts)));
     }
 
     /**
@@ -418,7 +418,7 @@ final class TerminalSession implements ExperimentSession {
             LagOverTime ofShown = shown.fingerprint().equals(lagFingerprint) ? lag : LagOverTime.NONE;
             Page page = ExperimentPage.extend(
                     RunPage.of(scenario, shown, ofShown, thresholds, command), capture.blocks(), checks, 1);
-            return checks.runs().total() > 1 ? FaultNotes.on(page, ineffectiveFaults) : page;
+            return checks.runs().total() > 1 ? FaultNotes.on(page, noteCounts) : page;
         }
         Page page = shownTrials == null
                 ? ExperimentPage.of(scenario, seed, capture.blocks(), checks, thresholds, command)
@@ -427,7 +427,7 @@ final class TerminalSession implements ExperimentSession {
                         capture.blocks(),
                         checks,
                         shownTrials.trials());
-        return FaultNotes.on(page, ineffectiveFaults);
+        return FaultNotes.on(page, noteCounts);
     }
 
     /** Returns the most recent capsule, which records a property violation if there was one. */
@@ -442,7 +442,7 @@ final class TerminalSession implements ExperimentSession {
         PrintStream stream = session.messages();
         long reported = shownTrials != null ? shownTrials.trials() : shown != null ? 1 : 0;
         if (checks.runs().total() > reported && shownTrials == null && !json) {
-            FaultNotes.of(ineffectiveFaults).forEach(session.out()::println);
+            FaultNotes.of(noteCounts).forEach(session.out()::println);
         }
         if (checks.runs().total() > reported && !(json && checks.status() == CheckStatus.PASSED)) {
             // the experiment printed its own tables

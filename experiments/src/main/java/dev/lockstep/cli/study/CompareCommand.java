@@ -17,7 +17,7 @@ import dev.lockstep.report.ComparisonPage;
 import dev.lockstep.report.ComparisonReport;
 import dev.lockstep.report.FaultNotes;
 import dev.lockstep.scenario.CatalogEntry;
-import dev.lockstep.scenario.IneffectiveFaults;
+import dev.lockstep.scenario.NoteCounts;
 import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.scorecard.ScorecardBuilder;
 import dev.lockstep.sweep.ArmGrid;
@@ -224,7 +224,7 @@ public final class CompareCommand extends Subcommand {
      * @param faults the faults that had no effect, by directory
      */
     private record StoredOutput(
-            StoredComparison comparison, List<String> measures, double smallest, IneffectiveFaults faults) {
+            StoredComparison comparison, List<String> measures, double smallest, NoteCounts noteCounts) {
 
         void print(CommandSession session) {
             ComparisonReport report = report();
@@ -234,12 +234,12 @@ public final class CompareCommand extends Subcommand {
                 object.put("pairs", comparison.pairs());
                 object.put("notes", comparison.notes());
                 object.put("undecided", comparison.undecided());
-                session.printJson(FaultNotes.inJson(object, faults));
+                session.printJson(FaultNotes.inJson(object, noteCounts));
             } else {
                 out.println(
                         "compare   " + String.join(" | ", report.comparison().arms()) + "   " + comparison.pairs()
                                 + " pairs of stored runs");
-                FaultNotes.of(faults).forEach(out::println);
+                FaultNotes.of(noteCounts).forEach(out::println);
                 report.print(out);
                 comparison.notes().forEach(out::println);
             }
@@ -251,7 +251,7 @@ public final class CompareCommand extends Subcommand {
          * @param command the command that reproduces it
          */
         Page page(String command) {
-            return FaultNotes.on(ComparisonPage.ofStored(report(), command, comparison.notes()), faults);
+            return FaultNotes.on(ComparisonPage.ofStored(report(), command, comparison.notes()), noteCounts);
         }
 
         private ComparisonReport report() {

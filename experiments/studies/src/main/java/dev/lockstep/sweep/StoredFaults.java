@@ -4,9 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.data.LockstepMapper;
 import dev.lockstep.node.Internal;
-import dev.lockstep.scenario.CrossedLimit;
 import dev.lockstep.scenario.FaultWindow;
-import dev.lockstep.scenario.IneffectiveFaults;
+import dev.lockstep.scenario.NoteCounts;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -17,7 +16,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 
-/** Reads stored sweeps to find the faults that had no effect. */
+/** Reads stored sweeps to find the faults that had no effect, and the other causes of notes. */
 @Internal
 public final class StoredFaults {
 
@@ -28,23 +27,23 @@ public final class StoredFaults {
      *
      * @throws InvalidInputException if a file cannot be read
      */
-    public static IneffectiveFaults read(List<Path> directories) {
-        IneffectiveFaults faults = new IneffectiveFaults();
+    public static NoteCounts read(List<Path> directories) {
+        NoteCounts noteCounts = new NoteCounts();
         for (Path directory : new LinkedHashSet<>(directories)) {
             Path file = directory.resolve(SweepFolder.RUNS_JSONL);
             if (Files.isRegularFile(file)) {
-                read(file, directory.toString(), faults);
+                read(file, directory.toString(), noteCounts);
             }
         }
-        return faults;
+        return noteCounts;
     }
 
-    private static void read(Path file, String cell, IneffectiveFaults faults) {
+    private static void read(Path file, String cell, NoteCounts noteCounts) {
         try (BufferedReader lines =
                 new BufferedReader(new InputStreamReader(Files.newInputStream(file), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 try {
-                    add(LockstepMapper.json().readTree(line).path("result"), cell, faults);
+                    add(LockstepMapper.json().readTree(line).path("result"), cell, noteCounts);
                 } catch (InvalidInputException e) {
                     // an interrupted sweep may end in a partial line
                     if (lines.readLine() != null) {
@@ -57,16 +56,13 @@ public final class StoredFaults {
         }
     }
 
-    private static void add(JsonNode result, String cell, IneffectiveFaults faults) {
+    private static void add(JsonNode result, String cell, NoteCounts noteCounts) {
         if (result.path("violations").isEmpty()) {
-            faults.addCrossed(
-                    CrossedLimit.in(name -> result.path("measures").path(name).numberValue()));
             List<FaultWindow> windows = new ArrayList<>();
             result.path("faults")
                     .forEach(fault -> windows.add(LockstepMapper.json().bind(fault, FaultWindow.class)));
-            faults.add(cell, windows);
-            faults.addTcpRateExcess(
-                    result.path("measures").path("tcpRateExcess").numberValue());
+            noteCounts.add(
+                    cell, windows, name -> result.path("measures").path(name).numberValue());
         }
     }
 }
