@@ -33,6 +33,22 @@ class IneffectiveFaultsTest {
             """;
 
     @ParameterizedTest
+    @CsvSource({"0", "leader"})
+    void aHangThatHoldsOnlyASyncInProgressHasAnEffect(String target) {
+        String fault = "faults=[{diskHang: {node: " + target + ", at: 200ms, lasts: 1us}}]";
+        RunResult result = Runner.run(
+                ScenarioTree.parse(RAFT)
+                        .with(List.of("disk.fsync=500ms", fault))
+                        .bind(),
+                1);
+
+        assertThat(result.faults())
+                .singleElement()
+                .extracting(FaultWindow::noEffect)
+                .isNull();
+    }
+
+    @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {

@@ -183,6 +183,15 @@ class FilesTest {
     }
 
     @Test
+    void aForceInProgressWaitsForAHungDisk() {
+        Stage stage = stage(1, ForcesWhileAnotherThreadWrites.class);
+        stage.simulation.expectDiskHang(0);
+        stage.simulation.schedule(2_000_000, host -> host.setDiskHung(0, true));
+        stage.simulation.schedule(102_000_000, host -> host.setDiskHung(0, false));
+        assertThat(stage.run().timed).containsExactly("3ms wrote 3", "111ms forced");
+    }
+
+    @Test
     void aFailingDiskThrowsInTheGuest() {
         Stage stage = stage(1, ForcesWhileAnotherThreadWrites.class);
         stage.simulation.setDiskFailing(0, true);
