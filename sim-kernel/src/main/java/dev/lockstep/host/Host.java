@@ -98,6 +98,16 @@ public interface Host {
         return -1;
     }
 
+    /** Starts to measure the {@link #serviceTimes} of the nodes with ids below {@code count}. Call this before the run. */
+    @Internal
+    default void measureServiceTimes(int count) {}
+
+    /** Returns the totals of a node, which are zero if this host does not measure them. */
+    @Internal
+    default ServiceTimes serviceTimes(int node) {
+        return ServiceTimes.NONE;
+    }
+
     /** Crashes a node, discarding its object, timers, inbox and unsent messages. Does nothing if the node is down. */
     void crash(int node, DiskFate fate);
 

@@ -51,6 +51,10 @@ final class NodeTable {
 
     final InboxMeter inboxes = new InboxMeter();
 
+    /** Null unless service times are measured. */
+    @Nullable
+    ReceiveMeter receives;
+
     private @Nullable SharedMachines machines;
     private CostTable[] costTables = new CostTable[0];
     private final List<DiskModel> diskModels = new ArrayList<>();

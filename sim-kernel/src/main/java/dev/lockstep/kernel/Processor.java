@@ -360,6 +360,10 @@ final class Processor {
         callback.begin(node, nowNanos, fingerprint.events());
         if (from != node) {
             callback.spend(nodes.costTable(node).receive(sizeBytes));
+            ReceiveMeter meter = nodes.receives;
+            if (meter != null) {
+                meter.received(node, sizeBytes, callback.cpuNanos());
+            }
         }
         callback.spend(nodes.costTable(node).handle(message));
         if (points != null) {

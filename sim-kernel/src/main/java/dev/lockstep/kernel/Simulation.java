@@ -6,6 +6,7 @@ import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.DiskModel;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.HostAction;
+import dev.lockstep.host.ServiceTimes;
 import dev.lockstep.host.SyncedData;
 import dev.lockstep.host.TriggerListener;
 import dev.lockstep.machine.SimulatedStorage;
@@ -282,6 +283,24 @@ public final class Simulation implements Host, AutoCloseable {
         nodes.require(node);
         SimulatedStorage storage = nodes.storage(node);
         return storage == null ? 0 : storage.busyNanos();
+    }
+
+    @Internal
+    @Override
+    public void measureServiceTimes(int count) {
+        nodes.receives = new ReceiveMeter(count);
+    }
+
+    @Internal
+    @Override
+    public ServiceTimes serviceTimes(int node) {
+        ReceiveMeter meter = nodes.receives;
+        if (meter == null) {
+            return ServiceTimes.NONE;
+        }
+        ServiceTimes cpu = new ServiceTimes(0, 0, 0, meter.messages(node), meter.nanos(node));
+        SimulatedStorage storage = nodes.storage(node);
+        return storage == null ? cpu : cpu.plus(storage.serviceTimes(position.nowNanos));
     }
 
     /** Returns a node's current instance, or null if the node is down. Intended for tests and debuggers. */

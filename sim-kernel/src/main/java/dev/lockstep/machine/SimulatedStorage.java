@@ -2,6 +2,7 @@ package dev.lockstep.machine;
 
 import dev.lockstep.host.DiskFate;
 import dev.lockstep.host.DiskModel;
+import dev.lockstep.host.ServiceTimes;
 import dev.lockstep.host.SyncedData;
 import dev.lockstep.host.TriggerPoint;
 import dev.lockstep.node.Internal;
@@ -244,6 +245,12 @@ public final class SimulatedStorage implements Storage {
     @Internal
     public long unfinishedNanos(long nowNanos) {
         return queue.unfinishedNanos(nowNanos);
+    }
+
+    /** Returns the totals of the syncs. */
+    @Internal
+    public ServiceTimes serviceTimes(long nowNanos) {
+        return new ServiceTimes(syncs, queue.syncNanos(), queue.pendingNanos(nowNanos), 0, 0);
     }
 
     /** Returns the number of syncs started. */

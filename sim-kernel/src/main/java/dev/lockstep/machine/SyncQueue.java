@@ -78,6 +78,22 @@ final class SyncQueue {
         return sharedLatencyNanos;
     }
 
+    long syncNanos() {
+        return shared == null ? busyNanos : sharedLatencyNanos;
+    }
+
+    /** Returns the age of the oldest recorded sync in progress, or 0. */
+    long pendingNanos(long nowNanos) {
+        if (delayed != null) {
+            for (Sync sync : delayed) {
+                if (sync.doneNanos > nowNanos) {
+                    return Math.max(0, nowNanos - sync.requestNanos);
+                }
+            }
+        }
+        return 0;
+    }
+
     long hungSyncs() {
         return hungSyncs;
     }

@@ -31,7 +31,7 @@ public enum RuntimeFeature {
     SEEDED_SHA1PRNG(4),
     /** The built-in protocols limit their retries and the requests in flight, and a PBFT replica catches up under load. */
     FLOW_CONTROL(5),
-    /** Controllers see which machines are slow or about to stop, so the balancer drains them. */
+    /** Controllers see the service times and planned stops of machines, so the balancer drains slow and stopping ones. */
     MACHINE_CONDITIONS(5),
     /** A NIC limits what arrives, in addition to what is sent. */
     INBOUND_BANDWIDTH(5),

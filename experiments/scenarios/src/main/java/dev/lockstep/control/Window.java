@@ -76,12 +76,25 @@ public interface Window {
     /** Returns the fraction of the time in which a machine's disk was busy. Empty on real threads. */
     OptionalDouble diskUtilization(int machine);
 
+    /** Returns the number of syncs that a machine's replicas started. It is 0 on real threads. */
+    default long syncs(int machine) {
+        return 0;
+    }
+
     /**
-     * Returns how many times slower a machine's CPU or disk is than the scenario's, through overrides and its strongest
-     * active fault, and at least 1. It is infinite while the disk hangs. Queueing is not included.
+     * Returns the mean latency of those syncs, or the age of the oldest sync that a fault still delays if that is longer.
+     * Empty if there is neither, and on real threads.
      */
-    default double slowdown(int machine) {
-        return 1;
+    default Optional<Duration> syncLatency(int machine) {
+        return Optional.empty();
+    }
+
+    /**
+     * Returns the mean CPU time that a machine took to receive a message of at most 256 bytes, without queueing and
+     * handling it. Empty if it received none, and on real threads.
+     */
+    default Optional<Duration> receiveTime(int machine) {
+        return Optional.empty();
     }
 
     /** Returns the earliest time of a machine's current or next graceful stop, or of its turn in a rolling restart with a health timeout. */

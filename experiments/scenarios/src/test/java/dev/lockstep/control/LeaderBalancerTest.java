@@ -79,15 +79,40 @@ class LeaderBalancerTest {
         assertThat(leaders[0]).isZero();
     }
 
-    @Test
-    void aSlowMachineLeadsNothingUntilItHasRecovered() {
-        String slow = "faults=[{slow: {machine: 1, at: 8s, lasts: 6s, diskFactor: 50}}]";
+    @ParameterizedTest
+    @ValueSource(strings = {"slow: {diskFactor: 50", "slow: {cpuFactor: 5", "slow: {diskFactor: 1e6", "diskHang: {"})
+    void aSlowMachineLeadsNothingUntilItHasRecovered(String fault) {
+        String separator = fault.endsWith("{") ? "" : ", ";
+        RunResult result = run("faults=[{" + fault + separator + "machine: 1, at: 8s, lasts: 7s}}]");
 
-        run(slow, "duration=12s");
-        assertThat(leaders[1]).isZero();
-
-        run(slow);
+        assertThat(result.status()).isEqualTo(CheckStatus.PASSED);
+        assertThat(leadersBySecond.get(9L)[1]).isPositive();
+        assertThat(leadersBySecond.get(14L)[1]).isZero();
         assertThat(leaders[1]).isBetween(19, 21);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"disk: {fsync: 20ms}", "costs: {receiveMessage: 200us}"})
+    void aMachineWithSlowHardwareLeadsNothing(String override) {
+        run("overrides=[{machine: 1, " + override + "}]", "duration=12s");
+
+        assertThat(leaders[1]).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "faults=[]",
+                "disk.fsync={exponential: {mean: 2ms}}",
+                "faults=[{slow: {machine: [0, 1, 2, 3, 4], at: 12s, lasts: 8s, diskFactor: 50, cpuFactor: 10}}]",
+                "faults=[{diskHang: {machine: [0, 1, 2, 3, 4], at: 12s, lasts: 4s}}]"
+            })
+    void noMachineIsDrainedIfAllAreAlike(String assignment) {
+        RunResult result = run(assignment);
+
+        assertThat(result.decisions())
+                .isNotEmpty()
+                .noneMatch(decision -> decision.toString().contains("slow"));
     }
 
     @Test

@@ -44,6 +44,7 @@ final class ControlLoop implements HostAction {
 
     /** Schedules the first call. */
     void start(Host host) {
+        meter.start(host);
         host.schedule(config.every().toNanos(), this);
     }
 

@@ -1,12 +1,18 @@
 package dev.lockstep.scenario.engine;
 
 import com.google.common.base.Suppliers;
+import com.google.common.collect.Comparators;
 import dev.lockstep.control.TransferAction;
 import dev.lockstep.control.Window;
+import dev.lockstep.fault.Fault;
+import dev.lockstep.fault.FaultType;
+import dev.lockstep.fault.MachineTargets;
+import dev.lockstep.fault.NodeTarget;
 import dev.lockstep.groups.GroupIds;
 import dev.lockstep.host.Host;
 import dev.lockstep.host.NodeLifecycle;
 import dev.lockstep.host.Observer;
+import dev.lockstep.host.ServiceTimes;
 import dev.lockstep.measure.Deadline;
 import dev.lockstep.measure.OperationWindow;
 import dev.lockstep.measure.WindowRecorder;
@@ -17,6 +23,7 @@ import dev.lockstep.protocol.Cluster;
 import dev.lockstep.protocol.Tunable;
 import dev.lockstep.scenario.Machines;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,8 +44,8 @@ final class WindowMeter implements Observer {
     private final WindowRecorder operations = new WindowRecorder();
     private final BusyTime cpu;
     private final BusyTime disk;
-    private final Supplier<MachineConditions> conditions;
     private final boolean showsConditions;
+    private final ServiceTimes[] serviceTotals;
     private long[] invokedByGroup;
 
     /** Whether a transfer is valid, by the id of its target within a group. */
@@ -51,7 +58,8 @@ final class WindowMeter implements Observer {
         Machines machines = components.scenario().machines();
         this.cpu = new BusyTime(machines == null ? 1 : machines.cores());
         this.disk = new BusyTime(1);
-        this.conditions = Suppliers.memoize(() -> new MachineConditions(components.scenario()));
+        this.serviceTotals = new ServiceTimes[cluster.machines()];
+        Arrays.fill(serviceTotals, ServiceTimes.NONE);
         this.showsConditions =
                 RuntimeFeature.MACHINE_CONDITIONS.isIn(components.scenario().effectiveRevision());
         this.invokedByGroup = new long[ids.groups()];
@@ -74,6 +82,12 @@ final class WindowMeter implements Observer {
         }
     }
 
+    void start(Host host) {
+        if (showsConditions) {
+            host.measureServiceTimes(cluster.replicas());
+        }
+    }
+
     /** Ends the current window at the host's time, and begins the next. */
     Window close(Host host) {
         Duration deadline = Objects.requireNonNullElse(components.scenario().deadline(), Deadline.DEFAULT);
@@ -82,9 +96,35 @@ final class WindowMeter implements Observer {
         long nanos = ended.endNanos() - ended.startNanos();
         cpu.close(host::cpuNanos, nanos);
         disk.close(host::diskNanos, nanos);
-        Window window = new View(host, ended, successRatio, invokedByGroup);
+        Window window = new View(host, ended, successRatio, invokedByGroup, closeServiceTimes(host));
         invokedByGroup = new long[ids.groups()];
         return window;
+    }
+
+    /** Returns the service times of each machine since the last call. */
+    private ServiceTimes[] closeServiceTimes(Host host) {
+        ServiceTimes[] times = serviceTotals.clone();
+        Arrays.fill(serviceTotals, ServiceTimes.NONE);
+        for (int replica = 0; replica < cluster.replicas(); replica++) {
+            int machine = cluster.machineOf(replica);
+            serviceTotals[machine] = serviceTotals[machine].plus(host.serviceTimes(replica));
+        }
+        Arrays.setAll(times, machine -> serviceTotals[machine].since(times[machine]));
+        return times;
+    }
+
+    /** Returns the time of the first planned stop of each machine. */
+    private Map<Integer, Duration> firstStops() {
+        Map<Integer, Duration> times = new TreeMap<>();
+        for (Fault stop : components.injector().plannedStops()) {
+            for (NodeTarget target : FaultType.subjects(stop)) {
+                // the stop of one of several replicas of a machine does not concern the machine
+                int machine =
+                        target.isRole() || MachineTargets.areShared(cluster) ? MachineTargets.id(target) : target.id();
+                times.merge(machine, stop.at(), Comparators::min);
+            }
+        }
+        return times;
     }
 
     private boolean acceptsTransfer(int target) {
@@ -153,16 +193,15 @@ final class WindowMeter implements Observer {
         private final OperationWindow ended;
         private final OptionalDouble successRatio;
         private final long[] invoked;
-        private final Supplier<double[]> slowdowns = Suppliers.memoize(
-                () -> conditions.get().slowdowns(components.injector().activeFaults()));
-        private final Supplier<Map<Integer, Duration>> stops = Suppliers.memoize(
-                () -> conditions.get().firstStops(components.injector().plannedStops()));
+        private final ServiceTimes[] service;
+        private final Supplier<Map<Integer, Duration>> stops = Suppliers.memoize(WindowMeter.this::firstStops);
 
-        View(Host host, OperationWindow ended, OptionalDouble successRatio, long[] invoked) {
+        View(Host host, OperationWindow ended, OptionalDouble successRatio, long[] invoked, ServiceTimes[] service) {
             this.host = host;
             this.ended = ended;
             this.successRatio = successRatio;
             this.invoked = invoked;
+            this.service = service;
         }
 
         @Override
@@ -259,8 +298,25 @@ final class WindowMeter implements Observer {
         }
 
         @Override
-        public double slowdown(int machine) {
-            return showsConditions ? slowdowns.get()[requireId("machine", machine, machines())] : 1;
+        public long syncs(int machine) {
+            return service[requireId("machine", machine, machines())].syncs();
+        }
+
+        @Override
+        public Optional<Duration> syncLatency(int machine) {
+            ServiceTimes times = service[requireId("machine", machine, machines())];
+            // a sync is charged in full when it begins, and the end of a slowdown refunds some of it
+            long meanNanos = times.syncs() == 0 ? -1 : times.syncNanos() / times.syncs();
+            long nanos = Math.max(Math.min(meanNanos, ended.endNanos() - ended.startNanos()), times.pendingSyncNanos());
+            return meanNanos < 0 && nanos == 0 ? Optional.empty() : Optional.of(Duration.ofNanos(nanos));
+        }
+
+        @Override
+        public Optional<Duration> receiveTime(int machine) {
+            ServiceTimes times = service[requireId("machine", machine, machines())];
+            return times.smallMessages() == 0
+                    ? Optional.empty()
+                    : Optional.of(Duration.ofNanos(times.receiveNanos() / times.smallMessages()));
         }
 
         @Override
