@@ -57,6 +57,7 @@ final class LogApplier {
         if (server.isWitness) { // A witness applies nothing, but still compacts its log.
             LogSlice committed = server.log.slice(lastApplied + 1, index);
             lastApplied = index;
+            context.emit(new WitnessAdvanced(index));
             compaction.onApplied(context, committed, index);
         }
         while (lastApplied < index) {

@@ -11,7 +11,10 @@ public interface ReplicaProgress extends ProtocolEvent {
     @Internal
     long appliedPosition();
 
-    /** The replica loaded a snapshot. Its position may be that of an internal entry, which no replica reports as applied. */
+    /**
+     * The replica reached a position without applying entries, as by loading a snapshot. The position may be that of an
+     * internal entry, which no replica reports as applied.
+     */
     @Internal
     interface Restored extends ReplicaProgress {}
 

@@ -55,6 +55,19 @@ class ReplicaLagTest {
     }
 
     @Test
+    void aWitnessLagsOnlyByTheEntriesThatItMissed() {
+        String cluster = "protocol: raft, nodes: 3, options: {witnesses: [2]}";
+        Map<String, Number> healthy = metrics(cluster, "");
+        Map<String, Number> restarted = metrics(cluster, "{crash: {node: 2, at: 4s, lasts: 2s}}");
+        Map<String, Number> isolated = metrics(cluster, "{isolate: {node: 2, at: 4s}}");
+
+        assertThat(healthy.get("replicaLagMax").longValue()).isLessThan(30);
+        assertThat(healthy).containsEntry("laggingReplicasAtEnd", 0L);
+        assertThat(restarted.get("catchUpSecondsMax").doubleValue()).isStrictlyBetween(0.0, 3.0);
+        assertThat(isolated).containsEntry("laggingReplicasAtEnd", 1L);
+    }
+
+    @Test
     void aProtocolWithoutALogHasNoLag() {
         assertThat(Runner.run(Scenario.fromYaml("{protocol: swim, nodes: 3, clients: 0, duration: 2s}"), 1)
                         .measures())
