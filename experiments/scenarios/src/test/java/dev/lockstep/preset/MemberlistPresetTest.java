@@ -101,6 +101,22 @@ class MemberlistPresetTest {
     }
 
     @Test
+    void aSlowLinkDoesNotResendTheState() {
+        String cluster =
+                "{preset: memberlist-lan, nodes: 30, clients: 0, duration: 40s, settings: {EnableCompression: false}, network: {bandwidth: {rate: %s}}}";
+        long onFastLink = Runner.run(Scenario.fromYaml(cluster.formatted("1Gbps")), 1)
+                .messages()
+                .get("Sync")
+                .messages();
+
+        assertThat(Runner.run(Scenario.fromYaml(cluster.formatted("50kbps")), 1)
+                        .messages()
+                        .get("Sync")
+                        .messages())
+                .isBetween(onFastLink - 4, onFastLink + 4);
+    }
+
+    @Test
     void aWriteAboveTheSizeLimitFails() {
         RunResult result = Runner.run(lan("duration: 20s, settings: {UserEventSizeLimit: 50}"), 1);
 

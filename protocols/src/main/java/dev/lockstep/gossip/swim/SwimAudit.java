@@ -159,6 +159,8 @@ final class SwimAudit extends NodeAudit<SwimNode> {
             checkReconnect();
         } else if (timer == SwimTimer.PUSH_PULL) {
             checkPushPull();
+        } else if (timer == SwimTimer.PUSH_PULL_RETRANSMIT) {
+            isConnecting = effects.count(Syn.class) > 0;
         } else if (timer == SwimTimer.NACK) {
             effects.sent().forEach(nack -> check(owedNacks.remove(nack), "only an unanswered ping causes a nack"));
         }

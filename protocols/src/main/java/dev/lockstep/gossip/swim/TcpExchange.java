@@ -3,12 +3,16 @@ package dev.lockstep.gossip.swim;
 import dev.lockstep.gossip.swim.SwimMessage.Syn;
 import dev.lockstep.gossip.swim.SwimMessage.SynAck;
 import dev.lockstep.node.NodeContext;
+import dev.lockstep.node.RuntimeFeature;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One request over a new TCP connection, modeled on top of datagrams: a handshake, then the request. Each is retransmitted with
  * exponential backoff until it is acknowledged or the deadline passes.
+ *
+ * <p>TCP resends only lost segments, so a request of many segments is not resent while it may still be in transit. A new handshake
+ * stands in for its acknowledgments: it queues behind the request and the response, and completes first only if one was lost.
  */
 final class TcpExchange {
 
@@ -17,6 +21,9 @@ final class TcpExchange {
 
     /** The minimum margin that Linux adds to the round-trip time. */
     private static final long RTO_MARGIN_NANOS = Duration.ofMillis(200).toNanos();
+
+    /** The payload of one segment on Ethernet. */
+    private static final int SEGMENT_BYTES = 1448;
 
     /** The retransmission timer, which also identifies the exchange in the handshake. */
     private final SwimTimer timer;
@@ -55,6 +62,7 @@ final class TcpExchange {
     void timeout(NodeContext context) {
         if (request != null) {
             rtoNanos *= 2;
+            isConnected &= request.sizeBytes() <= SEGMENT_BYTES || !RuntimeFeature.FULL_STATE_SYNC.isIn(context);
             transmit(context, request);
         }
     }
