@@ -120,6 +120,16 @@ class AvailabilityOfRunsTest {
     }
 
     @Test
+    void recoveryDoesNotWaitForAnOutageLongAfterTheFault() {
+        RunResult result = run("faults=[crash: {node: 2, at: 3s, lasts: 1s}];duration=60s;network.loss=0.005;clients=1;"
+                + "workload.openLoop.rate=7;network.congestionControl=RENO");
+        FaultImpact impact = result.faultImpacts().get(0);
+
+        assertThat(impact.outageSeconds()).isPositive().isEqualTo(metric(result, "longestDowntimeSeconds"));
+        assertThat(impact.recoverySeconds()).isLessThan(5);
+    }
+
+    @Test
     void theDeadlineIsAnInput() {
         assertThat(metric(run(WAN + ";duration=3s"), "availability")).isEqualTo(1);
         assertThat(metric(run(WAN + ";duration=3s;deadline=20ms"), "availability"))

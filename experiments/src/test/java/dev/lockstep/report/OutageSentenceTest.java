@@ -21,6 +21,6 @@ class OutageSentenceTest {
                 """), 1);
 
         assertThat(RunSentences.unserved(result).orElseThrow())
-                .containsPattern("in \\d+ interruptions \\(1 outage\\), longest");
+                .containsPattern("in \\d+ interruptions \\(1 outage\\), longest [\\d.]+ s, median [\\d.]+ s");
     }
 }

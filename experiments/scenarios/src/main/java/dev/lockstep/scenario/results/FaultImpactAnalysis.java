@@ -2,20 +2,23 @@ package dev.lockstep.scenario.results;
 
 import static dev.lockstep.node.TimeUnits.NANOS_PER_SECOND;
 
+import com.google.common.collect.ArrayListMultimap;
+import com.google.common.collect.ListMultimap;
 import dev.lockstep.fault.Fault;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.measure.Availability;
 import dev.lockstep.measure.Availability.Outage;
 import dev.lockstep.measure.SuccessTimeline;
 import dev.lockstep.scenario.FaultImpact;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 
 /** Attributes outages and throughput recovery to the faults of a run. */
 final class FaultImpactAnalysis {
+
+    private static final long MIN_AFTERMATH_NANOS = Duration.ofSeconds(10).toNanos();
 
     private final List<Outage> outages;
     private final SuccessTimeline successes;
@@ -42,27 +45,44 @@ final class FaultImpactAnalysis {
     List<FaultImpact> of(FaultPlan plan) {
         TreeSet<Long> begins = new TreeSet<>();
         plan.faults().forEach(fault -> begins.add(begin(fault)));
-        Map<Long, Outage> longest = new TreeMap<>();
+        ListMultimap<Long, Outage> following = ArrayListMultimap.create();
         for (Outage outage : outages) {
             Long cause = begins.floor(outage.fromNanos() + Math.min(leadNanos, outage.nanos() / 2));
-            for (long begin : begins.subSet(cause == null ? 0 : cause, outage.untilNanos())) {
-                longest.merge(begin, outage, (a, b) -> nanosAfter(begin, b) > nanosAfter(begin, a) ? b : a);
-            }
+            begins.subSet(cause == null ? 0 : cause, outage.untilNanos())
+                    .forEach(begin -> following.put(begin, outage));
         }
         return plan.faults().stream()
-                .map(fault -> impact(fault, longest.get(begin(fault))))
+                .map(fault -> impact(fault, following.get(begin(fault))))
                 .toList();
     }
 
-    private FaultImpact impact(Fault fault, @Nullable Outage outage) {
+    private FaultImpact impact(Fault fault, List<Outage> following) {
         long begin = begin(fault);
-        long resumed = outage == null ? begin : outage.resumedNanos();
+        long resumed = following.stream()
+                .filter(outage -> delaysRecovery(outage, fault))
+                .max(Comparator.comparingLong(outage -> nanosAfter(begin, outage)))
+                .map(Outage::resumedNanos)
+                .orElse(begin);
+        long longestNanos = following.stream()
+                .mapToLong(outage -> nanosAfter(begin, outage))
+                .max()
+                .orElse(0);
         Double recovery = successes.recoverySeconds(begin, resumed, startNanos, stopNanos);
         return new FaultImpact(
                 fault.text(),
-                outage == null ? 0 : nanosAfter(begin, outage) / NANOS_PER_SECOND,
+                longestNanos / NANOS_PER_SECOND,
                 recovery,
                 recovery == null && successes.isLost(begin, resumed, startNanos, stopNanos));
+    }
+
+    /** An outage that begins long after a fault has ended is not part of the recovery from it, unless service never resumes. */
+    private boolean delaysRecovery(Outage outage, Fault fault) {
+        Duration window = fault.window();
+        if (window == null || outage.resumedNanos() > stopNanos) {
+            return true;
+        }
+        long sinceEndNanos = outage.fromNanos() - begin(fault) - window.toNanos();
+        return sinceEndNanos <= Math.max(MIN_AFTERMATH_NANOS, window.toNanos());
     }
 
     private long begin(Fault fault) {
