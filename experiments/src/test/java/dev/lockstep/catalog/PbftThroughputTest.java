@@ -26,11 +26,12 @@ import dev.lockstep.workload.ValueSize;
 import dev.lockstep.workload.WriteMix;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** With requests of 8 kB throughput is what a network card of 100 Mbps can send, be it the primary's or the clients'. */
+/** With requests of 8 kB, throughput is what the busiest NIC of 100 Mbps can send or receive. */
 @Tag("validation")
 class PbftThroughputTest {
 
@@ -54,12 +55,17 @@ class PbftThroughputTest {
 
     @ParameterizedTest
     @CsvSource({"4", "7"})
-    void requestsThatAreSentApartAreLimitedByTheCardsOfTheClients(int replicas) {
+    void separateRequestsAreLimitedByWhatClientsSendOrReplicasReceive(int replicas) {
         RunResult result = run(replicas, 1, 255);
-        double perOperation = bytes(result, "Request") / result.operations().invoked();
+        double sentByClient = bytes(result, "Request") / CLIENTS;
+        double receivedByReplica = Stream.of("Request", "PrePrepare", "Prepare", "Commit", "Checkpoint")
+                        .mapToDouble(kind -> bytes(result, kind))
+                        .sum()
+                / replicas;
+        double perOperation =
+                Math.max(sentByClient, receivedByReplica) / result.operations().invoked();
 
-        assertThat(perSecond(result))
-                .isCloseTo(CLIENTS * BYTES_PER_SECOND / perOperation, within(0.05 * perSecond(result)));
+        assertThat(perSecond(result)).isCloseTo(BYTES_PER_SECOND / perOperation, within(0.05 * perSecond(result)));
     }
 
     private static RunResult run(int replicas, int batch, int inlineBytes) {
