@@ -54,11 +54,10 @@ final class RaftMetrics {
                     .acrossGroups(Metric.Aggregation.MAX_OF_ALL),
             Metric.seconds(
                             "leaderlessSeconds",
-                            "Total time after the first commit without a leader that can commit, as the "
-                                    + "servers see it.")
+                            "Total time from the crash, step-down or replacement of a leader to the first commit of the next.")
                     .lowerIsBetter()
                     .absentWhen("nothing was committed"),
-            Metric.seconds("longestLeaderlessSeconds", "Longest period without a leader that can commit.")
+            Metric.seconds("longestLeaderlessSeconds", "Longest period without a leader.")
                     .lowerIsBetter()
                     .absentWhen("nothing was committed")
                     .acrossGroups(Metric.Aggregation.MAX),
