@@ -37,6 +37,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ModeledNetwork implements Network {
 
+    /** The index in {@link #queueWorkNanos} of a node's congestion windows, which no other node shares. */
+    @Internal
+    public static final int WINDOW_QUEUE = 2;
+
     private static final Retransmission NO_RETRANSMISSION =
             new Retransmission(Duration.ofSeconds(1), Duration.ofSeconds(1), 0);
     private static final double[] UNLIMITED = {};
@@ -228,7 +232,7 @@ public final class ModeledNetwork implements Network {
         double[] work = new double[3 + links.size()];
         work[0] = isShared ? sharedNicNanos(node) : cardNanos(node);
         work[1] = (double) downstream.receivedNanos(node, isShared);
-        work[2] = (double) windowLimitedNanos(node);
+        work[WINDOW_QUEUE] = (double) windowLimitedNanos(node);
         for (int i = 0; i < links.size(); i++) {
             work[3 + i] = (double) links.get(i).busyNanos();
         }
@@ -238,7 +242,7 @@ public final class ModeledNetwork implements Network {
     /** Returns the name of the resource at an index of {@link #queueWorkNanos}. */
     @Internal
     public static String queueName(int index) {
-        return index < 2 ? "NIC" : index == 2 ? "congestion window" : "inter-region link";
+        return index < WINDOW_QUEUE ? "NIC" : index == WINDOW_QUEUE ? "congestion window" : "inter-region link";
     }
 
     /** Returns the accepted work of the busiest direction of any link between regions, if one has a limit. */

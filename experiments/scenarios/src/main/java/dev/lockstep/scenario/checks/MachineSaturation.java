@@ -8,6 +8,7 @@ import dev.lockstep.check.Undecided;
 import dev.lockstep.data.DurationText;
 import dev.lockstep.kernel.Simulation;
 import dev.lockstep.network.ModeledNetwork;
+import dev.lockstep.node.CongestionControl;
 import dev.lockstep.node.ProtocolEvent;
 import dev.lockstep.protocol.Cluster;
 import dev.lockstep.scenario.Machines;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,16 +57,18 @@ final class MachineSaturation {
     /** Empty without shared machines, and on real threads. */
     private List<Machine> machines = List.of();
 
+    /** The congestion windows by replica, because each delays only its own group. Empty without congestion control. */
+    private List<Resource> windows = List.of();
+
     private @Nullable Simulation simulation;
     private long sampledNanos;
 
-    MachineSaturation(CheckedRun run) {
-        Scenario scenario = run.scenario();
+    MachineSaturation(Scenario scenario, Cluster cluster, ModeledNetwork network) {
         Machines shared = scenario.machines();
-        this.cluster = run.cluster();
+        this.cluster = cluster;
         this.groupSize = cluster.replicas() / scenario.groups();
         this.cores = shared == null ? 0 : shared.cores();
-        this.network = run.network();
+        this.network = network;
         this.intervalNanos = SLOT_NANOS * Math.max(1, cluster.replicas() / REPLICAS_PER_SLOT);
         this.noticeableNanos = Suppliers.memoize(() -> Math.max(
                 Collections.min(FaultModel.timeouts(scenario.deployment())).toNanos() / DELAYS_PER_TIMEOUT,
@@ -77,6 +81,9 @@ final class MachineSaturation {
             simulation = watched;
             machines = IntStream.range(0, cluster.machines())
                     .mapToObj(Machine::new)
+                    .toList();
+            windows = Stream.generate(() -> new Resource(ModeledNetwork.queueName(ModeledNetwork.WINDOW_QUEUE)))
+                    .limit(network.congestionControl() == CongestionControl.NONE ? 0 : cluster.replicas())
                     .toList();
         }
     }
@@ -105,7 +112,8 @@ final class MachineSaturation {
     private @Nullable String describe(int group, long fromNanos, long untilNanos, long boundNanos) {
         for (int replica = group * groupSize; !machines.isEmpty() && replica < (group + 1) * groupSize; replica++) {
             Machine machine = machines.get(cluster.machineOf(replica));
-            for (Resource resource : Iterables.concat(List.of(machine.cpu, machine.disk), machine.queues)) {
+            List<Resource> own = windows.isEmpty() ? List.of() : List.of(windows.get(replica));
+            for (Resource resource : Iterables.concat(List.of(machine.cpu, machine.disk), machine.queues, own)) {
                 int slots = resource.saturated
                         .get(slotOf(Math.max(0, fromNanos)), slotOf(untilNanos) + 1)
                         .cardinality();
@@ -147,6 +155,12 @@ final class MachineSaturation {
             acceptedNanos = totalNanos;
             backlogNanos = Math.max(0, workNanos - elapsedNanos);
             return workNanos >= SATURATED * elapsedNanos;
+        }
+
+        void markIfBusy(long totalNanos, long nowNanos) {
+            if (wasBusy(totalNanos, nowNanos)) {
+                markSaturated(nowNanos);
+            }
         }
 
         void markSaturated(long nowNanos) {
@@ -194,14 +208,23 @@ final class MachineSaturation {
                     && Math.max(earlierBacklogNanos, disk.backlogNanos) > noticeableNanos.get()) {
                 disk.markSaturated(nowNanos);
             }
-            // a busy NIC drops messages, however short its queue is
+            sampleNetwork(nowNanos);
+        }
+
+        /** A busy NIC drops messages, however short its queue is. */
+        private void sampleNetwork(long nowNanos) {
             double[] work = network.queueWorkNanos(replicas[0], true);
             for (int queue = 0; queue < work.length; queue++) {
                 if (queue == queues.size()) {
                     queues.add(new Resource(ModeledNetwork.queueName(queue)));
                 }
-                if (queues.get(queue).wasBusy((long) work[queue], nowNanos)) {
-                    queues.get(queue).markSaturated(nowNanos);
+                if (queue != ModeledNetwork.WINDOW_QUEUE) {
+                    queues.get(queue).markIfBusy((long) work[queue], nowNanos);
+                }
+            }
+            if (!windows.isEmpty()) {
+                for (int replica : replicas) {
+                    windows.get(replica).markIfBusy(network.windowLimitedNanos(replica), nowNanos);
                 }
             }
         }

@@ -77,7 +77,7 @@ public final class RunChecks {
         this.settings = run.scenario().checks();
         this.deployment = run.scenario().deployment();
         this.groups = GroupIds.of(run.scenario().groups(), run.cluster());
-        this.saturation = new MachineSaturation(run);
+        this.saturation = new MachineSaturation(run.scenario(), run.cluster(), run.network());
         addSafety(isResumed ? "nodes started from the files of an earlier run, whose history is unknown" : null);
         active.forEach(check -> safety.add(check.name()));
         addProgress();
