@@ -170,7 +170,7 @@ public final class SuccessTimeline implements Observer {
 
     /**
      * Returns whether throughput conclusively failed to recover, in the sense of {@link #recoverySeconds}. The result
-     * is false if there was none before the fault, if too little time remains after it, or if clients are still served
+     * is false if there was none before the fault, if too little time or no load remains after it, or if clients are still served
      * at a rate too low to distinguish from noise.
      */
     public boolean isLost(long fromNanos, long startNanos, long untilNanos) {
@@ -191,6 +191,9 @@ public final class SuccessTimeline implements Observer {
             return true;
         }
         int end = (int) (untilNanos / BIN_NANOS);
+        if (isLoadIndependent && offered(baseline.end, end) == 0) {
+            return false;
+        }
         int lastSteps = end - STEPS * baseline.binsInStep;
         return lastSteps >= baseline.end && (baseline.perStep >= MIN_IN_STEP || sum(lastSteps, end) == 0);
     }
@@ -220,7 +223,9 @@ public final class SuccessTimeline implements Observer {
             credited += Math.min(expected, sum(start, start + binsInStep));
             demanded += isLoadIndependent ? Math.min(expected, offered(start, start + binsInStep)) : expected;
         }
-        return credited > 0 && credited >= RECOVERED_SHARE * demanded;
+        // far more successes than offers come from a backlog, so their rate is all that the cluster can serve
+        boolean isDraining = RECOVERED_SHARE * credited > demanded;
+        return credited > 0 && credited >= RECOVERED_SHARE * (isDraining ? STEPS * expected : demanded);
     }
 
     private int offered(int from, int until) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import dev.lockstep.protocol.ClientEvent;
+import dev.lockstep.protocol.KeyValueOperation;
 import dev.lockstep.protocol.Outcome;
 import org.junit.jupiter.api.Test;
 
@@ -11,7 +12,7 @@ class SuccessTimelineTest {
 
     private static final long MILLI_NANOS = 1_000_000;
     private static final long END_NANOS = 60_000 * MILLI_NANOS;
-    private final SuccessTimeline timeline = new SuccessTimeline();
+    private SuccessTimeline timeline = new SuccessTimeline();
 
     @Test
     void anOutageIsAsLongAsNobodyIsAnswered() {
@@ -107,6 +108,42 @@ class SuccessTimelineTest {
                 .isNull();
         assertThat(timeline.isLost(30_000 * MILLI_NANOS, 0, 2 * END_NANOS)).isFalse();
         assertThat(timeline.isLost(30_000 * MILLI_NANOS, 0, 4 * END_NANOS)).isTrue();
+    }
+
+    @Test
+    void aTrickleOfLateSuccessesDuringAPauseOfTheLoadIsNoRecovery() {
+        timeline = new SuccessTimeline(true);
+        offerEach(1, 0, 30_000);
+        succeedEach(1, 0, 20_000);
+        succeedEach(400, 20_000, 60_000);
+        assertThat(timeline.recoverySeconds(20_000 * MILLI_NANOS, 0, END_NANOS)).isNull();
+        assertThat(timeline.isLost(20_000 * MILLI_NANOS, 0, END_NANOS)).isTrue();
+    }
+
+    @Test
+    void aLighterLoadHasRecoveredOnceItsBacklogIsServed() {
+        timeline = new SuccessTimeline(true);
+        offerEach(1, 0, 21_000);
+        offerEach(100, 21_000, 60_000);
+        succeedEach(1, 0, 20_000);
+        succeedEach(10, 20_000, 31_000);
+        succeedEach(100, 31_000, 60_000);
+        assertThat(timeline.recoverySeconds(20_000 * MILLI_NANOS, 0, END_NANOS)).isEqualTo(11);
+    }
+
+    @Test
+    void throughputIsNotLostIfTheLoadEndsWithTheFault() {
+        timeline = new SuccessTimeline(true);
+        offerEach(1, 0, 20_000);
+        succeedEach(1, 2, 20_002);
+        assertThat(timeline.isLost(20_000 * MILLI_NANOS, 0, END_NANOS)).isFalse();
+    }
+
+    private void offerEach(int everyMillis, int fromMillis, int untilMillis) {
+        ClientEvent invoked = new ClientEvent.Invoked(0, new KeyValueOperation.Get("k"));
+        for (int millis = fromMillis; millis < untilMillis; millis += everyMillis) {
+            timeline.observe(millis * MILLI_NANOS, 5, invoked);
+        }
     }
 
     private void succeedEach(int everyMillis, int fromMillis, int untilMillis) {
