@@ -3,7 +3,9 @@ package dev.lockstep.network;
 import dev.lockstep.host.DropReason;
 import dev.lockstep.host.Transmission;
 import dev.lockstep.random.Mix;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 
 /** Adds congestion control to an {@link InOrderTransport}, with a {@link WindowedStream} for each directed pair of nodes. */
@@ -11,7 +13,10 @@ final class WindowedTransport implements Transport {
 
     private final InOrderTransport packets;
     private final WindowedStream.Shared shared;
-    private final Map<Long, WindowedStream> streams = new LinkedHashMap<>();
+    private final Map<Long, WindowedStream> streams = new HashMap<>();
+
+    /** The streams from and to each node, by {@link #key}, so that a crash visits only those of its node. */
+    private final Map<Integer, Map<Long, WindowedStream>> byNode = new HashMap<>();
 
     WindowedTransport(InOrderTransport packets, WindowedStream.Shared shared) {
         this.packets = packets;
@@ -20,12 +25,13 @@ final class WindowedTransport implements Transport {
 
     @Override
     public void carry(Transmission transmission, Flight flight) {
-        // the multiplication is a bijection that spreads the hash codes
-        long key = ((long) flight.from() << 32 | flight.to()) * Mix.GOLDEN;
+        long key = key(flight.from(), flight.to());
         WindowedStream stream = streams.get(key);
         if (stream == null || stream.isClosed()) {
             stream = new WindowedStream(packets, shared, transmission);
             streams.put(key, stream);
+            streamsOf(stream.from).put(key, stream);
+            streamsOf(stream.to).put(key, stream);
         }
         if (!stream.offer(transmission, flight)) {
             packets.carry(transmission, flight);
@@ -52,13 +58,24 @@ final class WindowedTransport implements Transport {
     /** Closes the streams between a node and a peer, or all peers if it is negative. Returns whether that lost a message. */
     private boolean close(int node, int peer, DropReason inbound) {
         boolean lost = false;
-        for (WindowedStream stream : streams.values()) {
-            if (stream.from == node && (peer < 0 || stream.to == peer)) {
-                lost |= stream.close(DropReason.LOSS);
-            } else if (stream.to == node && (peer < 0 || stream.from == peer)) {
-                lost |= stream.close(inbound);
+        List<Long> keys = peer < 0 ? List.copyOf(streamsOf(node).keySet()) : List.of(key(node, peer), key(peer, node));
+        for (Long key : keys) {
+            WindowedStream stream = streams.remove(key);
+            if (stream != null) {
+                streamsOf(stream.from).remove(key);
+                streamsOf(stream.to).remove(key);
+                lost |= stream.close(stream.from == node ? DropReason.LOSS : inbound);
             }
         }
         return lost;
+    }
+
+    private Map<Long, WindowedStream> streamsOf(int node) {
+        return byNode.computeIfAbsent(node, first -> new LinkedHashMap<>());
+    }
+
+    /** The multiplication is a bijection that spreads the hash codes. */
+    private static long key(int from, int to) {
+        return ((long) from << 32 | to) * Mix.GOLDEN;
     }
 }

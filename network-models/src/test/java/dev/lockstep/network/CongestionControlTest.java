@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.OptionalDouble;
 import java.util.Random;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -108,6 +109,25 @@ class CongestionControlTest {
         List<FakeTransmission> sent = dead.sendEvery(ONE_MS_NANOS, 100, 1_000);
         dead.time.pass();
         assertThat(sent).allMatch(FakeTransmission::isLost);
+    }
+
+    @Test
+    void aCrashOrResetClosesOnlyTheStreamsThatItNames() {
+        FakeTime time = new FakeTime();
+        ModeledNetwork network = new ModeledNetwork(WAN, new Cluster(4, 0), 1);
+        List<FakeTransmission> sent = Stream.of("01", "10", "12", "21", "23")
+                .map(pair -> new FakeTransmission(1, pair.charAt(0) - '0', pair.charAt(1) - '0', 0, 100_000, time))
+                .toList();
+        sent.forEach(network::transmit);
+
+        network.disconnect(0);
+        assertThat(network.reset(1, 0)).isFalse();
+        assertThat(network.reset(2, 1)).isTrue();
+        time.pass();
+
+        assertThat(sent)
+                .extracting(FakeTransmission::dropped)
+                .containsExactly(DropReason.LOSS, DropReason.RECEIVER_DOWN, DropReason.LOSS, DropReason.LOSS, null);
     }
 
     @Test
