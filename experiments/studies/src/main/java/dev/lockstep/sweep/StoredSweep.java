@@ -91,10 +91,36 @@ public record StoredSweep(
         this(format, formatVersion, lockstepVersion, complete, cells, runs, seeds, axes, scenario, choice, shard, null);
     }
 
-    /** Returns the description of a plan, marked as incomplete. */
+    /**
+     * Returns the description of a plan, marked as incomplete.
+     *
+     * @throws InvalidInputException if the plan is a shard that could not be merged
+     */
     static StoredSweep of(SweepPlan plan) {
         JsonNode base = plan.base().toSelfContainedJson();
-        return of(plan, Presets.redacted(base, presetName(base, plan.axes())));
+        JsonNode redacted = Presets.redacted(base, presetName(base, plan.axes()));
+        if (!plan.shard().equals(Shard.WHOLE) && !redacted.equals(base)) {
+            plan.cells().forEach(cell -> requireSameFields(cell, base, redacted));
+        }
+        return of(plan, redacted);
+    }
+
+    /** A merge rebuilds the cells from the stored base, which lacks the parts of its settings that cannot be read alone. */
+    private static void requireSameFields(Cell cell, JsonNode base, JsonNode redacted) {
+        if (!fieldsOf(cell, base).equals(fieldsOf(cell, redacted))) {
+            throw new InvalidInputException(
+                    "with --shard, settings must be valid on their own and varied by name, as in"
+                            + " settings.heartbeat-interval; otherwise merge cannot rebuild " + cell.text());
+        }
+    }
+
+    private static Optional<JsonNode> fieldsOf(Cell cell, JsonNode base) {
+        try {
+            return Optional.of(
+                    ScenarioTree.of(base).with(cell.assignments()).expanded().toJson());
+        } catch (IllegalArgumentException e) {
+            return Optional.empty();
+        }
     }
 
     /** Returns the preset of some cell, or the empty string. */
