@@ -9,6 +9,7 @@ import dev.lockstep.fault.CommonRoles;
 import dev.lockstep.fault.FaultIntensity;
 import dev.lockstep.fault.FaultPlan;
 import dev.lockstep.fault.RestartTurn;
+import dev.lockstep.groups.GroupIds;
 import dev.lockstep.groups.GroupedProtocol;
 import dev.lockstep.host.CostModel;
 import dev.lockstep.host.NodeFailures;
@@ -502,12 +503,15 @@ public record Scenario(
     @Internal
     public Deployment<?> deployment() {
         Cluster cluster = cluster().withInitialRecords(initialRecords());
-        return groups == 1
-                ? Deployment.of(
-                        protocol,
-                        options,
-                        new Cluster(nodes, clients, network.topology().places(cluster), cluster.initialRecords()))
-                : Deployment.of(new GroupedProtocol<>(Protocols.named(protocol), groups), options, cluster);
+        if (groups == 1) {
+            return Deployment.of(
+                    protocol,
+                    options,
+                    new Cluster(nodes, clients, network.topology().places(cluster), cluster.initialRecords()));
+        }
+        // a deployment would report an uneven division as an error in the options
+        GroupIds ids = GroupIds.of(groups, cluster);
+        return Deployment.of(new GroupedProtocol<>(Protocols.named(protocol), groups), options, ids.all());
     }
 
     private static void requireCount(String name, int count, int min) {

@@ -100,6 +100,14 @@ class GroupsTest {
     }
 
     @Test
+    void anUnevenDivisionIsNotReportedAsAnOption() {
+        assertThatThrownBy(() -> Scenario.fromYaml("{protocol: raft, groups: 4, nodes: 12}"))
+                .hasMessage("clients=5 must be a multiple of groups=4");
+        assertThatThrownBy(() -> Scenario.fromYaml("{protocol: raft, groups: 5, nodes: 12}"))
+                .hasMessage("nodes=12 must be a multiple of groups=5");
+    }
+
+    @Test
     void refusesWhatCannotBeDivided() {
         assertRefused("nodes: 10", "nodes=10 must be a multiple of groups=3");
         assertRefused("clients: 7", "clients=7 must be a multiple of groups=3");
