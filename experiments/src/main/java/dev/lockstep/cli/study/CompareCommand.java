@@ -221,7 +221,7 @@ public final class CompareCommand extends Subcommand {
      *
      * @param measures the metrics to compare
      * @param smallest the smallest relative difference that counts as a finding
-     * @param faults the faults that had no effect, by directory
+     * @param noteCounts the causes of notes, by directory
      */
     private record StoredOutput(
             StoredComparison comparison, List<String> measures, double smallest, NoteCounts noteCounts) {

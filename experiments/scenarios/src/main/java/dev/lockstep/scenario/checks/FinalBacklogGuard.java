@@ -13,8 +13,10 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Reports a server that is silent in the final phase as undecided if its group is still writing the backlog of the load,
- * or waits for congestion windows. */
+/**
+ * Reports a server that is silent in the final phase as undecided if its group is still writing the backlog of the load,
+ * or waits for congestion windows.
+ */
 final class FinalBacklogGuard extends InterceptingCheck {
 
     private final Scenario scenario;
