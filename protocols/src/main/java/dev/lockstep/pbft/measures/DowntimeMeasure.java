@@ -15,8 +15,8 @@ import java.util.List;
 /**
  * Measures the time without a working primary. An outage starts when the primary crashes or f + 1 replicas leave its
  * view. It ends when a batch commits in a later view, or in the same view after the primary restarts. An idle group
- * commits nothing, so it also ends when the primary and a quorum are running in a view and no operation is pending. The
- * time before a silent primary is suspected appears only in client metrics.
+ * commits nothing, so it also ends when a view has begun, its primary and a quorum are up, and no operation is pending.
+ * The time before a silent primary is suspected appears only in client metrics.
  */
 public final class DowntimeMeasure implements Measure {
 
