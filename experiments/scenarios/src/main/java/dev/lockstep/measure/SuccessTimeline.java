@@ -191,7 +191,7 @@ public final class SuccessTimeline implements Observer {
             return true;
         }
         int end = (int) (untilNanos / BIN_NANOS);
-        if (isLoadIndependent && offered(baseline.end, end) == 0) {
+        if (baseline.end >= end || (isLoadIndependent && offered(baseline.end, end) == 0)) {
             return false;
         }
         int lastSteps = end - STEPS * baseline.binsInStep;
