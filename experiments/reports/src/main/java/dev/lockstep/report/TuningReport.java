@@ -14,6 +14,7 @@ import dev.lockstep.page.Tone;
 import dev.lockstep.page.Verdict;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.tuning.Goal;
+import dev.lockstep.tuning.ParameterEffects;
 import dev.lockstep.tuning.Step;
 import dev.lockstep.tuning.Tuning;
 import dev.lockstep.tuning.Verification;
@@ -37,11 +38,20 @@ public final class TuningReport {
             attempt i after the last accepted step requires p < 0.05 / (i (i + 1)), so the overall level is 5 %""";
 
     private static final double PERCENT = 100;
+    private static final int CHANGE_WIDTH = 72;
 
     private final Tuning tuning;
     private final Goal goal;
+    private final @Nullable ParameterEffects effects;
 
+    /** Creates a report on the search alone. */
     public TuningReport(Tuning tuning) {
+        this(tuning, null);
+    }
+
+    /** Creates a report that also says which parameters matter, unless {@code effects} is null. */
+    public TuningReport(Tuning tuning, @Nullable ParameterEffects effects) {
+        this.effects = effects;
         this.tuning = tuning;
         this.goal = tuning.plan().goal();
     }
@@ -57,7 +67,11 @@ public final class TuningReport {
         if (start != null) {
             report.pageOnly(() -> chart(start));
         }
-        report.table(journal()).gap().prose(LEGEND, ending()).section(Report.RESULT);
+        report.table(journal()).gap().prose(LEGEND, ending());
+        if (effects != null && start != null) {
+            new EffectsReport(effects, goal).addTo(report);
+        }
+        report.section(Report.RESULT);
         String yaml = tuning.setting().yaml();
         if (tuning.hasFound()) {
             report.gap()
@@ -93,6 +107,7 @@ public final class TuningReport {
         json.put("gain", tuning.gain());
         json.put("crossed", tuning.crossed());
         json.put("verification", tuning.verification());
+        json.put("effects", effects);
         json.put("failed", tuning.failures().size());
         json.put("verdict", verdict());
         return json;
@@ -102,7 +117,7 @@ public final class TuningReport {
     private TextTable journal() {
         TextTable table = new TextTable()
                 .figures("step")
-                .text("change")
+                .text("change", CHANGE_WIDTH)
                 .figures(goal.name())
                 .figures("gain")
                 .text("verdict", "reason");
@@ -160,7 +175,7 @@ public final class TuningReport {
                 .max(Comparator.comparingDouble(TuningReport::meanGain));
         String tried = "no gain: of " + tuning.steps().size() + " other settings none gains "
                 + percent(tuning.plan().leastGain()) + " or more with statistical significance";
-        return best.map(step -> tried + "; the best of them, " + step.path() + "=" + step.to() + ", gives "
+        return best.map(step -> tried + "; the best of them, " + step.assignments() + ", gives "
                         + ReportNumbers.gain(step.gain()))
                 .orElse(tried);
     }

@@ -22,7 +22,9 @@ import dev.lockstep.scenario.ScenarioTree;
 import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.tuning.Parameter;
+import dev.lockstep.tuning.ParameterEffects;
 import dev.lockstep.tuning.Setting;
+import dev.lockstep.tuning.Strategy;
 import dev.lockstep.tuning.Tuner;
 import dev.lockstep.tuning.Tuning;
 import dev.lockstep.tuning.TuningPlan;
@@ -32,6 +34,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -42,8 +45,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "tune",
         customSynopsis = "lockstep tune (--maximize=METRIC | --minimize=METRIC) [OPTIONS] SCENARIO",
-        description = "Search for better parameter values, one parameter at a time. A step is accepted only if"
-                + " its gain is large enough and statistically significant, and all thresholds are met.%n",
+        description =
+                "Search for better parameter values, and report which parameters matter. A step is accepted only if"
+                        + " its gain is large enough and statistically significant, and all thresholds are met.%n",
         footer = {
             "",
             "Examples:",
@@ -97,6 +101,20 @@ public final class TuneCommand extends Subcommand {
             description = "Seeds per configuration, at least two. Default: ${DEFAULT-VALUE}.")
     private String seeds = "";
 
+    @Option(
+            names = "--strategy",
+            paramLabel = "NAME",
+            description = "model (default): a surrogate model chooses the first settings. coordinate: change one"
+                    + " parameter at a time from the start.")
+    private Strategy strategy = Strategy.MODEL;
+
+    @Option(
+            names = "--samples",
+            paramLabel = "N",
+            description = "Settings to run after the search, once each, to rank the parameters; 0 for none. Default:"
+                    + " 10 per parameter, at least 30.")
+    private @Nullable Integer samples;
+
     @Mixin
     private final SetOption changes = new SetOption();
 
@@ -113,6 +131,9 @@ public final class TuneCommand extends Subcommand {
         Scenario changed = ScenarioSource.changed(entry, changes.assignments());
         ScenarioTree source = ScenarioSource.tree(entry).with(changes.assignments());
         TuningPlan plan = plan(changed, source);
+        if (samples != null) {
+            plan.requireSamples(samples);
+        }
         int runsAtOnce = workers.count();
         session.status("tune   scenario " + plan.scenario().name() + "   seeds "
                 + plan.seeds().text());
@@ -121,12 +142,19 @@ public final class TuneCommand extends Subcommand {
         UndecidedRuns undecided =
                 new UndecidedRuns(session.startRecording(plan.scenario().name(), null));
         Tuning tuning;
+        ParameterEffects effects;
         try (ProgressDisplay progress = ProgressDisplay.ofSweep(session)) {
-            Tuner tuner = new Tuner(plan, source, runsAtOnce, progress, undecided).tryingFirst(known);
+            Tuner tuner = new Tuner(plan, source, runsAtOnce, progress, undecided)
+                    .tryingFirst(known)
+                    .using(strategy);
+            if (samples != null) {
+                tuner.sampling(samples);
+            }
             session.onInterrupt(tuner::stop);
             tuning = tuner.run();
+            effects = tuner.effects();
         }
-        return report(tuning, undecided);
+        return report(tuning, effects, undecided);
     }
 
     /**
@@ -166,8 +194,8 @@ public final class TuneCommand extends Subcommand {
                 .toList();
     }
 
-    private int report(Tuning tuning, UndecidedRuns undecided) {
-        TuningReport text = new TuningReport(tuning);
+    private int report(Tuning tuning, ParameterEffects effects, UndecidedRuns undecided) {
+        TuningReport text = new TuningReport(tuning, effects);
         if (session.isJson()) {
             Map<String, Object> object = new LinkedHashMap<>(text.toJson());
             undecided.putInto(object);
@@ -177,7 +205,7 @@ public final class TuneCommand extends Subcommand {
             undecided.print(session.out());
         }
 
-        session.writeReport(command -> undecided.on(TuningPage.of(tuning, command)));
+        session.writeReport(command -> undecided.on(TuningPage.of(tuning, effects, command)));
         printFailures(tuning.failures());
         if (tuning.ending() == Tuning.Ending.INTERRUPTED) {
             return ExitCode.INTERRUPTED;

@@ -99,7 +99,15 @@ class TuneCommandTest {
     @Test
     void theJournalTheSettingAndItsVerificationAreTold() throws IOException {
         Path report = folder.resolve("tune.md");
-        Output output = run("tune", "--maximize", "throughput", BATCH, WINDOW, "--report", report.toString());
+        Output output = run(
+                "tune",
+                "--maximize",
+                "throughput",
+                BATCH,
+                WINDOW,
+                "--strategy=coordinate",
+                "--report",
+                report.toString());
         assertThat(output.err).isEmpty();
         assertThat(output.exitCode).isZero();
         assertThat(output.out)
@@ -121,9 +129,36 @@ class TuneCommandTest {
     @Tag("ci")
     @Test
     void theSameSeedsGiveTheSameJournalForAnyNumberOfWorkers() {
-        String one = run("tune", "--maximize", "throughput", BATCH, "--seeds", "1..2", "--parallel", "1").out;
-        assertThat(run("tune", "--maximize", "throughput", BATCH, "--seeds", "1..2", "--parallel", "3").out)
+        String one = run("tune", "--maximize=throughput", BATCH, WINDOW, "--seeds=1..2", "--json", "--parallel=1").out;
+        assertThat(run("tune", "--maximize=throughput", BATCH, WINDOW, "--seeds=1..2", "--json", "--parallel=3").out)
                 .isEqualTo(one);
+        assertThat(LockstepMapper.json().readTree(one).at("/effects/outcome").textValue())
+                .isEqualTo("RANKED");
+    }
+
+    @Tag("ci")
+    @Test
+    void theModelProposesASettingAndRanksTheParameters() throws IOException {
+        Path report = folder.resolve("tune.md");
+        String unused = "--over=options.retryTimeout=5s..10s";
+        Output output =
+                run("tune", "--maximize=throughput", BATCH, WINDOW, unused, "--seeds=1..3", "--report=" + report);
+        assertThat(output.exitCode).isZero();
+        assertThat(output.out)
+                .containsPattern("1  model original -> .* kept")
+                .containsPattern("options.replication.pipelineEntries .* matters")
+                .containsPattern("options.retryTimeout .* not resolved")
+                .containsPattern("cross-validated on 30 sampled settings: R² 0\\.[789]")
+                .doesNotContain("--set options.retryTimeout");
+        assertThat(Files.readString(report)).contains("## Which parameters matter", "Effect of each parameter");
+    }
+
+    @Test
+    void withoutASampleNothingIsRanked() {
+        Output output = run("tune", "--maximize=throughput", "--over=nodes=3,5", BATCH, "--seeds=1..2", "--samples=0");
+        assertThat(output.out)
+                .contains("no parameter is ranked: testing a model takes 16 sampled settings with a result, not 0")
+                .doesNotContain("matters");
     }
 
     @Test
@@ -210,6 +245,8 @@ class TuneCommandTest {
                 "--maximize throughput --budget 0s|--budget 0s must be above 0",
                 "--maximize throughput --budget soon|--budget soon: duration=soon must be a duration",
                 "--maximize throughput --gain 0%|--gain 0.0 must be above 0",
+                "--maximize throughput --samples 5|--samples 5 must be 0, or from 32 to 400",
+                "--maximize throughput --strategy random|--strategy",
                 "--maximize throughput --seeds 1|--seeds 1 must be at least two",
                 "--maximize throughput --minimize latency.p99|are mutually exclusive",
                 "--seeds 1..3|Missing required argument",

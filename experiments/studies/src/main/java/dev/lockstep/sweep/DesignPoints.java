@@ -1,5 +1,6 @@
 package dev.lockstep.sweep;
 
+import dev.lockstep.node.Internal;
 import dev.lockstep.random.Draws;
 import dev.lockstep.random.Mix;
 import java.util.function.IntFunction;
@@ -9,7 +10,8 @@ import org.apache.commons.math3.random.SobolSequenceGenerator;
  * Generates sample points in the unit hypercube, with one dimension per sweep parameter. The points depend only on the
  * design and the number of dimensions.
  */
-final class DesignPoints {
+@Internal
+public final class DesignPoints {
 
     /** Sobol coordinates are multiples of the reciprocal of this value. */
     private static final double SOBOL_UNIT = 0x1.0p52;
@@ -64,7 +66,8 @@ final class DesignPoints {
         return numbers;
     }
 
-    private static IntFunction<double[]> sobol(long seed, int dimensions) {
+    /** Returns a Sobol sequence with a random digital shift. It must be called with consecutive indexes. */
+    public static IntFunction<double[]> sobol(long seed, int dimensions) {
         if (dimensions > MAX_SOBOL_DIMENSIONS) {
             throw new IllegalArgumentException("a Sobol design has at most " + MAX_SOBOL_DIMENSIONS + " parameters");
         }

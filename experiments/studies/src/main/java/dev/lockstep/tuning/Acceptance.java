@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class Acceptance {
 
+    /** The fraction of the minimum gain that counts as no difference. */
+    private static final double NEGLIGIBLE = 0.2;
+
     private final Goal goal;
     private final double minGain;
     private final AlphaSpending levels = new AlphaSpending();
@@ -46,6 +49,24 @@ final class Acceptance {
             levels.restart();
         }
         return decision;
+    }
+
+    /**
+     * Decides whether a simpler setting replaces the best one, which meets the bounds. Compared with the reference, it
+     * may lose a fifth of the minimum gain, or the minimum gain if the loss is not significant.
+     */
+    Decision simplify(Evaluation reference, Evaluation best, Evaluation simpler) {
+        Estimate gain = gain(best, simpler);
+        if (!simpler.meetsBounds()) {
+            return new Decision(Verdict.REVERTED, describeViolations(simpler), gain, null);
+        } else if (!simpler.hasValues()) {
+            return new Decision(Verdict.REVERTED, "a run has no " + goal.name(), null, null);
+        }
+        Difference difference = Difference.of(goal.name(), "", reference.values(), simpler.values());
+        double tolerance = (difference.isSignificant() ? NEGLIGIBLE : 1) * minGain * Math.abs(difference.first());
+        return -goal.better(difference.difference().mean()) <= tolerance
+                ? new Decision(Verdict.KEPT, "the change was not needed", gain, null)
+                : new Decision(Verdict.REVERTED, "the change is needed", gain, null);
     }
 
     /** Decides on the goal, when the best setting meets all bounds. The candidate must meet them too. */

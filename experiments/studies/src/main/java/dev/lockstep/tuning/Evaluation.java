@@ -37,11 +37,21 @@ record Evaluation(
         return values.stream().noneMatch(value -> value.isNaN());
     }
 
+    /** Returns whether the values describe the setting: no check failed, and every seed has a finite value. */
+    boolean isMeasured() {
+        return failures.isEmpty() && values.stream().allMatch(Double::isFinite);
+    }
+
     /** Returns the estimate of the goal over the seeds. */
     Estimate value() {
         SummaryStatistics sample = new SummaryStatistics();
         values.forEach(sample::addValue);
         return Estimate.ofMetric(Metric.Unit.NUMBER, sample);
+    }
+
+    /** Returns the mean amount by which a run violates the bounds. */
+    double meanExcess() {
+        return excesses.stream().mapToDouble(Double::doubleValue).average().orElse(Double.NaN);
     }
 
     /** Returns the number of seeds. */

@@ -13,10 +13,12 @@ import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.threshold.ThresholdMeasure;
 import dev.lockstep.threshold.Thresholds;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Evaluates a setting with one run per seed. */
@@ -54,20 +56,45 @@ final class RunEvaluator implements Evaluator {
     @Override
     public @Nullable Evaluation evaluate(Setting setting, Seeds seeds) {
         Scenario scenario = setting.applyTo(source);
-        SweepExecution execution = new Arms().add(setting.text(), scenario).prepare(seeds, workers);
         Tally tally = new Tally(scenario);
-        boolean isComplete;
+        boolean isComplete = run(new Arms().add(setting.text(), scenario), seeds, tally::add);
+        // a failed check counts even if the remaining runs were cancelled
+        return isComplete || !tally.failures.isEmpty() ? tally.evaluation() : null;
+    }
+
+    @Override
+    public void validate(Setting setting) {
+        Thresholds.parse(TuningPlan.BOUND_OPTION, plan.bounds(), MetricRegistry.of(setting.applyTo(source)));
+    }
+
+    /** Runs the settings in parallel. */
+    @Override
+    public Map<Setting, Evaluation> evaluateEach(List<Setting> settings, long seed) {
+        Map<Setting, Evaluation> results = new LinkedHashMap<>();
+        if (!settings.isEmpty()) {
+            Arms arms = new Arms();
+            settings.forEach(setting -> arms.add(setting.text(), setting.applyTo(source)));
+            run(arms, Seeds.range(seed, seed), run -> {
+                Tally tally = new Tally(run.cell().scenario());
+                tally.add(run);
+                results.put(settings.get(run.cell().index()), tally.evaluation());
+            });
+        }
+        return results;
+    }
+
+    /** Runs the arms within the budget, and returns whether all runs completed. */
+    private boolean run(Arms arms, Seeds seeds, Consumer<SweepRun> results) {
+        SweepExecution execution = arms.prepare(seeds, workers);
         try (SearchBudget.ActiveRuns active = budget.watch(execution::stop)) {
-            isComplete = execution
+            return execution
                     .run(run -> {
                         sink.completed(run);
-                        tally.add(run);
+                        results.accept(run);
                         active.ended(run.result().events());
                     })
                     .isComplete();
         }
-        // a failed check counts even if the remaining runs were cancelled
-        return isComplete || !tally.failures.isEmpty() ? tally.evaluation() : null;
     }
 
     /** Accumulates the results of one setting. */

@@ -32,6 +32,11 @@ final class SaturationEvaluator implements Evaluator {
     }
 
     @Override
+    public void validate(Setting setting) {
+        plan.saturation(setting.applyTo(source), plan.seeds());
+    }
+
+    @Override
     public @Nullable Evaluation evaluate(Setting setting, Seeds seeds) {
         SaturationPlan saturation = plan.saturation(setting.applyTo(source), seeds);
         List<Double> rates = new ArrayList<>();

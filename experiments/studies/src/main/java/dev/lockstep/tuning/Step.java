@@ -4,10 +4,10 @@ import dev.lockstep.sweep.Estimate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One step of a search, which changes a single parameter.
+ * One step of a search, which changes a single parameter or tries a whole setting.
  *
  * @param number the one-based step number
- * @param path the parameter
+ * @param path the parameter; {@code known} or {@code model} for a whole setting, whose assignments are in {@code to}
  * @param from the previous value
  * @param to the value that was tried
  * @param value the estimate of the goal with the new value; null if it was not measured
@@ -26,4 +26,13 @@ public record Step(
         @Nullable Estimate gain,
         @Nullable Double level,
         Verdict verdict,
-        String reason) {}
+        String reason) {
+
+    static final String KNOWN = "known";
+    static final String MODEL = "model";
+
+    /** Returns what was tried, in {@code --set} syntax. */
+    public String assignments() {
+        return path.equals(KNOWN) || path.equals(MODEL) ? to : path + "=" + to;
+    }
+}

@@ -5,12 +5,10 @@ import dev.lockstep.data.InvalidInputException;
 import dev.lockstep.node.Internal;
 import dev.lockstep.scenario.ProgressListener;
 import dev.lockstep.scenario.ScenarioTree;
-import dev.lockstep.store.Capsule;
 import dev.lockstep.sweep.Estimate;
 import dev.lockstep.sweep.Seeds;
 import dev.lockstep.sweep.SweepSink;
 import dev.lockstep.threshold.ThresholdMeasure;
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,9 +17,13 @@ public final class Tuner {
 
     private final TuningPlan plan;
     private final SearchBudget budget;
-    private final Evaluator evaluator;
-    private final List<Capsule> failures = new ArrayList<>();
+    private final RecordingEvaluator evaluator;
+    private final SearchSpace space;
+    private final SpaceFillingSample sample;
     private Setting known = Setting.START;
+    private Strategy strategy = Strategy.MODEL;
+    private int sampleSize;
+    private boolean hasSampled;
 
     /**
      * Creates a tuner.
@@ -43,9 +45,15 @@ public final class Tuner {
         this.plan = plan;
         this.budget = new SearchBudget(plan.budget(), System::nanoTime, progress);
         ThresholdMeasure measure = plan.goal().measure();
-        this.evaluator = measure == null
+        Evaluator runs = measure == null
                 ? new SaturationEvaluator(plan, source, workers, budget, sink)
                 : new RunEvaluator(plan, source, measure, workers, budget, sink);
+        // Each parameter has four neighborhood sizes, in two directions.
+        long expected = 8L * plan.seeds().count() * plan.parameters().size();
+        this.evaluator = new RecordingEvaluator(runs, () -> budget.expect(expected));
+        this.space = new SearchSpace(plan.parameters());
+        this.sample = new SpaceFillingSample(space);
+        this.sampleSize = SpaceFillingSample.defaultSize(space.dimensions());
     }
 
     /**
@@ -57,18 +65,36 @@ public final class Tuner {
         return this;
     }
 
+    /** Sets the strategy. The default is {@link Strategy#MODEL}. */
+    public Tuner using(Strategy chosen) {
+        strategy = chosen;
+        return this;
+    }
+
+    /**
+     * Sets the number of settings that run after the search, for {@link #effects}. The default is 10 per parameter and
+     * at least 30; 0 omits them.
+     *
+     * @throws InvalidInputException if the number is too large, or too small to test a model
+     */
+    public Tuner sampling(int settings) {
+        plan.requireSamples(settings);
+        sampleSize = settings;
+        return this;
+    }
+
     /** Stops the search, which then returns the best setting so far. May be called from any thread. */
     public void stop() {
         budget.interrupt();
     }
 
     /**
-     * Runs the search and the validation.
+     * Runs the search, the space-filling sample and the validation.
      *
      * @throws InvalidInputException if the goal has no value in the original scenario
      */
     public Tuning run() {
-        Evaluation start = evaluate(Setting.START, plan.seeds());
+        Evaluation start = evaluator.evaluate(Setting.START, plan.seeds());
         if (start == null || !start.failures().isEmpty()) {
             return ended(start == null ? earlyEnding() : Tuning.Ending.FAILED);
         }
@@ -79,15 +105,33 @@ public final class Tuner {
         TuningSearch search = new TuningSearch(
                 plan.parameters(),
                 plan.seeds(),
-                this::evaluate,
+                evaluator,
                 new Acceptance(plan.goal(), plan.leastGain()),
                 start,
                 known,
                 budget::isOver);
-        search.run();
+        search.run(this::probe);
         Tuning.Ending ending = search.isStopped() ? earlyEnding() : Tuning.Ending.NOTHING_GAINS;
+        budget.expect(sampleSize);
+        sample.run(sampleSize, plan.seeds(), evaluator, evaluator.results(), budget::isOver);
+        hasSampled = true;
         budget.liftDeadline();
-        return result(search, ending);
+        return result(search, budget.isInterrupted() ? Tuning.Ending.INTERRUPTED : ending);
+    }
+
+    private void probe(TuningSearch search) {
+        if (strategy == Strategy.MODEL && space.suitsModel()) {
+            new ModelGuidedSearch(space, plan.goal(), plan.leastGain(), plan.seeds(), evaluator, space.dimensions())
+                    .run(search);
+        }
+    }
+
+    /** Fits a surrogate model to the results of {@link #run}, and returns which parameters affect the goal. */
+    public ParameterEffects effects() {
+        EffectAnalysis analysis = new EffectAnalysis(space, sample, evaluator.results());
+        return hasSampled && !budget.isInterrupted()
+                ? analysis.run()
+                : analysis.unranked(ParameterEffects.Outcome.NOT_FITTED);
     }
 
     private Tuning result(TuningSearch search, Tuning.Ending ending) {
@@ -105,13 +149,13 @@ public final class Tuner {
                 List.copyOf(best.violated().keySet()),
                 verification,
                 ending,
-                failures);
+                evaluator.failures());
     }
 
     private @Nullable Verification verify(Setting setting) {
         Seeds fresh = plan.seeds().others();
-        Evaluation start = evaluate(Setting.START, fresh);
-        Evaluation found = start == null ? null : evaluate(setting, fresh);
+        Evaluation start = evaluator.evaluate(Setting.START, fresh);
+        Evaluation found = start == null ? null : evaluator.evaluate(setting, fresh);
         if (start == null || found == null || start.seeds() != found.seeds()) {
             return null;
         }
@@ -125,24 +169,23 @@ public final class Tuner {
                 List.copyOf(found.violated().keySet()));
     }
 
-    /** Evaluates a setting and collects the capsules of its failed runs. */
-    private @Nullable Evaluation evaluate(Setting setting, Seeds seeds) {
-        // Each parameter has four neighborhood sizes, in two directions.
-        budget.expect(8L * seeds.count() * plan.parameters().size());
-        Evaluation evaluation = evaluator.evaluate(setting, seeds);
-        if (evaluation != null) {
-            failures.addAll(evaluation.failures());
-        }
-        return evaluation;
-    }
-
     private Tuning.Ending earlyEnding() {
         return budget.isInterrupted() ? Tuning.Ending.INTERRUPTED : Tuning.Ending.BUDGET;
     }
 
     private Tuning ended(Tuning.Ending ending) {
         return new Tuning(
-                plan, null, List.of(), List.of(), Setting.START, null, null, List.of(), null, ending, failures);
+                plan,
+                null,
+                List.of(),
+                List.of(),
+                Setting.START,
+                null,
+                null,
+                List.of(),
+                null,
+                ending,
+                evaluator.failures());
     }
 
     private @Nullable Estimate gain(Evaluation start, Evaluation found) {

@@ -77,6 +77,19 @@ public record TuningPlan(
         }
     }
 
+    /**
+     * Checks the size of a space-filling sample of these parameters.
+     *
+     * @throws InvalidInputException if it is too large, or above 0 but too small to test a model
+     */
+    public void requireSamples(int settings) {
+        int required = SpaceFillingSample.required(parameters.size());
+        if (settings != 0 && (settings < required || settings > SpaceFillingSample.MAX_SIZE)) {
+            throw new InvalidInputException("--samples " + settings + " must be 0, or from " + required + " to "
+                    + SpaceFillingSample.MAX_SIZE + " for these parameters");
+        }
+    }
+
     /** Returns the plan of a saturation search for a changed scenario under these bounds. */
     SaturationPlan saturation(Scenario changed, Seeds seeds) {
         return new SaturationPlan(changed, seeds, SaturationPlan.withSuccess(bounds), PRECISION, MAX_RATE);

@@ -8,10 +8,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A coordinate search over the parameters. For each parameter it tries distant values first and then closer ones,
+ * The steps of a search: a known setting, the proposals of a first phase, and then a coordinate search. For each parameter, that tries distant values first and then closer ones,
  * continuing from every accepted value. It cycles through the parameters until none yields a gain, and never evaluates
  * a setting twice. The steps are deterministic unless the search is stopped.
  */
@@ -28,6 +29,7 @@ final class TuningSearch {
     private final Setting known;
     private Setting setting = Setting.START;
     private Evaluation best;
+    private int bestStep;
     private boolean isStopped;
 
     /** The description of an attempted change. */
@@ -59,17 +61,82 @@ final class TuningSearch {
         seen.add(setting);
     }
 
-    /** Runs the search. */
+    /** Runs the coordinate search alone. */
     void run() {
+        run(search -> {});
+    }
+
+    /** Runs the search, after a first phase that may {@link #propose} settings. */
+    void run(Consumer<TuningSearch> firstPhase) {
         if (!known.changes().isEmpty() && !isOver.getAsBoolean() && seen.add(known)) {
-            attempt(new Move("known", "original", known.text()), known);
+            attempt(new Move(Step.KNOWN, "original", known.text()), known);
         }
+        firstPhase.accept(this);
+        undoNeedlessChanges();
         int withoutGain = 0;
         for (int turn = 0; withoutGain < parameters.size() && !isStopped; turn++) {
             boolean hasGained = optimize(parameters.get(turn % parameters.size()));
             // A parameter that has just converged cannot gain again until another one changes.
             withoutGain = hasGained ? 1 : withoutGain + 1;
         }
+    }
+
+    /** Tries a setting as a step, and returns its evaluation, or null if it has none. */
+    @Nullable
+    Evaluation propose(Setting candidate) {
+        seen.add(candidate);
+        Move move = modelMove(candidate);
+        Evaluation evaluation = measure(move, candidate);
+        if (evaluation != null) {
+            apply(move, candidate, evaluation, acceptance.decide(best, evaluation));
+        }
+        return evaluation;
+    }
+
+    /** Lists a probe in which a check failed among the steps. */
+    void recordFailedProbe(Setting probe, Evaluation evaluation) {
+        recordFailure(modelMove(probe), evaluation);
+    }
+
+    private Move modelMove(Setting candidate) {
+        return new Move(Step.MODEL, bestStep == 0 ? "original" : "step " + bestStep, candidate.text());
+    }
+
+    /** Ends the search if it must stop, and returns whether it has ended. */
+    boolean checkStopped() {
+        isStopped |= isOver.getAsBoolean();
+        return isStopped;
+    }
+
+    /**
+     * Restores the parameters that do not contribute to a setting with several changes. A probe gives them arbitrary
+     * values, which could do harm in other scenarios. All losses are relative to the same setting, so they cannot add up.
+     */
+    private void undoNeedlessChanges() {
+        Evaluation reference = best;
+        List<Parameter> blocked = new ArrayList<>();
+        for (Parameter parameter : parameters) {
+            if (undo(parameter, reference) == Verdict.REFUSED) {
+                blocked.add(parameter);
+            }
+        }
+        // The original value of one parameter may only be valid with that of a later one.
+        blocked.forEach(parameter -> undo(parameter, reference));
+    }
+
+    /** Tries the original value of a parameter, and returns the verdict, or null if there was nothing to try. */
+    private @Nullable Verdict undo(Parameter parameter, Evaluation reference) {
+        Setting simpler = setting.with(parameter, parameter.start());
+        if (!best.meetsBounds() || seen.contains(simpler) || checkStopped()) {
+            return null;
+        }
+        seen.add(simpler);
+        Move move = new Move(parameter.path(), setting.value(parameter), parameter.start());
+        Evaluation evaluation = measure(move, simpler);
+        if (evaluation != null) {
+            apply(move, simpler, evaluation, acceptance.simplify(reference, best, evaluation));
+        }
+        return steps.get(steps.size() - 1).verdict();
     }
 
     /** Returns the steps tried so far. */
@@ -113,8 +180,7 @@ final class TuningSearch {
         for (String value : domain.neighbors(setting.value(parameter), neighborhood)) {
             Setting candidate = setting.with(parameter, value);
             if (!seen.contains(candidate)) {
-                if (isOver.getAsBoolean()) {
-                    isStopped = true;
+                if (checkStopped()) {
                     return false;
                 }
                 seen.add(candidate);
@@ -126,33 +192,48 @@ final class TuningSearch {
         return false;
     }
 
+    /** Tries a step, and returns whether it was accepted. */
     private boolean attempt(Move move, Setting candidate) {
+        Evaluation evaluation = measure(move, candidate);
+        return evaluation != null && apply(move, candidate, evaluation, acceptance.decide(best, evaluation));
+    }
+
+    /** Runs a step. If that yields no result to decide on, records the step and returns null. */
+    private @Nullable Evaluation measure(Move move, Setting candidate) {
         Evaluation evaluation;
         try {
             evaluation = evaluator.evaluate(candidate, seeds);
         } catch (InvalidInputException e) {
             recordStep(move, null, new Acceptance.Decision(Verdict.REFUSED, message(e), null, null));
-            return false;
+            return null;
         }
         if (evaluation == null) {
             isStopped = true;
             recordStep(move, null, new Acceptance.Decision(Verdict.CUT_OFF, "the search ended first", null, null));
-            return false;
+            return null;
         }
         if (!evaluation.failures().isEmpty()) {
-            String failure = evaluation.failures().get(0).violation().invariant() + " failed with seed "
-                    + evaluation.failures().get(0).seed();
-            recordStep(move, null, new Acceptance.Decision(Verdict.FAILED, failure, null, null));
-            return false;
+            recordFailure(move, evaluation);
+            return null;
         }
-        Acceptance.Decision decision = acceptance.decide(best, evaluation);
+        return evaluation;
+    }
+
+    private boolean apply(Move move, Setting candidate, Evaluation evaluation, Acceptance.Decision decision) {
         recordStep(move, evaluation, decision);
         if (decision.verdict() != Verdict.KEPT) {
             return false;
         }
         setting = candidate;
         best = evaluation;
+        bestStep = steps.size();
         return true;
+    }
+
+    private void recordFailure(Move move, Evaluation evaluation) {
+        String failure = evaluation.failures().get(0).violation().invariant() + " failed with seed "
+                + evaluation.failures().get(0).seed();
+        recordStep(move, null, new Acceptance.Decision(Verdict.FAILED, failure, null, null));
     }
 
     private void recordStep(Move move, @Nullable Evaluation evaluation, Acceptance.Decision decision) {

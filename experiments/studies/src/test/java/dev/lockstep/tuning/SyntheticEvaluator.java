@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.ToDoubleFunction;
 
 /** Gives what a formula says, with noise that is a function of setting and seed. */
@@ -15,6 +16,7 @@ final class SyntheticEvaluator implements Evaluator {
     private final ToDoubleFunction<Setting> formula;
     private final ToDoubleFunction<Setting> excess;
     private final double noise;
+    private Predicate<Setting> lacksValue = setting -> false;
     final List<Setting> asked = new ArrayList<>();
 
     /**
@@ -30,13 +32,24 @@ final class SyntheticEvaluator implements Evaluator {
         this.noise = noise;
     }
 
+    /** Makes the goal absent from the runs of some settings. */
+    SyntheticEvaluator withoutValueWhere(Predicate<Setting> settings) {
+        lacksValue = settings;
+        return this;
+    }
+
+    @Override
+    public void validate(Setting setting) {
+        if (Double.isNaN(formula.applyAsDouble(setting))) {
+            throw new InvalidInputException("too much of it");
+        }
+    }
+
     @Override
     public Evaluation evaluate(Setting setting, Seeds seeds) {
         asked.add(setting);
-        double mean = formula.applyAsDouble(setting);
-        if (Double.isNaN(mean)) {
-            throw new InvalidInputException("too much of it");
-        }
+        validate(setting);
+        double mean = lacksValue.test(setting) ? Double.NaN : formula.applyAsDouble(setting);
         double beyond = excess.applyAsDouble(setting);
         List<Double> values = new ArrayList<>();
         List<Double> excesses = new ArrayList<>();
