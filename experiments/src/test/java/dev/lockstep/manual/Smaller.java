@@ -74,7 +74,7 @@ final class Smaller {
             new Change(
                     "tune",
                     " --over .*",
-                    " --over options.replication.maxBatchEntries=1,16 --seeds 1..2 --set duration=7s"),
+                    " --over options.replication.maxBatchEntries=1..16 --over options.replication.pipelineEntries=1..16 --seeds 1..2 --set duration=6s"),
             new Change("bench --quick", "$", " --case raft-formation --seeds 1"),
             new Change("bench --growth", "$", " --condition calm --set nodes=2 --set duration=2s"),
             new Change("baseline save", "$", " --case raft-formation --seeds 1..2"),

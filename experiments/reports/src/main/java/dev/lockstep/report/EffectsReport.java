@@ -20,6 +20,8 @@ import java.util.Locale;
 /** The section of a tuning report that says which parameters matter, and how well the surrogate model predicts. */
 final class EffectsReport {
 
+    static final String HEADING = "Which parameters matter";
+
     private static final double PERCENT = 100;
 
     private final ParameterEffects effects;
@@ -33,7 +35,7 @@ final class EffectsReport {
     void addTo(Report report) {
         Accuracy accuracy = effects.accuracy();
         List<String> lines = new ArrayList<>(List.of(conclusion()));
-        report.section("Which parameters matter");
+        report.section(HEADING);
         if (accuracy != null) {
             lines.addAll(explanation(accuracy));
             report.charts(() -> charts(accuracy)).table(parameters()).table(interactions());

@@ -62,7 +62,9 @@ public final class TuningReport {
     }
 
     Report content() {
-        Report report = new Report(Report.RESULT).banner(banner()).section("Search");
+        Report report = new Report(Report.RESULT, EffectsReport.HEADING)
+                .banner(banner())
+                .section("Search");
         Estimate start = tuning.start();
         if (start != null) {
             report.pageOnly(() -> chart(start));

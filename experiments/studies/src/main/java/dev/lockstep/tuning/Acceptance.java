@@ -65,8 +65,8 @@ final class Acceptance {
         Difference difference = Difference.of(goal.name(), "", reference.values(), simpler.values());
         double tolerance = (difference.isSignificant() ? NEGLIGIBLE : 1) * minGain * Math.abs(difference.first());
         return -goal.better(difference.difference().mean()) <= tolerance
-                ? new Decision(Verdict.KEPT, "the change was not needed", gain, null)
-                : new Decision(Verdict.REVERTED, "the change is needed", gain, null);
+                ? new Decision(Verdict.KEPT, "needless change", gain, null)
+                : new Decision(Verdict.REVERTED, "necessary change", gain, null);
     }
 
     /** Decides on the goal, when the best setting meets all bounds. The candidate must meet them too. */

@@ -99,7 +99,8 @@ final class SearchComparison {
         for (int i = 0; i < seeds.count(); i++) {
             Evaluation one = cache.computeIfAbsent(
                     new Run(setting, seeds.at(i)),
-                    run -> problem.evaluator().evaluate(setting, Seeds.range(run.seed(), run.seed())));
+                    run -> Objects.requireNonNull(
+                            problem.evaluator().evaluate(setting, Seeds.range(run.seed(), run.seed()))));
             values.addAll(one.values());
             excesses.addAll(one.excesses());
             one.violated().forEach((bound, count) -> violated.merge(bound, count, Integer::sum));
