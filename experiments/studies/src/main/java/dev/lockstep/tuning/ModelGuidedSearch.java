@@ -70,7 +70,9 @@ final class ModelGuidedSearch {
 
     private void proposeLeader(TuningSearch search, Set<Setting> proposed) {
         Setting leader = selection.leader();
-        if (selection.exceeds(leader, search.setting(), minGain) && proposed.add(leader)) {
+        // Repeating a rejected step with an equivalent setting would only spend runs and significance.
+        boolean isNew = proposed.stream().allMatch(other -> selection.exceeds(leader, other, minGain));
+        if (isNew && selection.exceeds(leader, search.setting(), minGain) && proposed.add(leader)) {
             selection.observe(leader, search.propose(leader));
         }
     }

@@ -3,10 +3,13 @@ package dev.lockstep.tuning;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.lockstep.sweep.Seeds;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToDoubleFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -86,6 +89,27 @@ class ModelGuidedSearchTest {
                 .withoutValueWhere(setting -> of(setting, A) > 128);
         Setting found = search(LESS, evaluator, SEEDS, () -> false).setting();
         assertThat(List.of(of(found, A), of(found, B))).allMatch(value -> value >= 64 && value <= 128);
+    }
+
+    @Test
+    void aRejectedProposalIsNotRepeatedWithAnEquivalentSetting() {
+        Evaluator evaluator = new Evaluator() {
+            @Override
+            public Evaluation evaluate(Setting setting, Seeds seeds) {
+                // Any change gains 10 % on average, which is not significant.
+                double[] changed = seeds.count() == 1 ? new double[] {110} : new double[] {150, 100, 100, 100, 100};
+                List<Double> values = IntStream.range(0, seeds.count())
+                        .mapToObj(i -> setting.changes().isEmpty() ? 100 : changed[i] + 1e-3 * of(setting, A))
+                        .toList();
+                return new Evaluation(values, Collections.nCopies(values.size(), 0.0), new TreeMap<>(), List.of());
+            }
+
+            @Override
+            public void validate(Setting setting) {}
+        };
+        assertThat(search(MORE, evaluator, SEEDS, () -> false).steps())
+                .filteredOn(step -> step.path().equals(Step.MODEL))
+                .hasSize(1);
     }
 
     @Test
